@@ -143,9 +143,18 @@ class UsageTest {
   }
 
   @Test
-  void helpListsEveryCommand() {
+  void helpListsEveryCommandInOneGroup() {
     String help = Run.good(home, "--help").text();
-    assertThat(help).contains(COMMANDS).isEqualTo(Run.good(home, "help").text());
+    assertThat(help).isEqualTo(Run.good(home, "help").text());
+    String groups = help.substring(help.indexOf("Common commands:"), help.indexOf("Examples:"));
+    assertThat(
+            groups
+                .lines()
+                .filter(line -> line.matches("  \\S.*"))
+                .map(line -> line.split(" +", 3)[1]))
+        .as("the commands in CommandGroup")
+        .startsWith("checkin", "checkout", "list")
+        .containsExactlyInAnyOrderElementsOf(ProgramCommands.ALL.names());
   }
 
   @Test

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import picocli.CommandLine;
 
 /**
- * Commands by name, in the order of the help. Only the one that a command line names is made, which
- * halves the time that a start takes; all are where help or completion asks for them.
+ * Commands by name, in the order of the manual page. Only the one that a command line names is
+ * made, which halves the time that a start takes; all are where help or completion asks for them.
  */
 public final class Commands {
   private final Map<String, Function<Intarsia, Command>> makers = new LinkedHashMap<>();

@@ -7,7 +7,10 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import java.io.IOException;
+import java.util.Map;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** {@code intarsia help}. */
 public final class HelpCommand extends Command {
@@ -37,6 +40,11 @@ public final class HelpCommand extends Command {
 
   /** Prints the help of a command. */
   public static void print(CommandLine command, Streams streams) throws IOException {
+    if (command.getParent() == null) {
+      Map<String, IHelpSectionRenderer> sections = command.getHelpSectionMap();
+      sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
+    }
     try (TextOutput text = new TextOutput(streams.out(), streams.outIsTerminal())) {
       text.print(command.getUsageMessage());
     }

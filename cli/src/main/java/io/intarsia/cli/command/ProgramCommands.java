@@ -4,7 +4,10 @@ import io.intarsia.command.Commands;
 import io.intarsia.command.LibraryCommands;
 import io.intarsia.library.reference.NearestName;
 
-/** All commands of the program. Some take paths here, which a server must not know. */
+/**
+ * All commands of the program. Some take paths here, which a server must not know. Each needs a
+ * {@link CommandGroup}.
+ */
 public final class ProgramCommands {
   public static final Commands ALL =
       new Commands()
