@@ -18,6 +18,7 @@
     <module>library</module>
     <module>live</module>
     <module>nbd</module>
+    <module>backup</module>
     <module>fuse</module>
     <module>directory</module>
     <module>pictures</module>
@@ -79,6 +80,7 @@
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nbd</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-fuse</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-directory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-pictures</artifactId><version>${project.version}</version></dependency>

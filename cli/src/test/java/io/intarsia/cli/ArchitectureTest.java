@@ -42,6 +42,7 @@ class ArchitectureTest {
     "library, bytes formats store catalog packages",
     "live, bytes formats store catalog packages library",
     "nbd, bytes formats store catalog packages library live",
+    "backup, bytes formats store catalog packages library live nbd",
     "fuse, bytes formats store catalog packages library live",
     "pictures, ''",
     "directory, bytes sqlite formats store catalog packages library live fuse",
@@ -52,7 +53,7 @@ class ArchitectureTest {
     "server, bytes formats store catalog packages library live pictures remote command",
     "cluster, bytes store sqlite",
     "cli, bytes formats store catalog packages library live nbd fuse directory pictures maintain"
-        + " text remote command server cluster",
+        + " text remote command server cluster backup",
   })
   void modulesKnowOnlyWhatLiesBelow(String module, String below) {
     String[] allowed = (module + " " + below).strip().split(" ");

@@ -3,10 +3,12 @@ package io.intarsia.library;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.Comparison;
@@ -106,6 +108,16 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library takes only whole disks");
   }
 
+  /**
+   * Checks the disks of a machine in as one version. Of disks with changes only these are read.
+   *
+   * @param request names no file, and no format
+   */
+  default CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
+      throws IOException {
+    throw new UnsupportedOperationException("this library takes no machines");
+  }
+
   /** Checks a disk out; without a file in the request, to {@code out}. */
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
       throws IOException;
@@ -155,6 +167,11 @@ public interface Library extends AutoCloseable {
   /** The live images: writable disks that stand on stored ones. */
   default LiveRecords liveRecords() {
     throw new UnsupportedOperationException("this library has no live images");
+  }
+
+  /** How the backups of VMs went. */
+  default BackupRecords backups() {
+    throw new UnsupportedOperationException("this library knows no backups");
   }
 
   /** Opens the files in all versions, to read them in any order and by several threads. */

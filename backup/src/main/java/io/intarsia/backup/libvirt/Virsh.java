@@ -1,0 +1,102 @@
+package io.intarsia.backup.libvirt;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A connection to libvirt, through one {@code virsh} for each command. Thread-safe.
+ *
+ * @param uri of the connection: {@code qemu:///system}
+ */
+public record Virsh(String uri) {
+  /** Stands where a command wants a file, for the document of {@link #send}. */
+  public static final String DOCUMENT = "/dev/stdin";
+
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final int MAX_ANSWER_BYTES = 16 << 20;
+
+  /** The connection that {@code LIBVIRT_DEFAULT_URI} names, else that of the system. */
+  public static Virsh usual() {
+    return new Virsh(System.getenv().getOrDefault("LIBVIRT_DEFAULT_URI", "qemu:///system"));
+  }
+
+  /** The words that start {@code virsh} on this connection. */
+  public List<String> program() {
+    return List.of("virsh", "--quiet", "--no-pkttyagent", "--connect", uri);
+  }
+
+  /**
+   * Runs a command, and returns what it prints. Each word is one argument, whatever it holds.
+   *
+   * @throws LibvirtException when libvirt refuses it
+   */
+  public String run(String... words) throws IOException {
+    return send("", words);
+  }
+
+  /** The lines that a command prints, without empty ones. */
+  public List<String> lines(String... words) throws IOException {
+    return run(words).lines().filter(line -> !line.isBlank()).toList();
+  }
+
+  /** Runs a command that reads {@link #DOCUMENT}. */
+  public String send(String document, String... words) throws IOException {
+    List<String> command = new ArrayList<>(program());
+    command.addAll(List.of(words));
+    Process process = start(command);
+    try {
+      FutureTask<String> out = read(process.getInputStream());
+      FutureTask<String> err = read(process.getErrorStream());
+      try (OutputStream in = process.getOutputStream()) {
+        in.write(document.getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        // It has ended already, and says why.
+      }
+      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        throw new LibvirtException(
+            "no answer to '" + words[0] + "' in " + PATIENCE.toMinutes() + " minutes");
+      }
+      if (process.exitValue() != 0) {
+        throw new LibvirtException(err.get());
+      }
+      return out.get().strip();
+    } catch (ExecutionException e) {
+      throw new IOException("the answer of virsh cannot be read", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** Starts {@code virsh}, or a program that runs it. */
+  public static Process start(List<String> command) throws LibraryException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    try {
+      return builder.start();
+    } catch (IOException e) {
+      throw new LibraryException(
+          "'" + command.getFirst() + "' cannot be started; VMs need the package libvirt-clients",
+          e);
+    }
+  }
+
+  private static FutureTask<String> read(InputStream in) {
+    FutureTask<String> text =
+        new FutureTask<>(() -> new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
+    Thread.ofPlatform().daemon().start(text);
+    return text;
+  }
+}

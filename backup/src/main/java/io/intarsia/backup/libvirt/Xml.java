@@ -1,0 +1,157 @@
+package io.intarsia.backup.libvirt;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.transform.OutputKeys;
+import javax.xml.transform.Transformer;
+import javax.xml.transform.TransformerException;
+import javax.xml.transform.TransformerFactory;
+import javax.xml.transform.dom.DOMSource;
+import javax.xml.transform.stream.StreamResult;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.helpers.DefaultHandler;
+
+/** An element of one of libvirt's documents, to read and to change. Used by one thread. */
+public final class Xml {
+  private final Element element;
+
+  private Xml(Element element) {
+    this.element = element;
+  }
+
+  /** The root of a new document. */
+  public static Xml create(String name) {
+    Document document = builder().newDocument();
+    return new Xml((Element) document.appendChild(document.createElement(name)));
+  }
+
+  /**
+   * The root of a document. It may name no other files.
+   *
+   * @throws LibraryException when the text is no XML
+   */
+  public static Xml parse(String text) throws IOException {
+    try {
+      return new Xml(builder().parse(new InputSource(new StringReader(text))).getDocumentElement());
+    } catch (SAXException e) {
+      throw new LibraryException("a description of the VM is no XML: " + e.getMessage(), e);
+    }
+  }
+
+  private static DocumentBuilder builder() {
+    try {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultNSInstance();
+      factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
+      factory.setAttribute("jdk.xml.maxElementDepth", "100");
+      DocumentBuilder builder = factory.newDocumentBuilder();
+      builder.setErrorHandler(new DefaultHandler());
+      return builder;
+    } catch (ParserConfigurationException e) {
+      throw new IllegalStateException("the JDK's parser has these features", e);
+    }
+  }
+
+  public String name() {
+    return element.getTagName();
+  }
+
+  /** All elements directly below this one. */
+  public List<Xml> children() {
+    List<Xml> found = new ArrayList<>();
+    for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
+      if (node instanceof Element child) {
+        found.add(new Xml(child));
+      }
+    }
+    return found;
+  }
+
+  /** The elements at a path such as {@code devices/disk}, in their order. */
+  public List<Xml> all(String path) {
+    List<Xml> found = List.of(this);
+    for (String name : path.split("/", -1)) {
+      found =
+          found.stream()
+              .flatMap(each -> each.children().stream())
+              .filter(each -> each.name().equals(name))
+              .toList();
+    }
+    return found;
+  }
+
+  /** The first element at a path. */
+  public @Nullable Xml first(String path) {
+    return all(path).stream().findFirst().orElse(null);
+  }
+
+  /** An attribute; empty where there is none. */
+  public String get(String attribute) {
+    return element.getAttribute(attribute);
+  }
+
+  /** An attribute of the first element at a path; empty where there is none. */
+  public String get(String path, String attribute) {
+    Xml found = first(path);
+    return found == null ? "" : found.get(attribute);
+  }
+
+  /** The text of the first element at a path; empty where there is none. */
+  public String text(String path) {
+    Xml found = first(path);
+    return found == null ? "" : found.element.getTextContent();
+  }
+
+  /** Sets an attribute, and returns this element. */
+  public Xml set(String attribute, String value) {
+    element.setAttribute(attribute, value);
+    return this;
+  }
+
+  /** Sets the text, and returns this element. */
+  public Xml setText(String text) {
+    element.setTextContent(text);
+    return this;
+  }
+
+  /** Adds an element below this one, and returns it. */
+  public Xml add(String name) {
+    return new Xml((Element) element.appendChild(element.getOwnerDocument().createElement(name)));
+  }
+
+  /** Adds a copy of an element of any document below this one, and returns it. */
+  public Xml add(Xml other) {
+    Node copy = element.getOwnerDocument().importNode(other.element, true);
+    return new Xml((Element) element.appendChild(copy));
+  }
+
+  /** Takes this element out of its document. */
+  public void remove() {
+    element.getParentNode().removeChild(element);
+  }
+
+  /** The element as a document. */
+  @Override
+  public String toString() {
+    try {
+      Transformer writer = TransformerFactory.newDefaultInstance().newTransformer();
+      writer.setOutputProperty(OutputKeys.OMIT_XML_DECLARATION, "yes");
+      StringWriter text = new StringWriter();
+      writer.transform(new DOMSource(element), new StreamResult(text));
+      return text.toString();
+    } catch (TransformerException e) {
+      throw new IllegalStateException("every element can be written", e);
+    }
+  }
+}
