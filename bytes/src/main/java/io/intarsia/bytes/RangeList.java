@@ -94,6 +94,21 @@ public final class RangeList {
     return length / 2;
   }
 
+  /** Where a range begins; they are numbered from 0. */
+  public long from(int range) {
+    return bounds[2 * range];
+  }
+
+  /** Where a range ends. */
+  public long to(int range) {
+    return bounds[2 * range + 1];
+  }
+
+  /** Number of the first range that ends behind an offset, or their count. */
+  int firstEndingAfter(long offset) {
+    return rangeBehind(offset) / 2;
+  }
+
   /** What lies in {@code [from, to)}, counted from there. */
   public RangeList slice(long from, long to) {
     RangeList inside = new RangeList();

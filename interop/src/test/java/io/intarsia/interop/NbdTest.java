@@ -15,8 +15,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports as the clients of libnbd, nbdkit and QEMU see them. */
 class NbdTest {
@@ -63,23 +61,6 @@ class NbdTest {
     Tool.run("cmp", disk, copy);
     Tool.run("qemu-img", "compare", "-f", "raw", "-F", "raw", disk, uri);
     Tool.run("qemu-img", "compare", "-f", "raw", "-F", "raw", disk, served.uri("disk@1/d0"));
-  }
-
-  /** Each server ends with its first client. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "qemu-nbd --fork -r -f raw -x disk -k \"$0\" \"$1\"",
-        "nbdkit --filter=exitlast -U \"$0\" file \"$1\""
-      })
-  void disksOfOtherServersAreCheckedIn(String server) {
-    Path socket = directory.resolve(server.substring(0, 4));
-    Tool.run("sh", "-c", server, socket, disk);
-    String export = server.startsWith("q") ? "/disk" : ""; // nbdkit writes URIs without a path
-    cli.good("checkin", "nbd+unix://" + export + "?socket=" + socket, "other");
-    Path copy = directory.resolve("other-" + server.charAt(0));
-    cli.good("checkout", "other", copy);
-    Tool.run("cmp", disk, copy);
   }
 
   /** The filter fails unless what is written is what the export holds, holes included. */

@@ -7,10 +7,18 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The client's side of the negotiation with a server. */
 final class ClientHandshake {
   private static final String ALLOCATION = "base:allocation";
+  private static final String BITMAP = "qemu:dirty-bitmap:";
+
+  /** The protocol's bound of the smallest request. */
+  private static final int MAX_SMALLEST = 1 << 16;
 
   /** Of a message that is no data of the disk. */
   static final int MAX_MESSAGE = 1 << 16;
@@ -33,9 +41,16 @@ final class ClientHandshake {
    * @param smallest offsets and lengths of requests are multiples of this, but at the disk's end
    * @param largest bytes that one request may ask for
    * @param structured whether it sends structured replies
-   * @param knowsHoles whether it tells where the disk has holes
+   * @param holes its number for what it tells of holes; null where it tells nothing
+   * @param dirty its number for the bitmap; null where none was asked for
    */
-  record Agreed(long size, int smallest, int largest, boolean structured, boolean knowsHoles) {}
+  record Agreed(
+      long size,
+      int smallest,
+      int largest,
+      boolean structured,
+      @Nullable Integer holes,
+      @Nullable Integer dirty) {}
 
   /** What the server says to an option. */
   private record Reply(int type, DataInputStream data, String text) {}
@@ -55,11 +70,17 @@ final class ClientHandshake {
     require(Protocol.OPT_STARTTLS, "TLS");
   }
 
-  /** Chooses an export. Its bytes can be asked for after that. */
-  Agreed choose(String export) throws IOException {
+  /**
+   * Chooses an export. Its bytes can be asked for after that.
+   *
+   * @param bitmap name of a dirty bitmap of QEMU that the export must have, or null
+   */
+  Agreed choose(String export, @Nullable String bitmap) throws IOException {
     option(Protocol.OPT_STRUCTURED_REPLY, _ -> {});
     boolean structured = reply(Protocol.OPT_STRUCTURED_REPLY).type == Protocol.REP_ACK;
-    boolean knowsHoles = structured && askForHoles(export);
+    List<String> wanted =
+        bitmap == null ? List.of(ALLOCATION) : List.of(ALLOCATION, BITMAP + bitmap);
+    Map<String, Integer> contexts = structured ? contexts(export, wanted) : Map.of();
     option(
         Protocol.OPT_GO,
         data -> {
@@ -73,22 +94,38 @@ final class ClientHandshake {
         each = require(Protocol.OPT_GO, what)) {
       learn(each.data);
     }
-    return new Agreed(size, smallest, largest, structured, knowsHoles);
+    Integer dirty = bitmap == null ? null : contexts.get(BITMAP + bitmap);
+    if (bitmap != null && dirty == null) {
+      throw new LibraryException("the NBD server has no bitmap '" + bitmap + "' of " + what);
+    }
+    if (size < 0 || Integer.bitCount(smallest) != 1 || smallest > Math.min(largest, MAX_SMALLEST)) {
+      throw new LibraryException("the NBD server states sizes that the protocol does not allow");
+    }
+    return new Agreed(size, smallest, largest, structured, contexts.get(ALLOCATION), dirty);
   }
 
-  private boolean askForHoles(String export) throws IOException {
+  /** The server's numbers of those contexts that it has. */
+  private Map<String, Integer> contexts(String export, List<String> wanted) throws IOException {
     option(
         Protocol.OPT_SET_META_CONTEXT,
         data -> {
           write(data, export);
-          data.writeInt(1);
-          write(data, ALLOCATION);
+          data.writeInt(wanted.size());
+          for (String name : wanted) {
+            write(data, name);
+          }
         });
-    boolean isThere = false;
-    while (reply(Protocol.OPT_SET_META_CONTEXT).type == Protocol.REP_META_CONTEXT) {
-      isThere = true;
+    Map<String, Integer> numbers = new HashMap<>();
+    for (Reply each = reply(Protocol.OPT_SET_META_CONTEXT);
+        each.type == Protocol.REP_META_CONTEXT;
+        each = reply(Protocol.OPT_SET_META_CONTEXT)) {
+      int number = each.data.readInt();
+      String name = new String(each.data.readAllBytes(), StandardCharsets.UTF_8);
+      if (wanted.contains(name)) {
+        numbers.put(name, number);
+      }
     }
-    return isThere;
+    return numbers;
   }
 
   private void learn(DataInputStream info) throws IOException {

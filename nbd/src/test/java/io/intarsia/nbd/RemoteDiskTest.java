@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.OverlaySource;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.nbd.LastingConnection.Patience;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +23,9 @@ class RemoteDiskTest {
   private static final int SIZE = (30 << 20) + 512;
 
   private final byte[] bytes = new byte[SIZE];
+
+  /** The server reads nothing while a test holds this. */
+  private final Semaphore hang = new Semaphore(1);
 
   private NbdServer serve(ServerSocketChannel listener) {
     Exports exports =
@@ -33,7 +40,17 @@ class RemoteDiskTest {
             if (!name.equals("disk")) {
               throw new LibraryException("there is no '" + name + "'");
             }
-            return new MemorySource("disk", bytes);
+            return new OverlaySource(new MemorySource("disk", bytes), SIZE) {
+              @Override
+              public long nextReplaced(long block) {
+                hang.acquireUninterruptibly();
+                hang.release();
+                return Long.MAX_VALUE;
+              }
+
+              @Override
+              protected void readReplaced(long block, int from, byte[] to, int at, int length) {}
+            };
           }
         };
     return NbdServer.start(listener, exports, null, _ -> {});
@@ -59,6 +76,43 @@ class RemoteDiskTest {
         disk) {
       disk.read(1 << 20, read, 1 << 20, SIZE - (1 << 20));
       assertThat(read).isEqualTo(bytes);
+    }
+  }
+
+  @Test
+  void aSnapshotIsNotConnectedAgain(@TempDir Path directory) throws IOException {
+    ListenAddress at = ListenAddress.ofSocket(directory.resolve("socket"));
+    RemoteDisk disk;
+    try (ServerSocketChannel listener = at.bind();
+        NbdServer _ = serve(listener)) {
+      disk = RemoteDisk.openSnapshot(NbdAddress.parse(address("disk", directory)), null);
+    }
+    at.remove();
+    try (ServerSocketChannel listener = at.bind();
+        NbdServer _ = serve(listener);
+        disk) {
+      assertThatThrownBy(() -> disk.read(0, 1)).hasMessageContaining("is gone");
+    }
+  }
+
+  @Test
+  void aSilentServerIsAnError(@TempDir Path directory) throws IOException {
+    NbdAddress address = NbdAddress.parse(address("disk", directory));
+    Patience little = new Patience(Duration.ofSeconds(1), Duration.ofMillis(1));
+    try (ServerSocketChannel listener =
+        ListenAddress.ofSocket(directory.resolve("socket")).bind()) {
+      assertThatThrownBy(() -> RemoteDisk.open(address, null, little))
+          .hasMessageContaining("no answer for 1 s");
+      try (NbdServer _ = serve(listener);
+          RemoteDisk disk = RemoteDisk.open(address, null, little)) {
+        hang.acquireUninterruptibly();
+        try {
+          assertThatThrownBy(() -> disk.read(0, 1))
+              .hasMessageContainingAll("is gone", "no answer for 1 s");
+        } finally {
+          hang.release();
+        }
+      }
     }
   }
 

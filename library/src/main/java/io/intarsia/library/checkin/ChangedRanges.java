@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.RangeList;
 import java.io.IOException;
 
 /**
@@ -13,4 +14,23 @@ public interface ChangedRanges {
 
   /** The first offset at or after {@code offset} that is the same, or the size of the disk. */
   long nextSame(long offset) throws IOException;
+
+  /**
+   * The ranges of a list.
+   *
+   * @param changed not changed afterwards
+   */
+  static ChangedRanges of(RangeList changed, long diskBytes) {
+    return new ChangedRanges() {
+      @Override
+      public long nextChanged(long offset) {
+        return changed.next(offset, diskBytes);
+      }
+
+      @Override
+      public long nextSame(long offset) {
+        return Math.min(diskBytes, changed.nextOutside(offset));
+      }
+    };
+  }
 }

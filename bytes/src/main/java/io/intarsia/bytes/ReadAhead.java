@@ -1,0 +1,119 @@
+package io.intarsia.bytes;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/**
+ * Reads bytes for which each request takes long, such as those of another machine. It asks for
+ * whole blocks and keeps the last ones. The longer reading goes on in order, the further it asks
+ * ahead. Thread-safe.
+ */
+public final class ReadAhead {
+  /** Bytes that one request asks for at most. */
+  public static final int MAX_REQUEST = 1 << 20;
+
+  private static final int BLOCK = 64 << 10;
+
+  // in blocks
+  private static final int REQUEST = MAX_REQUEST / BLOCK;
+  private static final int IN_ORDER = 4;
+  private static final int AHEAD = 8 * REQUEST;
+  private static final int KEPT = 3 * AHEAD;
+
+  private final long size;
+  private final Requests requests;
+  private final RecentlyUsed<Long, Future<byte[]>> blocks = new RecentlyUsed<>(KEPT);
+
+  /** Begins requests, and does not wait for them. */
+  @FunctionalInterface
+  public interface Requests {
+    /** Asks for exactly these bytes. They begin at a multiple of 64 KiB. */
+    CompletableFuture<byte[]> ask(long offset, int length);
+  }
+
+  /**
+   * @param size bytes that there are
+   */
+  public ReadAhead(long size, Requests requests) {
+    this.size = size;
+    this.requests = requests;
+  }
+
+  /** Reads bytes that lie below the size. */
+  public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    long end = offset + length;
+    for (long pos = offset; pos < end; ) {
+      long to = Math.min(end, pos + (long) AHEAD * BLOCK);
+      for (Future<byte[]> answer : ask(pos / BLOCK, Math.ceilDiv(to, BLOCK))) {
+        int count = (int) Math.min(to - pos, BLOCK - pos % BLOCK);
+        int at = targetOffset + (int) (pos - offset);
+        System.arraycopy(await(answer), (int) (pos % BLOCK), target, at, count);
+        pos += count;
+      }
+    }
+  }
+
+  /** The answer for each of these blocks. */
+  private synchronized List<Future<byte[]>> ask(long first, long end) {
+    List<Future<byte[]>> answers = new ArrayList<>();
+    long last = Math.min(Math.ceilDiv(size, BLOCK), endAhead(first, end));
+    for (long block = first; block < last; block++) {
+      Future<byte[]> answer = blocks.known(block);
+      if (answer == null || answer.state() == Future.State.FAILED) {
+        answer = request(block, Math.min(last, block - block % REQUEST + REQUEST));
+      }
+      if (block < end) {
+        answers.add(answer);
+      }
+    }
+    return answers;
+  }
+
+  /** Goes as far ahead as the blocks before these are here without a gap. */
+  private long endAhead(long first, long end) {
+    int behind = 0;
+    while (behind < AHEAD && blocks.known(first - 1 - behind) != null) {
+      behind++;
+    }
+    return behind < IN_ORDER ? end : Math.ceilDiv(end + behind, REQUEST) * REQUEST;
+  }
+
+  /** Asks for a block, and for the missing ones that follow it. */
+  private Future<byte[]> request(long first, long limit) {
+    long end = first + 1;
+    while (end < limit && blocks.known(end) == null) {
+      end++;
+    }
+    int length = (int) (Math.min(size, end * BLOCK) - first * BLOCK);
+    CompletableFuture<byte[]> all = requests.ask(first * BLOCK, length);
+    for (int at = BLOCK; at < length; at += BLOCK) {
+      blocks.put(first + at / BLOCK, block(all, at));
+    }
+    Future<byte[]> answer = block(all, 0);
+    blocks.put(first, answer);
+    return answer;
+  }
+
+  /** A copy, so that a block that stays keeps no others in memory. */
+  private static Future<byte[]> block(CompletableFuture<byte[]> all, int at) {
+    return all.thenApply(
+        bytes -> Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + BLOCK)));
+  }
+
+  private static byte[] await(Future<byte[]> answer) throws IOException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+}

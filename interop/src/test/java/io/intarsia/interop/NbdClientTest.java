@@ -1,0 +1,153 @@
+package io.intarsia.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.nbd.NbdAddress;
+import io.intarsia.nbd.RemoteDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Disks that the servers of QEMU and nbdkit export, and this program's own. */
+class NbdClientTest {
+  private static final int CLUSTER = 64 << 10;
+  private static final String NBDKIT = "nbdkit -U socket -P pid ";
+
+  @TempDir static Path shared = Path.of("");
+  private static Path disk = Path.of("");
+  private static Cli cli = Cli.at(Path.of(""));
+  private static String id = "";
+
+  @TempDir Path directory = Path.of("");
+
+  @BeforeAll
+  static void storeTheFile() throws IOException {
+    Path tree = Images.tree(shared.resolve("tree"), 5);
+    disk = Images.ext(shared.resolve("disk.raw"), "-t ext4", tree, "40M");
+    cli = Cli.create(shared.resolve("store"));
+    id = cli.json("checkin", disk, "disk").get("id").asString();
+  }
+
+  /** Runs a command that leaves a server behind. nbdkit writes its number only after that. */
+  private void serve(String command) {
+    Tool.script(
+        directory, "disk='" + disk + "'; " + command + "; until [ -s pid ]; do sleep 0.02; done");
+  }
+
+  @AfterEach
+  void killServer() throws IOException {
+    Path pid = directory.resolve("pid");
+    if (Files.exists(pid)) {
+      ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))
+          .ifPresent(ProcessHandle::destroyForcibly);
+      Files.delete(pid);
+      Files.deleteIfExists(directory.resolve("socket"));
+    }
+  }
+
+  /** Without a path, as nbdkit writes them. */
+  private String uri() {
+    return "nbd+unix://?socket=" + directory.resolve("socket");
+  }
+
+  /** The store is new, so that all is read and nothing is recognised. */
+  private void assertSameVersion(String uri) {
+    Cli other = Cli.create(directory.resolve("store"));
+    assertThat(other.json("checkin", uri, "disk").get("id").asString()).isEqualTo(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "qemu-nbd --fork --pid-file=$PWD/pid -t -r -f raw -k $PWD/socket $disk",
+        NBDKIT + "memory 40M; nbdcopy $disk 'nbd+unix://?socket=socket'",
+        NBDKIT + "--no-sr file $disk",
+        NBDKIT + "--filter=limit --filter=delay file $disk limit=1 rdelay=5ms delay-extents=5ms",
+        NBDKIT + "--filter=error file $disk error-pread-rate=10% error-extents-rate=10%",
+        NBDKIT
+            + "--filter=blocksize-policy file $disk blocksize-error-policy=error"
+            + " blocksize-minimum=64K blocksize-preferred=64K blocksize-maximum=192K"
+      })
+  void anExportIsTheSameVersionAsItsFile(String server) {
+    serve(server);
+    assertSameVersion(uri());
+  }
+
+  @Test
+  void soIsAnExportOfThisProgram() throws InterruptedException {
+    try (Served served = new Served(cli.store(), "--listen", "unix:" + directory + "/socket")) {
+      assertSameVersion(served.uri("disk"));
+    }
+  }
+
+  @Test
+  void aKilledServerIsReadOnWhenItIsBack() throws IOException {
+    serve(NBDKIT + "file $disk");
+    try (RemoteDisk remote = RemoteDisk.open(NbdAddress.parse(uri()))) {
+      assertThat(remote.read(0, 4096)).hasSize(4096);
+      killServer();
+      serve(NBDKIT + "file $disk");
+      assertThat(Arrays.mismatch(remote.read(0, 40 << 20), Files.readAllBytes(disk))).isNegative();
+    }
+  }
+
+  @Test
+  void aDiskThatCannotBeReadMakesNoVersion() {
+    serve(NBDKIT + "--filter=error file $disk error-pread-rate=100%");
+    cli.refused("cannot read the disk", "checkin", uri(), "broken");
+    cli.refused("broken", "show", "broken");
+  }
+
+  /** Of 6 GiB. Every fifth cluster is discarded, which is a change that needs no bytes. */
+  @Test
+  void ofABitmapOnlyDirtyBytesAreFetched() throws IOException {
+    Random random = Sample.random(38);
+    TreeSet<Long> dirty = new TreeSet<>();
+    random.longs(200, 1, (6L << 30) / CLUSTER).forEach(each -> dirty.add(each * CLUSTER));
+    Path image = directory.resolve("disk.qcow2");
+    Tool.run("qemu-img", "create", "-f", "qcow2", "-b", disk, "-F", "raw", image, "6G");
+    Tool.run("qemu-img", "bitmap", "--add", image, "since");
+    List<Object> writes = new ArrayList<>(List.of("qemu-io", "-t", "unsafe", image));
+    for (long at : dirty) {
+      String what = pattern(at) == 0 ? "-z" : "-P " + pattern(at);
+      writes.addAll(List.of("-c", "write " + what + " " + at + " " + CLUSTER));
+    }
+    Tool.run(writes.toArray());
+    serve("qemu-nbd --fork --pid-file=$PWD/pid -t -r -B since -k $PWD/socket disk.qcow2");
+    NbdAddress address = NbdAddress.parse(uri());
+    assertThatThrownBy(() -> RemoteDisk.openSnapshot(address, "other"))
+        .hasMessageContaining("no bitmap 'other'");
+    try (RemoteDisk remote = RemoteDisk.openSnapshot(address, "since")) {
+      ChangedRanges changes = remote.changes();
+      List<Long> found = new ArrayList<>();
+      byte[] expected = new byte[CLUSTER];
+      for (long at = changes.nextChanged(0); at < remote.size(); ) {
+        found.add(at);
+        Arrays.fill(expected, pattern(at));
+        assertThat(remote.read(at, CLUSTER)).isEqualTo(expected);
+        at = changes.nextChanged(at + CLUSTER);
+      }
+      assertThat(found).containsExactlyElementsOf(dirty);
+      assertThat(remote.readBytes())
+          .isEqualTo(CLUSTER * dirty.stream().filter(at -> pattern(at) != 0).count());
+      assertThatThrownBy(() -> remote.read(0, 1)).hasMessageContaining("not in the bitmap");
+    }
+  }
+
+  private static byte pattern(long offset) {
+    return (byte) (offset / CLUSTER % 5);
+  }
+}

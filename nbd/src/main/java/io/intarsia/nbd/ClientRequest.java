@@ -1,0 +1,147 @@
+package io.intarsia.nbd;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+
+/** A request of the client that is under way. One thread takes the replies, another one waits. */
+final class ClientRequest {
+  private static final int MAX_EXTENTS = 1 << 16;
+  private static final int MAX_CONTEXTS = 2;
+
+  /** An error chunk has its number and the length of its text before that text. */
+  private static final int ERROR_HEAD = 6;
+
+  private final long offset;
+  private final int length;
+  private final byte @Nullable [] target;
+  private final int targetOffset;
+  private final Map<Integer, List<Extent>> extents = new HashMap<>();
+  private final CountDownLatch done = new CountDownLatch(1);
+  private long received;
+  private @Nullable IOException problem;
+
+  /** A range of the disk, and the flags that a context has for it. */
+  record Extent(long start, long end, int flags) {}
+
+  /**
+   * @param target takes the bytes; null where extents are asked for
+   */
+  ClientRequest(long offset, int length, byte @Nullable [] target, int targetOffset) {
+    this.offset = offset;
+    this.length = length;
+    this.target = target;
+    this.targetOffset = targetOffset;
+  }
+
+  long offset() {
+    return offset;
+  }
+
+  int length() {
+    return length;
+  }
+
+  /** By the numbers of their contexts. */
+  Map<Integer, List<Extent>> extents() {
+    return extents;
+  }
+
+  void takeSimple(DataInputStream in, int error) throws IOException {
+    if (error != 0) {
+      takeError(error, "");
+    } else if (target != null) {
+      in.readFully(target, position(offset, length), length);
+    }
+  }
+
+  void takeChunk(DataInputStream in, int type, int bytes) throws IOException {
+    if (type == Protocol.REPLY_OFFSET_DATA && target != null && bytes > Long.BYTES) {
+      in.readFully(target, position(in.readLong(), bytes - Long.BYTES), bytes - Long.BYTES);
+    } else if (type == Protocol.REPLY_OFFSET_HOLE && target != null && bytes == 12) {
+      long start = in.readLong();
+      int count = in.readInt();
+      int at = position(start, count);
+      Arrays.fill(target, at, at + count, (byte) 0);
+    } else if (type == Protocol.REPLY_BLOCK_STATUS && target == null && bytes % 8 == 4) {
+      takeExtents(in, bytes / 8);
+    } else if ((type & 1 << 15) != 0 && bytes >= ERROR_HEAD) {
+      ByteBuffer error = ByteBuffer.wrap(ClientHandshake.message(in, bytes));
+      int text = Math.min(Short.toUnsignedInt(error.getShort(Integer.BYTES)), bytes - ERROR_HEAD);
+      takeError(
+          error.getInt(0), new String(error.array(), ERROR_HEAD, text, StandardCharsets.UTF_8));
+    } else if (type != 0 || bytes != 0) {
+      throw new IOException("it does not keep to the protocol");
+    }
+  }
+
+  /** Where in the target these bytes belong. */
+  private int position(long start, int count) throws IOException {
+    if (start < offset || count < 0 || start - offset > length - (long) count) {
+      throw new IOException("it sent bytes that were not asked for");
+    }
+    received += count;
+    return targetOffset + (int) (start - offset);
+  }
+
+  private void takeExtents(DataInputStream in, int count) throws IOException {
+    List<Extent> list = new ArrayList<>();
+    if (extents.put(in.readInt(), list) != null || extents.size() > MAX_CONTEXTS) {
+      throw new IOException("it sent extents that were not asked for");
+    }
+    long at = offset;
+    for (int i = 0; i < count; i++) {
+      Extent extent = new Extent(at, at + Integer.toUnsignedLong(in.readInt()), in.readInt());
+      if (list.size() < MAX_EXTENTS) {
+        list.add(extent);
+      }
+      at = extent.end;
+    }
+  }
+
+  private void takeError(int error, String text) throws IOException {
+    if (error == Protocol.ESHUTDOWN) {
+      throw new IOException("it shuts down"); // and waits until its clients have left
+    }
+    String reason = text.isEmpty() ? "error " + error : text;
+    problem =
+        new LibraryException(
+            "the NBD server cannot read the disk at byte " + offset + ": " + reason);
+  }
+
+  /** Ends the wait after the last reply. */
+  void finish() throws IOException {
+    if (problem == null && target != null && received != length) {
+      throw new IOException("it sent " + received + " of " + length + " bytes");
+    }
+    done.countDown();
+  }
+
+  /** Ends the wait without an answer. */
+  void fail(IOException cause) {
+    problem = cause;
+    done.countDown();
+  }
+
+  void await() throws IOException {
+    try {
+      done.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+    if (problem != null) {
+      throw problem;
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.intarsia.nbd;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.nbd.ClientHandshake.Agreed;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** The way to an export, on which requests that fail are sent again. Thread-safe. */
+final class LastingConnection implements Closeable {
+  /** How often a request is sent that the server answers with an error. */
+  private static final int TRIES = 10;
+
+  private static final long PAUSE_MILLIS = 20;
+  private static final long RECONNECT_MILLIS = 250;
+
+  private final NbdAddress address;
+  private final Patience patience;
+  private final Agreed agreed;
+  private volatile ClientConnection connection;
+  private volatile @Nullable IOException gone;
+
+  /**
+   * How long a client waits.
+   *
+   * @param silence for a server that owes an answer and sends nothing
+   * @param restart for a new connection after one broke; zero where none is made
+   */
+  record Patience(Duration silence, Duration restart) {
+    static final Patience USUAL = new Patience(Duration.ofMinutes(2), Duration.ofMinutes(1));
+    static final Patience ONE_CONNECTION = new Patience(USUAL.silence, Duration.ZERO);
+  }
+
+  /** A request, and the wait for its answer. */
+  @FunctionalInterface
+  interface Question<T> {
+    T ask(ClientConnection connection) throws IOException;
+  }
+
+  /**
+   * Connects.
+   *
+   * @param bitmap see {@link ClientHandshake#choose}; only with one connection
+   * @throws LibraryException if the server cannot be reached, or refuses the export
+   */
+  LastingConnection(NbdAddress address, @Nullable String bitmap, Patience patience)
+      throws IOException {
+    this.address = address;
+    this.patience = patience;
+    try {
+      this.connection = ClientConnection.open(address, bitmap, patience.silence);
+    } catch (LibraryException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new LibraryException(
+          "no NBD server can be reached at " + address.server() + ": " + reason(e), e);
+    }
+    this.agreed = connection.agreed();
+  }
+
+  /** What the server said at first. */
+  Agreed agreed() {
+    return agreed;
+  }
+
+  /** Asks until there is an answer, or patience ends. */
+  <T> T answer(Question<T> question) throws IOException {
+    int errors = 0;
+    Long brokenSince = null;
+    while (true) {
+      ClientConnection open = connection;
+      try {
+        return question.ask(open);
+      } catch (InterruptedIOException e) {
+        throw e;
+      } catch (LibraryException e) {
+        if (++errors == TRIES) {
+          throw e;
+        }
+        pause(errors * PAUSE_MILLIS);
+      } catch (IOException e) {
+        brokenSince = brokenSince == null ? System.nanoTime() : brokenSince;
+        replace(open, e, brokenSince);
+      }
+    }
+  }
+
+  /** Makes a new connection, unless another thread did. The first failure is final for all. */
+  private synchronized void replace(ClientConnection broken, IOException cause, long sinceNanos)
+      throws IOException {
+    IOException problem = cause;
+    while (gone == null && connection == broken) {
+      if (System.nanoTime() - sinceNanos >= patience.restart.toNanos()) {
+        gone =
+            new LibraryException(
+                "the NBD server at " + address.server() + " is gone: " + reason(problem), problem);
+        break;
+      }
+      pause(RECONNECT_MILLIS);
+      try {
+        connection = connectAgain();
+      } catch (LibraryException e) {
+        gone = e;
+      } catch (IOException e) {
+        problem = e;
+      }
+    }
+    IOException end = gone;
+    if (end != null) {
+      connection.close();
+      throw end;
+    }
+  }
+
+  private ClientConnection connectAgain() throws IOException {
+    ClientConnection again = ClientConnection.open(address, null, patience.silence);
+    long size = again.agreed().size();
+    if (size != agreed.size()) {
+      again.close();
+      throw new LibraryException(
+          "the disk at " + address.server() + " had " + agreed.size() + " bytes, and has " + size);
+    }
+    return again;
+  }
+
+  private static String reason(IOException e) {
+    return e.getMessage() == null ? "it closed the connection" : e.getMessage();
+  }
+
+  private static void pause(long millis) throws InterruptedIOException {
+    try {
+      Thread.sleep(millis);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    gone = new ClosedChannelException();
+    connection.close();
+  }
+}

@@ -1,0 +1,92 @@
+package io.intarsia.nbd;
+
+import io.intarsia.bytes.CoarseRanges;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.nbd.ClientHandshake.Agreed;
+import io.intarsia.nbd.ClientRequest.Extent;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an NBD server tells of a whole disk. A disk in too many pieces gets coarser ranges.
+ *
+ * @param data what may be other than zeros
+ * @param dirty what the bitmap marks; all without one
+ */
+record RemoteMap(RangeList data, RangeList dirty) {
+  private static final int MAX_RANGES = 1 << 19;
+  private static final int STEP_BYTES = 1 << 30;
+  private static final long MAX_DISK_BYTES = 1L << 50;
+
+  /** The flag of {@code base:allocation} for zeros. */
+  private static final int ZERO = 2;
+
+  /** The flag of {@code qemu:dirty-bitmap}. */
+  private static final int DIRTY = 1;
+
+  /** Asks the server. */
+  static RemoteMap of(LastingConnection server) throws IOException {
+    long size = server.agreed().size();
+    if (size > MAX_DISK_BYTES) {
+      throw new LibraryException("the disk has " + size + " bytes; disks of up to 1 PiB are read");
+    }
+    CoarseRanges data = new CoarseRanges(MAX_RANGES);
+    CoarseRanges dirty = new CoarseRanges(MAX_RANGES);
+    for (long pos = 0; pos < size; ) {
+      long from = pos;
+      Step step = server.answer(connection -> Step.at(connection, from));
+      pos = Math.min(size, Math.min(step.holes.getLast().end(), step.dirty.getLast().end()));
+      if (pos <= from) {
+        throw new LibraryException("the NBD server tells nothing of the disk at byte " + from);
+      }
+      add(step.holes, from, pos, ZERO, 0, data);
+      add(step.dirty, from, pos, DIRTY, DIRTY, dirty);
+    }
+    return new RemoteMap(data.list(), dirty.list());
+  }
+
+  /** Adds what lies in {@code [from, to)} and has this value of a flag. */
+  private static void add(
+      List<Extent> extents, long from, long to, int flag, int value, CoarseRanges ranges) {
+    for (Extent extent : extents) {
+      long start = Math.max(from, extent.start());
+      long end = Math.min(to, extent.end());
+      if (start < end && (extent.flags() & flag) == value) {
+        ranges.add(start, end);
+      }
+    }
+  }
+
+  /** The answer to one request. Each list has an extent, and they may end at different places. */
+  private record Step(List<Extent> holes, List<Extent> dirty) {
+    static Step at(ClientConnection connection, long offset) throws IOException {
+      Agreed agreed = connection.agreed();
+      long start = offset - offset % agreed.smallest();
+      Map<Integer, List<Extent>> told =
+          agreed.holes() == null && agreed.dirty() == null
+              ? Map.of()
+              : connection.extents(start, (int) Math.min(STEP_BYTES, agreed.size() - start));
+      Extent unknown = new Extent(start, agreed.size(), DIRTY);
+      return new Step(of(told, agreed.holes(), unknown), of(told, agreed.dirty(), unknown));
+    }
+
+    private static List<Extent> of(
+        Map<Integer, List<Extent>> told, @Nullable Integer context, Extent unknown)
+        throws LibraryException {
+      List<Extent> extents = context == null ? List.of(unknown) : told.get(context);
+      if (extents == null || extents.isEmpty()) {
+        throw new LibraryException(
+            "the NBD server tells nothing of the disk at byte " + unknown.start());
+      }
+      return extents;
+    }
+  }
+
+  /** What has to be fetched: the dirty bytes that may be other than zeros. */
+  RangeList wanted() {
+    return dirty.without(dirty.without(data));
+  }
+}

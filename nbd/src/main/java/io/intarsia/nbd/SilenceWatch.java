@@ -1,0 +1,79 @@
+package io.intarsia.nbd;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.Channel;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Closes the connection to a server that owes an answer and sends none for too long. */
+final class SilenceWatch implements Closeable {
+  private static final int LOOKS = 20;
+
+  private final Channel channel;
+  private final Duration silence;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile BooleanSupplier owes = () -> true;
+  private volatile boolean isHeard;
+  private volatile boolean wasSilent;
+
+  private SilenceWatch(Channel channel, Duration silence) {
+    this.channel = channel;
+    this.silence = silence;
+  }
+
+  /** Begins to watch a server, which owes an answer from the start. */
+  static SilenceWatch start(Channel channel, Duration silence) {
+    SilenceWatch watch = new SilenceWatch(channel, silence);
+    Thread.ofVirtual().name("nbd-silence").start(watch::run);
+    return watch;
+  }
+
+  /** From here on, the server owes an answer only while this holds. */
+  void owesWhile(BooleanSupplier condition) {
+    owes = condition;
+    heard();
+  }
+
+  /** Says that the server has sent something. */
+  void heard() {
+    isHeard = true;
+  }
+
+  /** Counts looks and not the time, so that a stopped process does not blame the server. */
+  private void run() {
+    try {
+      int silentLooks = 0;
+      while (!closed.await(silence.toNanos() / LOOKS, TimeUnit.NANOSECONDS)) {
+        silentLooks = isHeard || !owes.getAsBoolean() ? 0 : silentLooks + 1;
+        isHeard = false;
+        if (silentLooks > LOOKS) {
+          wasSilent = true;
+          close();
+        }
+      }
+    } catch (InterruptedException e) {
+      close();
+    }
+  }
+
+  /** The silence if that closed the connection, else the failure itself. */
+  IOException explain(IOException failure) {
+    return wasSilent
+        ? new IOException("it sent no answer for " + silence.toSeconds() + " s", failure)
+        : failure;
+  }
+
+  /** Closes the connection. */
+  @Override
+  public void close() {
+    closed.countDown();
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // nothing is written to the disk, so nothing is lost
+    }
+  }
+}
