@@ -16,6 +16,8 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -353,6 +355,30 @@ class OperationRightsTest {
         READER,
         "Library.checkIn(ChangedDisk,CheckInRequest,Progress)",
         user -> user.library.checkIn(changed(id()), request(null, "own" + ++made), SILENT));
+  }
+
+  private void backupLines() {
+    BackupAttempt attempt =
+        new BackupAttempt("vm", "00000000-0000-0000-0000-000000000001", "host", "secret", 1, null);
+    of(STRANGER, "Library.backups()", user -> {});
+    of(STRANGER, "BackupRecords.storeId()", user -> user.library.backups().storeId());
+    of(
+        WRITER,
+        "BackupRecords.report(BackupAttempt)",
+        user -> user.library.backups().report(attempt));
+    lists(
+        "BackupRecords.list()",
+        user -> {
+          administrator.backups().report(attempt);
+          return user.library.backups().list();
+        });
+    of(
+        OWNER,
+        "BackupRecords.forget(String)",
+        user -> {
+          administrator.backups().report(attempt);
+          user.library.backups().forget("vm");
+        });
   }
 
   private void transferLines() {
@@ -821,6 +847,7 @@ class OperationRightsTest {
     readingLines();
     diskLines();
     transferLines();
+    backupLines();
     changingLines();
     storeLines();
     liveLines();
@@ -860,7 +887,8 @@ class OperationRightsTest {
   void everyOperationHasALine() {
     Set<String> operations = new TreeSet<>();
     for (Class<?> service :
-        List.of(Library.class, LiveImages.class, Accounts.class, Transfer.class)) {
+        List.of(
+            Library.class, LiveImages.class, Accounts.class, Transfer.class, BackupRecords.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
           .filter(method -> !Modifier.isStatic(method.getModifiers()))
@@ -974,6 +1002,7 @@ class OperationRightsTest {
             "Library.checkIn(CheckInRequest,Progress)",
             "Library.checkIn(GivenImage,CheckInRequest,Progress)",
             "Library.checkIn(ChangedDisk,CheckInRequest,Progress)",
+            "BackupRecords.report(BackupAttempt)",
             "Transfer.finish(SentVersion,List,String,Progress)");
   }
 

@@ -4,6 +4,8 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
+import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckIn;
@@ -224,6 +226,11 @@ final class LocalLibrary implements Library {
   @Override
   public LiveRecords liveRecords() {
     return new StoredLiveRecords(workspaces);
+  }
+
+  @Override
+  public BackupRecords backups() {
+    return new StoredBackups(workspaces);
   }
 
   @Override

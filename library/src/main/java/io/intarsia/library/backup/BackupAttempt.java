@@ -18,4 +18,25 @@ public record BackupAttempt(
     String host,
     String image,
     @Nullable Integer version,
-    @Nullable String error) {}
+    @Nullable String error) {
+
+  private static final int MAX_NAME_LENGTH = 255;
+  private static final int MAX_ERROR_LENGTH = 1000;
+
+  /** Each text becomes one line. Names are cut after 255 characters, the error after 1,000. */
+  public BackupAttempt {
+    vm = line(vm, MAX_NAME_LENGTH);
+    uuid = line(uuid, MAX_NAME_LENGTH);
+    host = line(host, MAX_NAME_LENGTH);
+    image = line(image, MAX_NAME_LENGTH);
+    error = error == null ? null : line(error, MAX_ERROR_LENGTH);
+  }
+
+  private static String line(String text, int maxLength) {
+    StringBuilder line = new StringBuilder();
+    text.codePoints()
+        .limit(maxLength)
+        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
+    return line.toString();
+  }
+}

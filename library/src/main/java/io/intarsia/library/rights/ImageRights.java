@@ -272,13 +272,13 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before a version is added.
+   * Asks for the right to add versions, whether the image is locked or not.
    *
    * @param name of the image
    * @param image null for one that is new
-   * @throws LibraryException if the image takes no new versions from this user
+   * @throws LibraryException if the user lacks the right
    */
-  public void requireCheckIn(String name, @Nullable Image image) throws LibraryException {
+  public void requireAdding(String name, @Nullable Image image) throws LibraryException {
     if (!principal.atMost().allowsVersions(name)) {
       throw beyondToken("it may not write to an image '" + name + "'");
     }
@@ -290,6 +290,20 @@ public record ImageRights(Principal principal) {
     }
     if (!isGiven(AccessRight.WRITE, image.owner(), image.details())) {
       throw lacking(AccessRight.WRITE, image);
+    }
+  }
+
+  /**
+   * Asked before a version is added.
+   *
+   * @param name of the image
+   * @param image null for one that is new
+   * @throws LibraryException if the image takes no new versions from this user
+   */
+  public void requireCheckIn(String name, @Nullable Image image) throws LibraryException {
+    requireAdding(name, image);
+    if (image == null) {
+      return;
     }
     ImageLock lock = image.details().lock();
     if (lock == null || !lock.holderMayCommit() || !lock.holder().equals(principal.name())) {

@@ -104,16 +104,36 @@ public final class ServiceFiles {
 
   /** The same within a call. */
   public static void change(Workspace workspace, String name, Change change) throws IOException {
+    change(workspace, name, change, false);
+  }
+
+  /** The same of a text that can be done without: a damaged one counts as none. */
+  public static void changeOrBeginAnew(Workspace workspace, String name, Change change)
+      throws IOException {
+    change(workspace, name, change, true);
+  }
+
+  private static void change(Workspace workspace, String name, Change change, boolean isLosable)
+      throws IOException {
     Store store = workspace.store();
     store.requireWritable();
     BlobStore blobs = store.parts().blobs();
     try (var _ = store.parts().coordination().lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(blobs, key(name));
-      String before = read(blobs, key(name));
-      String after = change.apply(before);
-      if (after != null || before != null) {
-        replacement.with(after == null ? null : encode(name, after));
+      String after;
+      try {
+        String before = read(blobs, key(name));
+        after = change.apply(before);
+        if (after == null && before == null) {
+          return;
+        }
+      } catch (DamagedException e) {
+        if (!isLosable) {
+          throw e;
+        }
+        after = change.apply(null);
       }
+      replacement.with(after == null ? null : encode(name, after));
     }
   }
 

@@ -2,6 +2,7 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -83,8 +84,8 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == AccountService.Provider.class) {
       return service(AccountService.class);
     }
-    if (method.getReturnType() == Transfer.class) {
-      return service(Transfer.class);
+    if (method.getReturnType() == Transfer.class || method.getReturnType() == BackupRecords.class) {
+      return service(method.getReturnType());
     }
     if (method.getName().equals("close")) {
       connections.close();

@@ -1,6 +1,8 @@
 package io.intarsia.remote.protocol;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -34,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that a server takes, and no others. A line makes a method of {@link Library}, {@link
- * LiveService}, {@link Transfer} or {@link AccountService} one of them: what its parameters and
- * results are follows from their types.
+ * LiveService}, {@link Transfer}, {@link BackupRecords} or {@link AccountService} one of them: what
+ * its parameters and results are follows from their types.
  */
 public final class Operations {
   private static final List<Operation> ALL =
@@ -128,6 +130,10 @@ public final class Operations {
               String.class,
               Progress.class),
           transfer("transfer-adopt", "adopt", MirroredImage.class, boolean.class),
+          backups("backups", "list"),
+          backups("backup-store-id", "storeId"),
+          backups("backup-report", "report", BackupAttempt.class),
+          backups("backup-forget", "forget", String.class),
           accounts("users", "accounts"),
           accounts("user-add", "addAccount", Account.class, String.class),
           accounts("user-change", "changeAccount", Account.class),
@@ -159,6 +165,10 @@ public final class Operations {
 
   private static Operation transfer(String name, String method, Class<?>... parameters) {
     return Operation.of(Transfer.class, name, method, parameters);
+  }
+
+  private static Operation backups(String name, String method, Class<?>... parameters) {
+    return Operation.of(BackupRecords.class, name, method, parameters);
   }
 
   private static Operation accounts(String name, String method, Class<?>... parameters) {

@@ -3,6 +3,7 @@ package io.intarsia.remote.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.transfer.Transfer;
@@ -36,6 +37,7 @@ class OperationsTest {
           "liveRecords",
           "openTrees",
           "transfer", // a service of its own
+          "backups", // a service of its own
           "deploy",
           "scan",
           "changeSettings",
@@ -80,7 +82,12 @@ class OperationsTest {
   void noMethodIsForgotten() {
     Set<String> forgotten = new TreeSet<>();
     for (Class<?> service :
-        List.of(Library.class, LiveService.class, Transfer.class, AccountService.class)) {
+        List.of(
+            Library.class,
+            LiveService.class,
+            Transfer.class,
+            BackupRecords.class,
+            AccountService.class)) {
       for (Method method : service.getDeclaredMethods()) {
         boolean isDecided =
             method.isSynthetic()

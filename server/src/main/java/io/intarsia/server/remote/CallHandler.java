@@ -1,6 +1,7 @@
 package io.intarsia.server.remote;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
@@ -128,6 +129,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       }
     } else if (service == Transfer.class) {
       call.run(library.transfer(), library);
+    } else if (service == BackupRecords.class) {
+      call.run(library.backups(), library);
     } else if (service == AccountService.class) {
       try (AccountService accounts = Accounts.of(library)) {
         call.run(accounts, library);

@@ -47,6 +47,7 @@ final class Reencryption {
         all("index/");
         try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
           all("records/");
+          all("service/");
           one(Condemned.KEY);
           one(SETTINGS);
           one(VERIFIED);

@@ -1,0 +1,77 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.backup.BackupStatus.BackupError;
+import io.intarsia.library.manifest.Texts;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the store keeps of the backups of one VM. Specified in docs/formats/service.md.
+ *
+ * @param image its name at the latest try
+ * @param imageId follows the image when that is renamed; 0 if there was none at the latest try
+ * @param reporter the user of the latest try
+ * @param made the latest backups, the newest first
+ */
+record BackupEntry(
+    String uuid,
+    String vm,
+    String host,
+    String image,
+    long imageId,
+    String reporter,
+    Instant tried,
+    boolean failed,
+    @Nullable BackupError error,
+    List<Made> made) {
+
+  /**
+   * Where the newest backup is removed or damaged, an earlier one of these is the last good one.
+   */
+  static final int MAX_MADE = 8;
+
+  /** A backup, and when it was reported. */
+  record Made(VersionId version, Instant time) {}
+
+  void write(BodyWriter body) {
+    List.of(uuid, vm, host, image, reporter).forEach(text -> Texts.write(body, text));
+    body.varint(imageId).varint(tried.getEpochSecond()).u8(failed ? 1 : 0);
+    Texts.writeOptional(body, error == null ? null : error.text());
+    if (error != null) {
+      body.varint(error.time().getEpochSecond());
+    }
+    body.varint(made.size());
+    for (Made each : made) {
+      body.varint(each.version.imageId()).varint(each.version.number());
+      body.varint(each.time.getEpochSecond());
+    }
+  }
+
+  static BackupEntry read(BodyReader body) throws InvalidObjectException {
+    String uuid = Texts.read(body);
+    String vm = Texts.read(body);
+    String host = Texts.read(body);
+    String image = Texts.read(body);
+    String reporter = Texts.read(body);
+    long imageId = body.varint();
+    Instant tried = time(body);
+    boolean failed = body.u8() != 0;
+    String text = Texts.readOptional(body);
+    BackupError error = text == null ? null : new BackupError(time(body), text);
+    List<Made> made = new ArrayList<>();
+    for (int left = body.count(MAX_MADE, 3); left > 0; left--) {
+      made.add(new Made(new VersionId(body.varint(), body.varint()), time(body)));
+    }
+    return new BackupEntry(uuid, vm, host, image, imageId, reporter, tried, failed, error, made);
+  }
+
+  private static Instant time(BodyReader body) throws InvalidObjectException {
+    return Instant.ofEpochSecond(body.varint(Instant.MAX.getEpochSecond()));
+  }
+}

@@ -1,0 +1,218 @@
+package io.intarsia.library.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.store.StoreOptions;
+import io.intarsia.store.crypt.Secret;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoredBackupsTest {
+  private static final String WEB = new UUID(0, 1).toString();
+
+  @TempDir Path directory = Path.of("");
+  private int made;
+
+  private Library create() throws IOException {
+    return Libraries.create(directory.resolve("store"), 1 << 16);
+  }
+
+  private static Library user(Library library, String name) {
+    return Libraries.forUser(library, new Principal(name, Set.of(), false));
+  }
+
+  private void backUp(Library library, String image) throws IOException {
+    byte[] disk = new byte[8192];
+    new Random(++made).nextBytes(disk);
+    Path file = Files.write(directory.resolve("disk"), disk);
+    CheckInRequest request =
+        new CheckInRequest(
+            file, image, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false);
+    int version = library.checkIn(request, Progress.none()).version();
+    library.backups().report(new BackupAttempt(image, WEB, "host" + made, image, version, null));
+  }
+
+  private static void fail(Library library, String uuid, String image, String error)
+      throws IOException {
+    library.backups().report(new BackupAttempt(image, uuid, "host", image, null, error));
+  }
+
+  private static BackupStatus only(Library library) throws IOException {
+    List<BackupStatus> list = library.backups().list();
+    assertThat(list).hasSize(1);
+    return list.getFirst();
+  }
+
+  private static String good(Library library) throws IOException {
+    GoodBackup good = only(library).lastGood();
+    return good == null ? "none" : good.image() + "@" + good.version();
+  }
+
+  private List<Path> files(String folder) throws IOException {
+    try (Stream<Path> all = Files.walk(directory.resolve("store").resolve(folder))) {
+      return all.filter(Files::isRegularFile).toList();
+    }
+  }
+
+  @Test
+  void aVmKeepsOneEntryThroughFailuresMovesAndNewNames() throws IOException {
+    try (Library library = create()) {
+      fail(library, WEB, "web", "no\nroom" + "!".repeat(5000));
+      assertThat(only(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.FAILED);
+      assertThat(good(library)).isEqualTo("none");
+      backUp(library, "web");
+      assertThat(only(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.GOOD);
+      assertThat(only(library).state(Instant.MAX)).isEqualTo(BackupStatus.State.OLD);
+      assertThat(only(library).lastError())
+          .extracting("text")
+          .isEqualTo("no room" + "!".repeat(993));
+      library.setLocked("web", true);
+      fail(library, WEB, "web", "locked");
+      fail(library, WEB, "www", "renamed");
+      assertThat(good(library)).isEqualTo("web@1");
+      backUp(library, "www");
+      library.rename("www", "site");
+      assertThat(only(library))
+          .extracting("vm", "host", "image")
+          .containsExactly("www", "host2", "site");
+      assertThat(good(library)).isEqualTo("site@1");
+      library.backups().forget("www");
+      assertThat(library.backups().list()).isEmpty();
+    }
+  }
+
+  @Test
+  void aRemovedOrDamagedVersionIsNotGood() throws IOException {
+    try (Library library = create()) {
+      for (int i = 0; i < BackupEntry.MAX_MADE + 1; i++) {
+        backUp(library, "web");
+      }
+      library.remove(new ImageReference("web", 9), false);
+      library.gc(false, Progress.none());
+      library.verify(false, 100, Progress.none());
+      assertThat(good(library)).isEqualTo("web@8");
+      for (Path pack : files("packs")) {
+        Files.delete(pack);
+      }
+      library.verify(false, 100, Progress.none());
+      assertThat(only(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.MISSING);
+    }
+  }
+
+  @Test
+  void aStrangerWithTheSameUuidNeitherSeesNorReplacesAnEntry() throws IOException {
+    try (Library library = create();
+        Library anna = user(library, "anna.test");
+        Library bert = user(library, "bert.test")) {
+      fail(anna, WEB, "web", "of anna");
+      assertThat(bert.backups().list()).isEmpty();
+      backUp(anna, "web");
+      BackupStatus before = only(anna);
+      fail(bert, WEB, "other", "of bert");
+      assertThat(only(anna)).isEqualTo(before);
+      assertThat(only(bert).toString()).doesNotContain("web", "anna");
+      bert.backups().forget(WEB);
+      assertThat(only(library)).isEqualTo(before);
+      backUp(anna, "shared");
+      anna.changeAccess("shared", List.of(new AccessGrant("bert.test", AccessRight.READ)));
+      anna.remove(new ImageReference("shared", 1), false);
+      assertThat(good(anna)).isEqualTo("web@1");
+      assertThat(only(bert).toString()).doesNotContain("web", "anna");
+    }
+  }
+
+  @Test
+  void wrongReportsAndAmbiguousNamesAreRefused() throws IOException {
+    try (Library library = create()) {
+      assertThatThrownBy(() -> fail(library, "backups/00", "web", ""))
+          .hasMessageContaining("no UUID");
+      assertThatThrownBy(
+              () -> library.backups().report(new BackupAttempt("web", WEB, "host", "web", 1, null)))
+          .hasMessage("there is no version web@1");
+      fail(library, WEB, "web", "one");
+      fail(library, new UUID(0, 2).toString(), "web", "two");
+      assertThatThrownBy(() -> library.backups().forget("web")).hasMessageContaining(WEB);
+      library.backups().forget(WEB);
+      assertThat(only(library).lastError()).extracting("text").isEqualTo("two");
+    }
+  }
+
+  @Test
+  void reportsOfManyAtOnceAllCount() throws Exception {
+    try (Library library = create();
+        ExecutorService threads = Executors.newFixedThreadPool(8)) {
+      List<Callable<Boolean>> reports = new ArrayList<>();
+      for (int i = 0; i < 24; i++) {
+        String name = "user" + i + ".test";
+        reports.add(() -> {
+          try (Library user = user(library, name)) {
+            fail(user, WEB, name, "one UUID, so one file");
+            return true;
+          }
+        });
+      }
+      for (Future<Boolean> done : threads.invokeAll(reports)) {
+        assertThat(done.get()).isTrue();
+      }
+      assertThat(library.backups().list()).hasSize(24);
+    }
+  }
+
+  @Test
+  void aDamagedFileIsListedAsAFailureAndStopsNoReport() throws IOException {
+    try (Library library = create()) {
+      backUp(library, "web");
+      Path file = files("service").getFirst();
+      Files.writeString(file, "damaged");
+      assertThat(only(library).failed()).isTrue();
+      backUp(library, "web");
+      assertThat(good(library)).isEqualTo("web@2");
+      Files.writeString(file, "damaged");
+      library.backups().forget(only(library).vm());
+      assertThat(library.backups().list()).isEmpty();
+    }
+  }
+
+  @Test
+  void entriesAreEncryptedAndComeUnderANewKey() throws IOException {
+    Secret secret = Secret.of("correct horse".getBytes(StandardCharsets.UTF_8));
+    StoreOptions options = StoreOptions.ofChunkSize(1 << 16);
+    try (Library library =
+        Libraries.createEncrypted(directory.resolve("store"), options, secret).library()) {
+      backUp(library, "web");
+      Path file = files("service").getFirst();
+      byte[] before = Files.readAllBytes(file);
+      assertThat(before).asString(StandardCharsets.ISO_8859_1).doesNotStartWith("\"");
+      library.rotateKey();
+      library.reencrypt(Progress.none());
+      assertThat(Files.readAllBytes(file)).isNotEqualTo(before);
+      assertThat(good(library)).isEqualTo("web@1");
+    }
+  }
+}
