@@ -58,10 +58,13 @@ public final class WrittenText {
     return (text.startsWith(String.valueOf(MARK)) ? text.substring(1) : text).replace("\r\n", "\n");
   }
 
-  /** The same text in UTF-8, for programs that know no other; what is no text stays as it is. */
+  /**
+   * The same text in UTF-8, for programs that know no other; what is no text stays as it is. Files
+   * that were joined, such as a chain of certificates, lose all their marks.
+   */
   public static byte[] plain(byte[] bytes) {
     try {
-      return of(bytes).getBytes(StandardCharsets.UTF_8);
+      return of(bytes).replace("\n" + MARK, "\n").getBytes(StandardCharsets.UTF_8);
     } catch (CharacterCodingException e) {
       return bytes;
     }

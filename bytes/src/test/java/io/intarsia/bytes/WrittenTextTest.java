@@ -39,4 +39,10 @@ class WrittenTextTest {
       assertThat(WrittenText.plain(bytes)).isEqualTo(bytes);
     }
   }
+
+  @Test
+  void joinedFilesLoseAllTheirMarks() {
+    assertThat(WrittenText.plain("\uFEFFone\r\n\uFEFFtwo".getBytes(UTF_8)))
+        .isEqualTo("one\ntwo".getBytes(UTF_8));
+  }
 }

@@ -31,6 +31,11 @@ final class InventoryCommand extends LibraryCommand {
   private final Word<Boolean> defaultOnly =
       flag("--default-only", "Only the default version of each image.");
 
+  private final Word<Boolean> spreadsheet =
+      flag(
+          "--spreadsheet",
+          "For Excel and LibreOffice: an apostrophe stands before text that looks like a formula.");
+
   InventoryCommand(Intarsia program) {
     super(
         program,
@@ -47,7 +52,7 @@ final class InventoryCommand extends LibraryCommand {
     long packages;
     try (CsvTable versionTable =
             new CsvTable(
-                into.resolve("versions.csv"),
+                into.resolve("versions.csv"), spreadsheet.get(),
                 "image",
                 "version",
                 "is_default",
@@ -60,7 +65,7 @@ final class InventoryCommand extends LibraryCommand {
                 "hostname");
         CsvTable packageTable =
             new CsvTable(
-                into.resolve("packages.csv"),
+                into.resolve("packages.csv"), spreadsheet.get(),
                 "image",
                 "version",
                 "manager",
@@ -124,7 +129,7 @@ final class InventoryCommand extends LibraryCommand {
     program.progress().begin("writing files.csv", -1);
     try (CsvTable table =
         new CsvTable(
-            file,
+            file, spreadsheet.get(),
             "image",
             "version",
             "partition",

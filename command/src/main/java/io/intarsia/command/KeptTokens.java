@@ -36,7 +36,7 @@ final class KeptTokens {
 
   /** How to come into a server. */
   ServerAccess access(ServerAddress address) throws IOException {
-    String token = environment.getOrDefault("INTARSIA_TOKEN", "").strip();
+    String token = environment.getOrDefault("INTARSIA_TOKEN", "").replace("\uFEFF", "").strip();
     return access(
         address,
         address.socket() != null

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.WrittenText;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -42,7 +43,7 @@ final class PictureSteps {
   }
 
   void sense(Path file, Path key, int samples, Path output) throws IOException {
-    Owner owner = new Owner(of(key, () -> PictureKey.read(key)));
+    Owner owner = new Owner(of(key, () -> PictureKey.of(WrittenText.read(key))));
     Picture picture = of(file, () -> PictureReader.read(file));
     Owner.Sensed sensed = owner.sense(picture, samples);
     write(output, out -> out.write(sensed.file()));
@@ -66,7 +67,7 @@ final class PictureSteps {
     if (format == null) {
       throw program.wrongUsage("the picture's name must end in .png or .jpg");
     }
-    Owner owner = new Owner(of(key, () -> PictureKey.read(key)));
+    Owner owner = new Owner(of(key, () -> PictureKey.of(WrittenText.read(key))));
     Picture picture;
     try (InputStream samples = Files.newInputStream(file);
         InputStream solved =

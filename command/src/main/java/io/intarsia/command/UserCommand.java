@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
@@ -201,7 +202,7 @@ final class UserCommand extends LibraryCommand {
         return account;
       }
     }
-    throw new LibraryException(
+    throw new NotFoundException(
         "there is no account '" + user + "' that you may see; 'intarsia user' lists them");
   }
 

@@ -18,6 +18,7 @@ class InventoryTest {
       printf 'Package: dash\\nStatus: install ok installed\\nVersion: 0.5.12-2\\n' >a/var/lib/dpkg/status
       head -c 300000 /dev/urandom >a/both
       cp a/both b/other-name
+      ln -s '=1+1;@A1' a/link
       echo 1 >'a/=1+1, "quoted"'
       echo 1 >"$(printf 'a/two\\nlines')"
       echo 1 >"$(printf 'a/latin\\351')"
@@ -74,5 +75,14 @@ class InventoryTest {
         .contains("b@1", "293 KiB  100%  a@1");
     JsonNode systems = cli.json("similarity", "--by", "system");
     assertThat(systems.findValuesAsString("name")).contains("debian 12", "");
+  }
+
+  @Test
+  void onlySpreadsheetsGetMarksBeforeFormulas() {
+    String target = "SELECT target FROM files WHERE path = '/link' AND image = 'a'";
+    cli.good("inventory", directory.resolve("tables"));
+    assertThat(query(target)).isEqualTo("=1+1;@A1\n");
+    cli.good("inventory", "--spreadsheet", directory.resolve("tables"));
+    assertThat(query(target)).isEqualTo("'=1+1;'@A1\n");
   }
 }

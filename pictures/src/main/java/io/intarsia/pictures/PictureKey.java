@@ -1,7 +1,6 @@
 package io.intarsia.pictures;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +25,7 @@ import javax.crypto.spec.HKDFParameterSpec;
 public final class PictureKey {
   private static final String BEGINNING = "intarsia picture key 1 ";
   private static final int KEY_BYTES = 32;
-  private static final int FILE_BYTES = BEGINNING.length() + 2 * KEY_BYTES + 1;
-  private static final Pattern LINE = Pattern.compile(BEGINNING + "([0-9a-f]{64})\\s*");
+  private static final Pattern LINE = Pattern.compile(BEGINNING + "([0-9a-f]{64})");
 
   private final byte[] key;
 
@@ -57,19 +55,16 @@ public final class PictureKey {
   }
 
   /**
-   * Reads a key.
+   * The key in the text of such a file.
    *
-   * @throws PictureException if the file holds none
+   * @throws PictureException if it holds none
    */
-  public static PictureKey read(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      String text = new String(in.readNBytes(2 * FILE_BYTES), StandardCharsets.ISO_8859_1);
-      Matcher line = LINE.matcher(text);
-      if (!line.matches()) {
-        throw new PictureException("is no key of 'intarsia picture keygen'");
-      }
-      return new PictureKey(HexFormat.of().parseHex(line.group(1)));
+  public static PictureKey of(String text) throws PictureException {
+    Matcher line = LINE.matcher(text.strip());
+    if (!line.matches()) {
+      throw new PictureException("is no key of 'intarsia picture keygen'");
     }
+    return new PictureKey(HexFormat.of().parseHex(line.group(1)));
   }
 
   /** The key of one sensing, for one purpose. */

@@ -345,7 +345,7 @@ class ApiTest {
     io.intarsia.pictures.Picture picture =
         new io.intarsia.pictures.Picture(
             16, 16, new byte[][] {new byte[256], new byte[64], new byte[64]});
-    return new io.intarsia.pictures.Owner(io.intarsia.pictures.PictureKey.read(key))
+    return new io.intarsia.pictures.Owner(io.intarsia.pictures.PictureKey.of(Files.readString(key)))
         .sense(picture, 50)
         .file();
   }

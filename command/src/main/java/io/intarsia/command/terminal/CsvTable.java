@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import java.util.regex.Pattern;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,19 +15,31 @@ import org.jspecify.annotations.Nullable;
  * older one, when the table is whole.
  */
 public final class CsvTable implements AutoCloseable {
+  /** Where a formula may begin. Spreadsheets also part cells at semicolons, tabs and line ends. */
+  private static final Pattern FORMULA =
+      Pattern.compile("^(?=[\\t\\r\\n])|(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]*+[-=+@])");
+
   private final Path file;
   private final Path unfinished;
   private final BufferedWriter out;
   private final int columns;
+  private final boolean isForSpreadsheets;
   private long rows = -1; // the heading is none
 
-  /** Begins a file with the names of the columns. */
-  public CsvTable(Path file, String... columns) throws IOException {
+  /**
+   * Begins a file with the names of the columns.
+   *
+   * @param isForSpreadsheets whether it begins with a byte order mark, by which Excel knows UTF-8,
+   *     and has an apostrophe before each text that would be computed
+   */
+  public CsvTable(Path file, boolean isForSpreadsheets, String... columns) throws IOException {
+    this.isForSpreadsheets = isForSpreadsheets;
     this.file = file;
     this.columns = columns.length;
     unfinished =
         Files.createTempFile(file.toAbsolutePath().getParent(), "." + file.getFileName(), "");
     out = Files.newBufferedWriter(unfinished, StandardCharsets.UTF_8);
+    out.write(isForSpreadsheets ? "\uFEFF" : "");
     row((Object[]) columns);
   }
 
@@ -41,7 +54,7 @@ public final class CsvTable implements AutoCloseable {
       }
       Object cell = cells[i];
       if (cell instanceof String text) {
-        text(text);
+        text(isForSpreadsheets ? FORMULA.matcher(text).replaceAll("'") : text);
       } else if (cell != null) {
         out.write(cell.toString());
       }

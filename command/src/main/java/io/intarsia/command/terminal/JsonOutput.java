@@ -30,6 +30,7 @@ public final class JsonOutput implements AutoCloseable {
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.generator =
         JsonFactory.builder()
+            .characterEscapes(new JsonEscapes())
             .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .build()

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.bytes.Passwords;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +20,6 @@ public final class MessageLine {
 
   /** The text with a question mark for each control character. */
   public static String printable(String text) {
-    StringBuilder clean = new StringBuilder(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      clean.append(Character.isISOControl(c) ? '?' : c);
-    }
-    return clean.toString();
+    return ControlCharacters.replace(text, _ -> "?");
   }
 }

@@ -1,5 +1,8 @@
 package io.intarsia.command.terminal;
 
+import java.util.HexFormat;
+import io.intarsia.library.reference.NameBytes;
+import io.intarsia.bytes.ControlCharacters;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,14 +12,11 @@ import java.util.List;
 
 /**
  * A result for people. File names come out in the bytes in which they went in; only on a terminal
- * are characters escaped that would move its cursor.
+ * are characters escaped that would move its cursor or turn the direction of writing.
  */
 public final class TextOutput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
-  private static final int FIRST_PRINTABLE = 0x20;
-  private static final int DELETE = 0x7f;
-  private static final byte FIRST_OF_CONTROL = (byte) 0xc2;
-  private static final String HEX = "0123456789abcdef";
+  private static final HexFormat ESCAPES = HexFormat.of().withPrefix("\\x");
 
   private final OutputStream out;
   private final boolean terminal;
@@ -27,8 +27,7 @@ public final class TextOutput implements AutoCloseable {
   }
 
   public TextOutput print(String text) throws IOException {
-    out.write(text.getBytes(StandardCharsets.UTF_8));
-    return this;
+    return text(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** The bytes of a file's name. */
@@ -46,29 +45,23 @@ public final class TextOutput implements AutoCloseable {
       out.write(bytes);
       return this;
     }
-    for (int i = 0; i < bytes.length; i++) {
-      byte b = bytes[i];
-      if (withLines && (b == '\n' || b == '\t')) {
-        out.write(b);
-      } else if ((b >= 0 && b < FIRST_PRINTABLE) || b == DELETE || isControl(bytes, i)) {
-        out.write('\\');
-        out.write('x');
-        out.write(HEX.charAt((b >> 4) & 15));
-        out.write(HEX.charAt(b & 15));
+    String text = NameBytes.decode(bytes);
+    StringBuilder shown = new StringBuilder(text.length());
+    for (int point : text.codePoints().toArray()) {
+      boolean stays = withLines && (point == '\n' || point == '\t');
+      if (!stays && (ControlCharacters.has(point) || isControlByte(point))) {
+        shown.append(ESCAPES.formatHex(NameBytes.encode(Character.toString(point))));
       } else {
-        out.write(b);
+        shown.appendCodePoint(point);
       }
     }
+    out.write(NameBytes.encode(shown.toString()));
     return this;
   }
 
-  /** Whether a byte belongs to one of the control characters U+0080 to U+009F in UTF-8. */
-  private static boolean isControl(byte[] bytes, int at) {
-    int first = bytes[at] == FIRST_OF_CONTROL ? at : at - 1;
-    return first >= 0
-        && first + 1 < bytes.length
-        && bytes[first] == FIRST_OF_CONTROL
-        && (bytes[first + 1] & 0xe0) == 0x80;
+  /** A byte from 0x80 to 0x9f that is no UTF-8: terminals of 8 bits obey it. */
+  private static boolean isControlByte(int point) {
+    return point >= 0xDC80 && point <= 0xDC9F;
   }
 
   public TextOutput line() throws IOException {

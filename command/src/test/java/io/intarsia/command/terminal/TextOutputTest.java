@@ -32,4 +32,19 @@ class TextOutputTest {
   void filesGetEveryByte() throws IOException {
     assertThat(written(false, false).getBytes(StandardCharsets.UTF_8)).isEqualTo(HOSTILE);
   }
+
+  @Test
+  void nothingTurnsTheDirectionOfWriting() throws IOException {
+    String turned = "a" + Character.toString(0x202E) + Character.toString(0x2067) + "\u001bא";
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (TextOutput text = new TextOutput(out, true)) {
+      text.line(turned);
+    }
+    try (JsonOutput json = new JsonOutput(out)) {
+      json.array().add(turned).endArray();
+    }
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .isEqualTo("a\\xe2\\x80\\xae\\xe2\\x81\\xa7\\x1bא\n[\"a\\u202E\\u2067\\u001Bא\"]\n");
+    assertThat(MessageLine.of(turned)).isEqualTo("a???א");
+  }
 }

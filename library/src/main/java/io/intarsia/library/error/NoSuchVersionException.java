@@ -1,7 +1,7 @@
 package io.intarsia.library.error;
 
 /** There is no such image or version, or no more. */
-public final class NoSuchVersionException extends LibraryException {
+public final class NoSuchVersionException extends NotFoundException {
   private static final long serialVersionUID = 1L;
 
   public NoSuchVersionException(String message) {

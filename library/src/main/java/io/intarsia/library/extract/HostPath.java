@@ -1,5 +1,6 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.ControlCharacters;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -67,7 +68,7 @@ final class HostPath {
     StringBuilder text = new StringBuilder(new String(path, StandardCharsets.UTF_8));
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (Character.isISOControl(c) || c == '\uFFFD') {
+      if (ControlCharacters.has(c) || c == '\uFFFD') {
         text.setCharAt(i, '?');
       }
     }

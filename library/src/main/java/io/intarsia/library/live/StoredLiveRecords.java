@@ -1,5 +1,6 @@
 package io.intarsia.library.live;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.LiveCreated;
@@ -89,7 +90,7 @@ public final class StoredLiveRecords implements LiveRecords {
       }
     }
     String meant = NearestName.question(name, all.stream().map(LiveRecord::name).toList());
-    throw new LibraryException(
+    throw new NotFoundException(
         "there is no live image '"
             + name
             + "'"

@@ -1,5 +1,6 @@
 package io.intarsia.library.search;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -56,7 +57,7 @@ public final class PathPattern {
       found = children(found, new Glob(name, tree.ignoresCase(pattern)));
     }
     if (found.isEmpty()) {
-      throw new LibraryException(
+      throw new NotFoundException(
           "nothing matches '" + new String(pattern.path(), StandardCharsets.UTF_8) + "'");
     }
     // what was found begins at the root of its file system, not at that of the system

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
@@ -50,7 +51,7 @@ public final class StoredFileSystems {
   /**
    * The root file system.
    *
-   * @param system where the system in it has its root; null when it has none
+   * @param system where the Linux in it has its root; null when it has none
    */
   public record Root(Named named, @Nullable SystemRoot system) {}
 
@@ -91,9 +92,13 @@ public final class StoredFileSystems {
   }
 
   /**
-   * The one that holds {@code /etc/os-release}, else the first that holds a system in a directory
-   * of its own, else the only one, or the only one in a partition that does more than start or
-   * rescue a system; null when there is no such one. A file system in a file is none of these.
+   * The first that exists of these; a file system in a file is none of them:
+   *
+   * <ol>
+   *   <li>one with Linux, but not a rescue system or copied files beside Windows;
+   *   <li>the one with Windows;
+   *   <li>the only one, or the only one in a partition that does more than start or rescue a system.
+   * </ol>
    */
   public @Nullable Named root() throws IOException {
     Root found = systemRoot();
@@ -110,8 +115,45 @@ public final class StoredFileSystems {
   }
 
   private @Nullable Root findRoot() throws IOException {
+    Named windows = windows(ordinary);
+    Root linux =
+        linux(
+            windows == null
+                ? onDisks
+                : ordinary.stream().filter(each -> !isOfWindows(each)).toList());
+    if (linux != null) {
+      return linux;
+    }
+    windows = windows == null ? windows(onDisks) : windows;
+    if (windows != null) {
+      return new Root(windows, null);
+    }
+    List<Named> candidates = ordinary.isEmpty() ? onDisks : ordinary;
+    return candidates.size() == 1 ? new Root(candidates.getFirst(), null) : null;
+  }
+
+  private static boolean isOfWindows(Named candidate) {
+    return NameRule.of(candidate.fileSystem().type()) == NameRule.WITHOUT_CASE;
+  }
+
+  /** The first of those with the most of Windows. */
+  private @Nullable Named windows(List<Named> candidates) throws IOException {
+    Named best = null;
+    int most = 0;
+    for (Named candidate : candidates) {
+      int signs = isOfWindows(candidate) ? WindowsSigns.count(objects, candidate.fileSystem()) : 0;
+      if (signs > most) {
+        best = candidate;
+        most = signs;
+      }
+    }
+    return best;
+  }
+
+  /** The first with {@code /etc/os-release}, else the first with a system in a directory. */
+  private @Nullable Root linux(List<Named> candidates) throws IOException {
     Root inside = null;
-    for (Named candidate : onDisks) {
+    for (Named candidate : candidates) {
       SystemRoot system = new SystemRootFinder(objects, reader, candidate.fileSystem()).find();
       if (system != null && !system.isInside()) {
         return new Root(candidate, system);
@@ -120,11 +162,7 @@ public final class StoredFileSystems {
         inside = new Root(candidate, system);
       }
     }
-    if (inside != null) {
-      return inside;
-    }
-    List<Named> candidates = ordinary.isEmpty() ? onDisks : ordinary;
-    return candidates.size() == 1 ? new Root(candidates.getFirst(), null) : null;
+    return inside;
   }
 
   /**
@@ -151,7 +189,7 @@ public final class StoredFileSystems {
         return candidate;
       }
     }
-    throw new LibraryException(
+    throw new NotFoundException(
         "there is no file system '"
             + partition
             + "' that is understood; there are: "

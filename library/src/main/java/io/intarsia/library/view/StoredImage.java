@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DiskManifest;
@@ -66,7 +67,7 @@ public record StoredImage(
    */
   public StoredDisk disk(String imageName, int number) throws LibraryException {
     if (number < 0 || number >= disks.size()) {
-      throw new LibraryException(
+      throw new NotFoundException(
           imageName + " has no disk d" + number + "; it has " + disks.size() + " from d0");
     }
     return disks.get(number);

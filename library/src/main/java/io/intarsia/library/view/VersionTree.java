@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -67,7 +68,7 @@ public final class VersionTree {
     TreePath there = find(path, followLast);
     if (there == null) {
       requireNoLink(path);
-      throw new LibraryException(
+      throw new NotFoundException(
           "there is no '"
               + text(path.path())
               + "' in "
@@ -133,7 +134,7 @@ public final class VersionTree {
               + " is a link whose target is encrypted");
     }
     if (target != null) {
-      throw new LibraryException(
+      throw new NotFoundException(
           "'"
               + text(path.path())
               + "' in "

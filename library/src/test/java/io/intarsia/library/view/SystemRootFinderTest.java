@@ -112,4 +112,38 @@ class SystemRootFinderTest {
     assertThat(new String(found.path(), UTF_8)).isEqualTo("/@home/file");
     assertThat(new String(found.shown(), UTF_8)).isEqualTo("/home/file");
   }
+
+  private StoredPlace place(String name, String type, String fs, DirectoryEntry... entries)
+      throws IOException {
+    FileSystemManifest files =
+        new FileSystemManifest(
+            fs, null, null, 1, "test/1", dir("", entries), 0, 0, List.of(), List.of());
+    return new StoredPlace(
+        name, StoredPlace.Kind.PARTITION, 0, 0L, 1, type, null, null, List.of(), null, null, files);
+  }
+
+  private String rootOf(StoredPlace... places) throws IOException {
+    StoredImage image = new StoredImage(List.of(), List.of(places), null);
+    return new StoredFileSystems(objects, image).require(null).partition();
+  }
+
+  @Test
+  void theRootOfWindowsIsWhereWindowsIs() throws IOException {
+    DirectoryEntry whole = at("WINDOWS/system32/config", Entries.file("software", ContentId.EMPTY));
+    StoredPlace system = place("system", "0x07", "ntfs", whole);
+    List<StoredPlace> others =
+        List.of(
+            place("efi", "0xef", "vfat", dir("EFI")),
+            place("reserved", "0x07", "ntfs", dir("Boot")),
+            place("rescue", "0x27", "ntfs", dir("Users"), whole),
+            place("rescue by Linux", "0x27", "ext4", etc()),
+            place("data", "0x83", "ext4", dir("Windows")),
+            place("copies", "0x07", "ntfs", dir("Users"), at("Windows/System32")),
+            place("copies of Linux", "0x07", "exfat", etc()));
+    for (StoredPlace other : others) {
+      assertThat(rootOf(other, system)).as(other.name()).isEqualTo("system");
+      assertThat(rootOf(system, other)).as(other.name()).isEqualTo("system");
+    }
+    assertThat(rootOf(system, place("linux", "0x83", "ext4", etc()))).isEqualTo("linux");
+  }
 }

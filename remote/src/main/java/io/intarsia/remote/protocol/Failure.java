@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.library.error.DamagedVersionException;
@@ -27,7 +28,7 @@ public record Failure(Kind kind, String message) {
   public enum Kind {
     /** What was asked for cannot be done; the message says why. */
     REFUSED(409),
-    /** There is no such image or version. */
+    /** There is no such image, version, file or other thing. */
     MISSING(404),
     /** The request does not say who sent it, or not truly. */
     UNKNOWN_USER(401),
@@ -64,7 +65,7 @@ public record Failure(Kind kind, String message) {
   public static Failure of(Throwable e) {
     return switch (e) {
       case NotAllowedException _ -> new Failure(Kind.FORBIDDEN, text(e));
-      case NoSuchVersionException _ -> new Failure(Kind.MISSING, text(e));
+      case NotFoundException _ -> new Failure(Kind.MISSING, text(e));
       case DamagedVersionException _,
           DamagedException _,
           MissingChunkException _,

@@ -1,5 +1,6 @@
 package io.intarsia.remote.user;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
@@ -163,7 +164,7 @@ public final class Accounts implements AccountService {
       throws LibraryException {
     StoredAccounts.Entry entry = accounts.find(name);
     if (entry == null) {
-      throw new LibraryException(
+      throw new NotFoundException(
           "there is no account '" + name + "'; 'intarsia user' lists them, 'user add' adds one");
     }
     return entry;
@@ -263,7 +264,7 @@ public final class Accounts implements AccountService {
           before.without(token ->
               token.id().equals(id) && (user.administrator() || token.user().equals(user.name())));
       if (after.all().size() == before.all().size()) {
-        throw new LibraryException("there is no token '" + id + "'; 'intarsia token' lists them");
+        throw new NotFoundException("there is no token '" + id + "'; 'intarsia token' lists them");
       }
       return after;
     });

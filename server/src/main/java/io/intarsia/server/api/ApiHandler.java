@@ -1,5 +1,6 @@
 package io.intarsia.server.api;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.server.http.Answer;
@@ -54,7 +55,7 @@ public final class ApiHandler extends Handler.Abstract {
   private void answer(Request request, Response response, Answer answer, List<String> parts)
       throws IOException {
     for (Route route : Routes.ALL) {
-      Map<String, String> taken = route.match(request.getMethod(), parts);
+      Map<String, String> taken = route.match(RequestMethod.of(request), parts);
       if (taken != null) {
         Map<String, List<String>> query = query(request);
         route.endpoint().answer(new ApiRequest(request, response, answer, taken, query, services));

@@ -1,5 +1,6 @@
 package io.intarsia.server.api;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,7 +55,7 @@ final class ByteAnswer {
       response.setStatus(HttpStatus.PARTIAL_CONTENT_206);
       headers.put(HttpHeader.CONTENT_RANGE, "bytes " + from + "-" + (to - 1) + "/" + bytes.size());
     }
-    if (!request.request().getMethod().equals("HEAD")) {
+    if (!RequestMethod.isHead(request.request())) {
       copy(bytes, from, to, Content.Sink.asOutputStream(response));
     }
   }

@@ -1,5 +1,6 @@
 package io.intarsia.server.api;
 
+import io.intarsia.library.reference.NameBytes;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
@@ -34,7 +35,7 @@ final class ByteEndpoints {
           VersionSummary version = version(request, library);
           PathReference path =
               PathReference.parse(
-                  version.image() + "@" + version.version() + ":/" + request.part("path"));
+                  NameBytes.encode(version.image() + "@" + version.version() + ":/" + request.part("path")));
           try (OpenTrees trees = library.openTrees();
               ByteSource file = trees.open(path)) {
             ByteAnswer.send(request, file, version.id());

@@ -38,7 +38,7 @@ record Route(String method, PathPattern path, Endpoint endpoint) {
    */
   @Nullable Map<String, String> match(String requested, List<String> parts)
       throws MalformedMessageException {
-    return requested.equals(method) || (requested.equals("HEAD") && method.equals("GET"))
+    return requested.equals(method)
         ? path.match(parts)
         : null;
   }

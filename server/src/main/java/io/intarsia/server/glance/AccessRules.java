@@ -1,5 +1,6 @@
 package io.intarsia.server.glance;
 
+import io.intarsia.server.http.RequestMethod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ record AccessRules(@Nullable List<Rule> all) {
     String inService = path.replaceFirst("^/" + GlanceHandler.PREFIX + "(?=/)", "");
     return all == null
         || all.stream()
-            .filter(rule -> rule.method.equals(request.getMethod()))
+            .filter(rule -> rule.method.equals(request.getMethod()) || rule.method.equals(RequestMethod.of(request)))
             .anyMatch(rule -> matches(rule.path, path) || matches(rule.path, inService));
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.server.glance;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.Library;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
@@ -71,7 +72,7 @@ public final class GlanceHandler extends Handler.Abstract {
     List<String> path = parts.subList(1, parts.size());
     for (GlanceRoute route : first.equals("v2") ? routes : List.<GlanceRoute>of()) {
       Map<String, String> taken = route.path().match(path);
-      if (taken != null && route.method().equals(request.getMethod())) {
+      if (taken != null && route.method().equals(RequestMethod.of(request))) {
         entrance.enter(
             request,
             route.isLong(),

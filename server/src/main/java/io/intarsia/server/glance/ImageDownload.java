@@ -1,5 +1,6 @@
 package io.intarsia.server.glance;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.server.api.ByteRange;
@@ -65,6 +66,9 @@ final class ImageDownload {
       headers.put(HttpHeader.CONTENT_RANGE, "bytes " + from + "-" + (to - 1) + "/" + file.size());
     } else if (image.properties().get("checksum") instanceof String md5) {
       headers.put("Content-MD5", md5);
+    }
+    if (RequestMethod.isHead(call.request())) {
+      return;
     }
     try (OutputStream out = Content.Sink.asOutputStream(call.response())) {
       byte[] step = new byte[(int) Math.min(STEP_BYTES, to - from)];

@@ -1,5 +1,6 @@
 package io.intarsia.server.monitor;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.server.http.Answer;
@@ -38,7 +39,7 @@ public final class MonitorHandler extends Handler.Abstract {
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = request.getHttpURI().getPath();
     boolean isHealth = path.equals("/health");
-    boolean isRead = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    boolean isRead = RequestMethod.of(request).equals("GET");
     if (!isRead || (!isHealth && !path.equals("/metrics"))) {
       return false;
     }

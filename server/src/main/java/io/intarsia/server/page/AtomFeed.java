@@ -73,7 +73,7 @@ final class AtomFeed {
   private static void element(XMLStreamWriter xml, String name, String text)
       throws XMLStreamException {
     xml.writeStartElement(name);
-    xml.writeCharacters(text);
+    xml.writeCharacters(Shown.text(text));
     xml.writeEndElement();
   }
 

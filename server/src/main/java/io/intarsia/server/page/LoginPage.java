@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.Account;
@@ -42,7 +43,7 @@ public final class LoginPage extends Handler.Abstract {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     boolean isPost = request.getMethod().equals("POST");
-    if (!isPost && !request.getMethod().equals("GET")) {
+    if (!isPost && !RequestMethod.of(request).equals("GET")) {
       return false;
     }
     try {
@@ -104,7 +105,9 @@ public final class LoginPage extends Handler.Abstract {
       show(response, form(hint, "", own(query.getValue("to"))));
       return;
     }
-    logins.logInByCode(request, response, code);
+    if (!RequestMethod.isHead(request)) { // a program that checks links must not use up the code
+      logins.logInByCode(request, response, code);
+    }
     redirect(response, OwnAddress.path(logins.lacksAdministrator() ? "/login/account" : "/"));
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.PathPattern;
@@ -56,14 +57,14 @@ public final class PageHandler extends Handler.Abstract {
 
   /** Whether a person can be asked who it is. */
   private static boolean isBrowser(Request request) {
-    return request.getMethod().equals("GET")
+    return RequestMethod.of(request).equals("GET")
         && !request.getHeaders().contains(HttpHeader.AUTHORIZATION)
         && !request.getHttpURI().getPath().equals("/feed");
   }
 
   private void run(Request request, Response response) throws IOException {
     List<String> parts = PathPattern.parts(request);
-    String method = request.getMethod().equals("HEAD") ? "GET" : request.getMethod();
+    String method = RequestMethod.of(request);
     for (Page page : Pages.ALL) {
       Map<String, String> taken = method.equals(page.method()) ? page.path().match(parts) : null;
       if (taken != null) {

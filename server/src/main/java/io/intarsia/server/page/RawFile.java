@@ -1,5 +1,7 @@
 package io.intarsia.server.page;
 
+import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
@@ -50,7 +52,7 @@ final class RawFile {
       headers.put(HttpHeader.CONTENT_TYPE, isShown ? picture : "application/octet-stream");
       headers.put(HttpHeader.CONTENT_LENGTH, file.size());
       headers.put("Content-Disposition", disposition(isShown, path.names().getLast()));
-      if (visit.request().getMethod().equals("HEAD")) {
+      if (RequestMethod.isHead(visit.request())) {
         return;
       }
       try (OutputStream out = Content.Sink.asOutputStream(visit.response())) {
@@ -69,7 +71,7 @@ final class RawFile {
     String name = path.names().isEmpty() ? visit.part("image") : path.names().getLast();
     headers.put(HttpHeader.CONTENT_TYPE, "application/x-tar");
     headers.put("Content-Disposition", disposition(false, name + ".tar"));
-    if (visit.request().getMethod().equals("HEAD")) {
+    if (RequestMethod.isHead(visit.request())) {
       return;
     }
     String part = visit.value("part");
@@ -92,7 +94,7 @@ final class RawFile {
     name.codePoints()
         .forEach(point -> {
           boolean isUsual = point >= ' ' && point < 127 && "\"\\/%".indexOf(point) < 0;
-          boolean isText = !Character.isISOControl(point) && (point < 0xD800 || point > 0xDFFF);
+          boolean isText = !ControlCharacters.has(point) && (point < 0xD800 || point > 0xDFFF);
           plain.append(isUsual ? (char) point : '_');
           whole.appendCodePoint(isText && point != '/' ? point : '_');
         });

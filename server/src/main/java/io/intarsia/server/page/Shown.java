@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.formats.filesystem.FileType;
 import java.time.DateTimeException;
@@ -57,6 +58,16 @@ public final class Shown {
           }
         });
     return shown.toString();
+  }
+
+  /** Any text: its lines and tabs stay, and other control characters become their numbers. */
+  static String text(String text) {
+    return ControlCharacters.replace(
+        text,
+        point -> {
+          String one = Character.toString(point);
+          return "\n\r\t".contains(one) ? one : name(one);
+        });
   }
 
   private static String hex(int point) {

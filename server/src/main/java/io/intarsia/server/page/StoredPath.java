@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
@@ -22,13 +22,13 @@ record StoredPath(FileTree tree, TreeEntry entry, List<String> names) {
   /**
    * Follows a path.
    *
-   * @throws NoSuchVersionException if nothing is there
+   * @throws NotFoundException if nothing is there
    */
   static StoredPath find(StoredVersion version, PathReference path) throws IOException {
     FileTree tree = version.tree(path.partition());
     TreePath found = version.find(path);
     if (found == null) {
-      throw new NoSuchVersionException(
+      throw new NotFoundException(
           "'" + Shown.name(NameBytes.decode(path.path())) + "' leads nowhere in " + version.name());
     }
     String canonical = NameBytes.decode(path.partition() == null ? found.shown() : found.path());

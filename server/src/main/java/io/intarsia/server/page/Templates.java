@@ -20,7 +20,7 @@ final class Templates {
   /** The page that a template makes of values. */
   static String render(String template, Map<String, Object> values) {
     StringOutput out = new StringOutput();
-    ENGINE.render(template, values, out);
+    ENGINE.render(template, values, new PageOutput(out));
     return out.toString();
   }
 }

@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.user.Accounts;
@@ -55,7 +55,7 @@ final class UserPages {
     return accounts.accounts().stream()
         .filter(account -> account.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new NoSuchVersionException("there is no account '" + name + "'"));
+        .orElseThrow(() -> new NotFoundException("there is no account '" + name + "'"));
   }
 
   static void change(Visit visit) throws IOException {

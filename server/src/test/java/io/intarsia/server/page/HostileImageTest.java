@@ -110,7 +110,7 @@ class HostileImageTest {
             false,
             false),
         Progress.none());
-    library.describe("odd", MARKUP);
+    library.describe("odd", MARKUP + Character.toString(0x202E) + "\u001b\u0007");
     library.label("odd", List.of(new ImageLabel("x", "<script>")));
     server =
         LibraryServer.start(
@@ -138,6 +138,7 @@ class HostileImageTest {
     HttpResponse<byte[]> answer = get(address);
     String page = new String(answer.body(), StandardCharsets.UTF_8);
     assertThat(answer.statusCode()).as(address + page).isEqualTo(200);
+    assertThat(page).as(address).doesNotContainPattern("[\\p{Cc}\\x{202E}&&[^\\n]]");
     Matcher mark = MARK.matcher(page);
     for (int at = page.indexOf('<'); at >= 0; at = page.indexOf('<', at + 1)) {
       assertThat(mark.find(at) && mark.start() == at)
@@ -201,5 +202,33 @@ class HostileImageTest {
       }
     }
     assertThat(found).hasSize(NAMES.size());
+  }
+
+  @Test
+  void aFormSendsMarksOfDirectionBack() throws Exception {
+    assertThat(page("/images/odd/settings")).contains("&#8238;\\x1B\\x07</textarea>");
+  }
+
+  @Test
+  void theApiSendsEachFile() throws Exception {
+    HttpResponse<byte[]> file = get("/api/images/odd/1/content/sub/%FF%FE%20no%20text");
+    assertThat(new String(file.body(), StandardCharsets.UTF_8))
+        .isEqualTo(String.valueOf(NAMES.indexOf("\\377\\376 no text")));
+  }
+
+  @Test
+  void whatDoesNotExistIsNotFound() throws Exception {
+    for (String address :
+        List.of("content/no", "content/link", "files/no", "files/no*", "tar/no", "disks/7", "digest?disk=7")) {
+      assertThat(get("/api/images/odd/1/" + address).statusCode()).as(address).isEqualTo(404);
+    }
+    assertThat(get("/images/odd/1/files?part=p9").statusCode()).isEqualTo(404);
+    for (String address : List.of("live/no", "tokens/0123456789ab")) {
+      URI uri = URI.create("http://127.0.0.1:" + server.port() + "/api/" + address);
+      HttpRequest request = HttpRequest.newBuilder(uri).DELETE().build();
+      assertThat(CLIENT.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+          .as(address)
+          .isEqualTo(404);
+    }
   }
 }

@@ -236,4 +236,20 @@ class LoginsTest {
     }
     accounts.removeAccount("boss");
   }
+
+  @ParameterizedTest
+  @CsvSource({"/, 303", "/images/disk, 303", "/login, 200", "/logout, 200", "/image/v2/images, 401"})
+  void headAnswersAsGet(String path, int status) throws Exception {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      for (String method : List.of("GET", "HEAD")) {
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create(home + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        assertThat(client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode())
+            .as(method)
+            .isEqualTo(status);
+      }
+    }
+  }
 }

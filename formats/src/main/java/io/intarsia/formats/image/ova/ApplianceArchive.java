@@ -67,11 +67,12 @@ record ApplianceArchive(
     }
   }
 
-  List<byte[]> manifests() {
-    return attachments.stream()
-        .filter(attachment -> hasSuffix(attachment.name(), MANIFEST))
-        .map(Attachment::bytes)
-        .toList();
+  static boolean isManifest(String name) {
+    return hasSuffix(name, MANIFEST);
+  }
+
+  List<Attachment> manifests() {
+    return attachments.stream().filter(attachment -> isManifest(attachment.name())).toList();
   }
 
   /** Members that are neither disks nor attachments, one phrase each. */

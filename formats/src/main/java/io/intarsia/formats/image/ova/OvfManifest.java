@@ -1,11 +1,12 @@
 package io.intarsia.formats.image.ova;
 
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
 /** The digests of an appliance's files: lines such as {@code SHA256(disk1.vmdk)= 0f3a...}. */
 record OvfManifest(List<Line> lines) {
   private static final Pattern LINE =
-      Pattern.compile("([\\w-]+)\\s*\\((.*)\\)\\s*=\\s*(\\p{XDigit}+)");
+      Pattern.compile("([\\w-]+)\\s*\\((.*)\\)\\s*=\\s*(\\p{XDigit}*)");
 
   /** {@code SHA256}, {@code SHA-256}, and since OpenSSL 3 {@code SHA2-256}. */
   private static final Pattern SHA = Pattern.compile("(?i)SHA-?(?:2-)?(1|256|384|512)");
@@ -35,15 +36,17 @@ record OvfManifest(List<Line> lines) {
    */
   record Line(String algorithm, String file, String digest) {}
 
-  static OvfManifest parse(String where, byte[] text) throws IOException {
+  /** Leaves out lines about the manifest itself: no file can hold its own digest. */
+  private static OvfManifest parse(ArchiveFiles files, Attachment manifest) throws IOException {
+    String where = files.where();
     List<Line> lines = new ArrayList<>();
-    for (String raw : new String(text, StandardCharsets.UTF_8).lines().toList()) {
+    for (String raw : DescriptorText.decode(manifest.bytes()).lines().toList()) {
       String line = raw.strip();
       Matcher parts = LINE.matcher(line);
-      if (line.isEmpty()) {
+      if (line.isEmpty() || (parts.matches() && isItself(files, manifest, parts.group(2)))) {
         continue;
       }
-      if (!parts.matches() || lines.size() == MAX_LINES) {
+      if (!parts.matches() || parts.group(3).isEmpty() || lines.size() == MAX_LINES) {
         throw new MalformedException(
             where, "the manifest of the appliance is damaged: " + line + GO_ON);
       }
@@ -54,6 +57,13 @@ record OvfManifest(List<Line> lines) {
               parts.group(3).toLowerCase(Locale.ROOT)));
     }
     return new OvfManifest(lines);
+  }
+
+  /** Also under a name that it had when it was written. */
+  private static boolean isItself(ArchiveFiles files, Attachment manifest, String file) {
+    return ApplianceArchive.isManifest(file.strip())
+        && files.parts(file).stream()
+            .allMatch(member -> ("/" + member.name()).endsWith("/" + manifest.name()));
   }
 
   private static String algorithm(String where, String stated) throws UnsupportedException {
@@ -70,10 +80,10 @@ record OvfManifest(List<Line> lines) {
    * @return what is to be said of files that were taken out
    * @throws MalformedException when one is another than it was
    */
-  static List<String> checkAll(ArchiveFiles files, List<byte[]> manifests) throws IOException {
+  static List<String> checkAll(ArchiveFiles files, List<Attachment> manifests) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (byte[] manifest : manifests) {
-      for (Line line : parse(files.where(), manifest).lines()) {
+    for (Attachment manifest : manifests) {
+      for (Line line : parse(files, manifest).lines()) {
         if (!files.parts(line.file).isEmpty()) {
           try (ByteSource file = files.open(line.file).source()) {
             check(line, file);

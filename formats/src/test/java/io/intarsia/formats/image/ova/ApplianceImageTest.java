@@ -17,6 +17,7 @@ import io.intarsia.formats.image.Qemu;
 import io.intarsia.formats.image.Unpacking;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -307,5 +308,24 @@ class ApplianceImageTest {
             .add("inner.ova", whole)
             .bytes();
     assertThatThrownBy(() -> open(inside)).hasMessageContaining("inside an appliance");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SHA1(box.mf)= da39, UTF-8",
+    "MD5 (./box.mf) = 00, UTF-16",
+    "SHA256(before.MF)=, UTF-16LE"
+  })
+  void aLineAboutTheManifestSaysNothing(String own, String encoding) throws Exception {
+    byte[] disk = filled(7);
+    String digest = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(disk));
+    TestAppliance appliance =
+        new TestAppliance()
+            .add("box.ovf", TestAppliance.descriptor("disk"))
+            .add("box.mf", (own + "\r\nSHA1(disk)= " + digest + "\r\n").getBytes(Charset.forName(encoding)))
+            .add("disk", disk);
+    try (DiskImage image = open(appliance.bytes())) {
+      assertThat(image.notes()).isEmpty();
+    }
   }
 }

@@ -1,0 +1,43 @@
+package io.intarsia.library.view;
+
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.manifest.ObjectSource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Tells an installed Windows from what resembles it, such as a rescue system or copied directories.
+ */
+final class WindowsSigns {
+  /** Windows NT and 2000 use the second one. */
+  private static final List<String> DIRECTORIES = List.of("/Windows/System32", "/WINNT/System32");
+
+  private static final List<String> IN_DIRECTORY =
+      List.of("/ntoskrnl.exe", "/config/SYSTEM", "/config/SOFTWARE");
+
+  private static final List<String> BESIDE = List.of("/Users", "/Program Files", "/pagefile.sys");
+
+  private WindowsSigns() {}
+
+  /** Grows with the parts of Windows that a file system has; 0 if it has no Windows. */
+  static int count(ObjectSource objects, FileSystemManifest fs) throws IOException {
+    for (String directory : DIRECTORIES) {
+      if (count(objects, fs, directory, List.of("")) > 0) {
+        return 1 + 2 * count(objects, fs, directory, IN_DIRECTORY) + count(objects, fs, "", BESIDE);
+      }
+    }
+    return 0;
+  }
+
+  private static int count(
+      ObjectSource objects, FileSystemManifest fs, String directory, List<String> names)
+      throws IOException {
+    int count = 0;
+    for (String name : names) {
+      byte[] path = (directory + name).getBytes(StandardCharsets.UTF_8);
+      count += TreePath.find(objects, fs, path, false) == null ? 0 : 1;
+    }
+    return count;
+  }
+}
