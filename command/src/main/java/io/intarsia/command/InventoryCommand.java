@@ -52,7 +52,8 @@ final class InventoryCommand extends LibraryCommand {
     long packages;
     try (CsvTable versionTable =
             new CsvTable(
-                into.resolve("versions.csv"), spreadsheet.get(),
+                into.resolve("versions.csv"),
+                spreadsheet.get(),
                 "image",
                 "version",
                 "is_default",
@@ -65,7 +66,8 @@ final class InventoryCommand extends LibraryCommand {
                 "hostname");
         CsvTable packageTable =
             new CsvTable(
-                into.resolve("packages.csv"), spreadsheet.get(),
+                into.resolve("packages.csv"),
+                spreadsheet.get(),
                 "image",
                 "version",
                 "manager",
@@ -129,7 +131,8 @@ final class InventoryCommand extends LibraryCommand {
     program.progress().begin("writing files.csv", -1);
     try (CsvTable table =
         new CsvTable(
-            file, spreadsheet.get(),
+            file,
+            spreadsheet.get(),
             "image",
             "version",
             "partition",

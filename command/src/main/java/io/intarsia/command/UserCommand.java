@@ -1,12 +1,12 @@
 package io.intarsia.command;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;

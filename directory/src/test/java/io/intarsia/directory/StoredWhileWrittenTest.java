@@ -94,6 +94,31 @@ class StoredWhileWrittenTest {
     }
   }
 
+  /** Closing the database alone leaves what a killed process leaves. */
+  @Test
+  void newFilesOutliveTheProcess() throws IOException {
+    Tree.NewNode made = new Tree.NewNode(Node.FILE | 0644, 0, 0, 0, 0, null);
+    List<Long> nodes = new ArrayList<>();
+    for (byte name = 'a'; name <= 'c'; name++) {
+      nodes.add(new Tree(names).create(Names.TOP, new byte[] {name}, made).id());
+    }
+    FileBytes longer = files.open(nodes.get(1));
+    longer.truncate(7);
+    files.close(longer);
+    FileBytes small = files.open(nodes.get(2));
+    small.write(0, ByteBuffer.wrap(new byte[] {1, 2, 3}));
+    files.close(small);
+    assertThat(names.node(nodes.get(2)).size()).isEqualTo(3);
+    names.close();
+    open();
+    List<byte[]> expected = List.of(new byte[0], new byte[7], new byte[] {1, 2, 3});
+    for (int i = 0; i < nodes.size(); i++) {
+      ByteBuffer read = ByteBuffer.allocate(10);
+      int length = files.open(nodes.get(i)).read(0, read);
+      assertThat(Arrays.copyOf(read.array(), length)).isEqualTo(expected.get(i));
+    }
+  }
+
   @Test
   void readsWhatWasWrittenLast() throws IOException {
     long seed = Long.getLong("intarsia.seed", System.nanoTime());

@@ -16,6 +16,7 @@ import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.JDBC;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
 
 /** A connection to a database in a file, with its prepared statements. Thread-safe. */
@@ -37,8 +38,12 @@ public final class Sql implements Closeable {
   public Sql(Path file, String... settings) throws IOException {
     this.file = file;
     try {
+      Properties options = new Properties();
+      options.setProperty("jdbc.get_generated_keys", "false"); // a query after each INSERT
       this.connection =
-          new JDBC().connect("jdbc:sqlite:file:" + file.toUri().getRawPath(), new Properties());
+          new JDBC().connect("jdbc:sqlite:file:" + file.toUri().getRawPath(), options);
+      // SQLite commits by itself; the driver would try BEGIN and COMMIT after each statement
+      connection.unwrap(SQLiteConnection.class).getConnectionConfig().setAutoCommit(false);
     } catch (SQLException e) {
       throw failure(e);
     }

@@ -1,13 +1,13 @@
 package io.intarsia.command.terminal;
 
-import java.util.HexFormat;
-import io.intarsia.library.reference.NameBytes;
 import io.intarsia.bytes.ControlCharacters;
+import io.intarsia.library.reference.NameBytes;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 
 /**

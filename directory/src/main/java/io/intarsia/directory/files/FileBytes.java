@@ -12,6 +12,7 @@ import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,12 @@ public final class FileBytes {
   private final Written written;
   private Node.Bytes place;
 
+  /**
+   * The number that the names have for a file on the host which is not made yet, or 0. The file is
+   * empty meanwhile, and has no place.
+   */
+  private long reserved;
+
   /** Those of the place. Null after a failure, until the next access. */
   private @Nullable OpenBytes bytes;
 
@@ -47,7 +54,11 @@ public final class FileBytes {
     this.node = node.id();
     this.files = files;
     this.written = new Written(node.size());
-    this.place = node.bytes();
+    Node.Bytes named = node.bytes();
+    if (node.size() == 0 && named.content() == 0 && !files.host().has(named.written())) {
+      this.reserved = named.written();
+    }
+    this.place = reserved == 0 ? named : Node.Bytes.NONE;
     open();
   }
 
@@ -185,6 +196,10 @@ public final class FileBytes {
       if (!(open instanceof ContentBytes)) {
         return;
       }
+      if (reserved != 0) {
+        takeReserved();
+        return;
+      }
       long number = files.names().newId();
       try {
         if (place.content() == 0) {
@@ -208,6 +223,15 @@ public final class FileBytes {
     } finally {
       use.writeLock().unlock();
     }
+  }
+
+  private void takeReserved() throws IOException {
+    closeFiles();
+    Path path = files.host().path(reserved);
+    bytes = new HostFile(path);
+    place = new Node.Bytes(reserved, 0, 0, 0);
+    reserved = 0;
+    DirectoryOwner.give(path);
   }
 
   Node.Bytes place() {
@@ -234,6 +258,7 @@ public final class FileBytes {
   private void place(Node.Bytes next, long size, @Nullable StoredContent made) throws IOException {
     StoredContent unused = files.contents().place(node, size, next, made);
     place = next;
+    reserved = 0;
     files.unused(unused);
   }
 
@@ -258,6 +283,8 @@ public final class FileBytes {
         files.unusedFile(unused);
       } else if (open instanceof ContentBytes && size < place.contentBytes()) {
         move(new Node.Bytes(0, 0, place.content(), size), size, null);
+      } else if (reserved != 0) {
+        place(Node.Bytes.NONE, size, null); // zeros need no file on the host
       } else {
         open.truncate(size(), size);
       }

@@ -1,6 +1,7 @@
 package io.intarsia.directory.files;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.directory.names.Names;
 import io.intarsia.fuse.node.Refusal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,6 +15,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What lies on the host of a directory's files: a file or an overlay for each number. */
@@ -44,9 +46,20 @@ public final class HostFiles {
     return size < SMALL_BYTES ? size : HostFile.dataBytes(path(number));
   }
 
-  /** Length of a file; 0 for one that a crash kept from being made. */
+  boolean has(long number) {
+    return Files.exists(path(number));
+  }
+
+  /** Length of a file; 0 for one that is not made yet. */
   long size(long number) throws IOException {
-    return Files.exists(path(number)) ? Files.size(path(number)) : 0;
+    return has(number) ? Files.size(path(number)) : 0;
+  }
+
+  /** When a file was written, in nanoseconds since 1970. */
+  long modified(long number) throws IOException {
+    return has(number)
+        ? Files.getLastModifiedTime(path(number)).to(TimeUnit.NANOSECONDS)
+        : Names.now();
   }
 
   /** Makes the names in the directory durable. */

@@ -287,7 +287,8 @@ public final class OpenFiles implements Closeable {
       }
     });
     for (Map.Entry<Long, Long> wrong : sizes.entrySet()) {
-      contents.written(wrong.getKey(), wrong.getValue(), Names.now());
+      long number = names.node(wrong.getKey()).bytes().written();
+      contents.written(wrong.getKey(), wrong.getValue(), host.modified(number));
     }
     for (StoredContent content : contents.all()) {
       numbers.add(content.written());

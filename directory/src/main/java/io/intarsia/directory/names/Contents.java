@@ -23,15 +23,20 @@ public final class Contents {
     this.sql = names.sql();
   }
 
-  /** Says how long a file is, and when it was written. */
+  /**
+   * Says how long a file is, and when it was written. The first bytes of a small file need no
+   * transaction of their own: after a crash its file on the host has both, and another size.
+   */
   public void written(long node, long size, long modified) throws IOException {
-    names.change(() ->
-        sql.update(
-            "UPDATE node SET size = ?, modified = ?, changed = ? WHERE id = ?",
-            size,
-            modified,
-            modified,
-            node));
+    names.locked(() -> {
+      Node file = names.find(node);
+      boolean isOnHost = file != null && file.bytes().written() != 0 && file.bytes().content() == 0;
+      if (file != null && isOnHost && file.size() == 0 && size > 0 && size < LEAST_STORED) {
+        names.nodes().writeLater(file.modified(modified, size, file.links()));
+        return node;
+      }
+      return names.change(() -> names.nodes().written(node, size, modified));
+    });
   }
 
   /**

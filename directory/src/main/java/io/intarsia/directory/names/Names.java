@@ -62,6 +62,7 @@ public final class Names implements Closeable {
   };
 
   private final Sql sql;
+  private final NodeRows nodes;
   private boolean unsynced;
   private long lastId;
 
@@ -70,6 +71,7 @@ public final class Names implements Closeable {
 
   private Names(Sql sql) {
     this.sql = sql;
+    this.nodes = new NodeRows(sql);
   }
 
   /**
@@ -88,7 +90,8 @@ public final class Names implements Closeable {
         names.change(() -> {
           names.sql.execute(TABLES);
           names.sql.update("INSERT INTO directory VALUES (?)", (Object) image);
-          names.insert(TOP, Node.DIRECTORY | 0755, user, group, 0, TOP, null);
+          Tree.NewNode top = new Tree.NewNode(Node.DIRECTORY | 0755, 0, user, group, 0, null);
+          names.nodes.insert(Node.of(TOP, top, TOP, 0));
           names.sql.execute(
               "PRAGMA application_id = " + APPLICATION + "; PRAGMA user_version = " + VERSION);
           return isNew;
@@ -113,10 +116,35 @@ public final class Names implements Closeable {
 
   /** Changes something, all of it or nothing. */
   <T> @Nullable T change(Sql.Work<T> work) throws IOException {
-    return sql.change(() -> {
-      unsynced = true;
-      return work.run();
+    return locked(() -> {
+      try {
+        return changeKnown(work);
+      } finally {
+        nodes.forgetAll();
+      }
     });
+  }
+
+  /**
+   * The same for a caller that holds the lock, and gives {@link #nodes} each row that it changed.
+   */
+  <T> @Nullable T changeKnown(Sql.Work<T> work) throws IOException {
+    unsynced = true;
+    return nodes.change(work);
+  }
+
+  /** Does something while no other thread uses the database. */
+  <T> @Nullable T locked(Sql.Work<T> work) throws IOException {
+    sql.lock().lock();
+    try {
+      return work.run();
+    } finally {
+      sql.lock().unlock();
+    }
+  }
+
+  NodeRows nodes() {
+    return nodes;
   }
 
   Sql sql() {
@@ -144,6 +172,9 @@ public final class Names implements Closeable {
   public void sync() throws IOException {
     sql.lock().lock();
     try {
+      if (nodes.hasLate()) {
+        changeKnown(() -> null);
+      }
       if (unsynced) {
         // the next commit makes the journal durable, and with it all earlier ones, but only if it
         // writes a page: SQLite leaves out rows that stay equal, and always writes this number
@@ -169,26 +200,6 @@ public final class Names implements Closeable {
     return now.getEpochSecond() * 1_000_000_000L + now.getNano();
   }
 
-  void insert(
-      long id, int mode, int user, int group, int device, long above, byte @Nullable [] target)
-      throws IOException {
-    long now = now();
-    sql.update(
-        "INSERT INTO node VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0)",
-        id,
-        mode,
-        user,
-        group,
-        (mode & Node.TYPE) == Node.DIRECTORY ? 2 : 1,
-        target == null ? 0 : target.length,
-        now,
-        now,
-        now,
-        device,
-        above,
-        target);
-  }
-
   /**
    * A node by its number.
    *
@@ -204,7 +215,7 @@ public final class Names implements Closeable {
 
   /** A node by its number, or null if it has gone. */
   public @Nullable Node find(long id) throws IOException {
-    return sql.first("SELECT * FROM node WHERE id = ?", rows -> NodeRow.read(rows, 1), id);
+    return locked(() -> nodes.find(id));
   }
 
   @Override

@@ -45,6 +45,37 @@ public record Node(
     public static final Bytes NONE = new Bytes(0, 0, 0, 0);
   }
 
+  /**
+   * A new one.
+   *
+   * @param written the number of its file on the host, which is made when it is written
+   */
+  static Node of(long id, Tree.NewNode made, long above, long written) {
+    long now = Names.now();
+    byte[] target = made.target();
+    return new Node(
+        id,
+        made.mode(),
+        made.user(),
+        made.group(),
+        (made.mode() & TYPE) == DIRECTORY ? 2 : 1,
+        target == null ? 0 : target.length,
+        now,
+        now,
+        now,
+        made.device(),
+        above,
+        target,
+        new Bytes(written, 0, 0, 0));
+  }
+
+  /** The same after a change of its bytes or entries. */
+  Node modified(long time, long newSize, long newLinks) {
+    return new Node(
+        id, mode, user, group, newLinks, newSize, accessed, time, time, device, above, target,
+        bytes);
+  }
+
   /** The mode without the bits that give a program the rights of the file's owner or group. */
   int modeWithoutRights() {
     boolean isForGroup = (mode & GROUP_RUNS) != 0; // else the bit means something else

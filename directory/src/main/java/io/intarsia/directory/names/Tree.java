@@ -49,14 +49,20 @@ public final class Tree {
     if (Arrays.equals(name, ABOVE)) {
       return names.node(names.node(directory).above());
     }
-    Entry entry = entry(directory, name);
-    return entry == null ? null : entry.node();
+    requireShort(name);
+    long node =
+        sql.number("SELECT node FROM entry WHERE directory = ? AND name = ?", directory, name);
+    return node == 0 ? null : names.find(node);
   }
 
-  private @Nullable Entry entry(long directory, byte[] name) throws IOException {
+  private static void requireShort(byte[] name) throws Refusal {
     if (name.length > MAX_NAME_BYTES) {
       throw new Refusal(Refusal.ENAMETOOLONG);
     }
+  }
+
+  private @Nullable Entry entry(long directory, byte[] name) throws IOException {
+    requireShort(name);
     return sql.first(
         "SELECT entry.id, node.* FROM entry JOIN node ON node.id = entry.node"
             + " WHERE directory = ? AND name = ?",
@@ -93,30 +99,40 @@ public final class Tree {
 
   /** Makes a node with a name. */
   public Node create(long directory, byte[] name, NewNode made) throws IOException {
+    return Objects.requireNonNull(names.locked(() -> create(parent(directory), name, made)));
+  }
+
+  private Node create(Node parent, byte[] name, NewNode made) throws IOException {
+    boolean isDirectory = (made.mode() & Node.TYPE) == Node.DIRECTORY;
+    boolean inheritsGroup = (parent.mode() & Node.SET_GROUP) != 0;
+    AccessList given = made.target() == null ? lists.inherited(parent.id()) : null;
+    int mode = made.mode() & ~(given == null ? made.mask() : 0777 & ~given.mode(0));
+    NewNode settled =
+        new NewNode(
+            mode | (inheritsGroup && isDirectory ? Node.SET_GROUP : 0),
+            0,
+            made.user(),
+            inheritsGroup ? parent.group() : made.group(),
+            made.device(),
+            made.target());
     long id = names.newId();
-    names.change(() -> {
-      Node parent = parent(directory);
-      requireFree(directory, name);
-      boolean isDirectory = (made.mode() & Node.TYPE) == Node.DIRECTORY;
-      boolean inheritsGroup = (parent.mode() & Node.SET_GROUP) != 0;
-      AccessList given = made.target() == null ? lists.inherited(directory) : null;
-      int mode = made.mode() & ~(given == null ? made.mask() : 0777 & ~given.mode(0));
-      names.insert(
-          id,
-          mode | (inheritsGroup && isDirectory ? Node.SET_GROUP : 0),
-          made.user(),
-          inheritsGroup ? parent.group() : made.group(),
-          made.device(),
-          directory,
-          made.target());
+    Node node =
+        Node.of(id, settled, parent.id(), (mode & Node.TYPE) == Node.FILE ? names.newId() : 0);
+    int directories = isDirectory ? 1 : 0;
+    names.changeKnown(() -> {
+      add(parent.id(), name, id);
+      names.nodes().insert(node);
       if (given != null) {
         lists.inherit(id, given, mode, isDirectory);
       }
-      add(directory, name, id);
-      touch(directory, isDirectory ? 1 : 0);
+      touch(parent.id(), directories, node.changed());
       return id;
     });
-    return names.node(id);
+    names
+        .nodes()
+        .remember(parent.modified(node.changed(), parent.size(), parent.links() + directories));
+    names.nodes().remember(node);
+    return node;
   }
 
   /** A directory that can take entries: one that was removed cannot. */
@@ -128,19 +144,20 @@ public final class Tree {
     return parent;
   }
 
-  private void requireFree(long directory, byte[] name) throws IOException {
-    if (entry(directory, name) != null) {
+  private void add(long directory, byte[] name, long node) throws IOException {
+    requireShort(name);
+    String insert = "INSERT OR IGNORE INTO entry (directory, name, node) VALUES (?, ?, ?)";
+    if (sql.update(insert, directory, name, node) == 0) {
       throw new Refusal(Refusal.EEXIST);
     }
   }
 
-  private void add(long directory, byte[] name, long node) throws IOException {
-    sql.update("INSERT INTO entry (directory, name, node) VALUES (?, ?, ?)", directory, name, node);
-  }
-
   /** Says that the entries of a directory changed. */
   private void touch(long directory, int directories) throws IOException {
-    long now = Names.now();
+    touch(directory, directories, Names.now());
+  }
+
+  private void touch(long directory, int directories, long now) throws IOException {
     sql.update(
         "UPDATE node SET modified = ?, changed = ?, links = links + ? WHERE id = ?",
         now,
@@ -153,7 +170,6 @@ public final class Tree {
   public Node link(long node, long directory, byte[] name) throws IOException {
     names.change(() -> {
       parent(directory);
-      requireFree(directory, name);
       if (names.node(node).links() == 0) {
         throw new Refusal(Refusal.ENOENT);
       }

@@ -1,6 +1,5 @@
 package io.intarsia.library.live;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogChange.LiveCreated;
@@ -11,6 +10,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;

@@ -1,7 +1,7 @@
 package io.intarsia.library.view;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.ChunkReader;
@@ -97,7 +97,8 @@ public final class StoredFileSystems {
    * <ol>
    *   <li>one with Linux, but not a rescue system or copied files beside Windows;
    *   <li>the one with Windows;
-   *   <li>the only one, or the only one in a partition that does more than start or rescue a system.
+   *   <li>the only one, or the only one in a partition that does more than start or rescue a
+   *       system.
    * </ol>
    */
   public @Nullable Named root() throws IOException {

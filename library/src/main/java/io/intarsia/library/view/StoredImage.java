@@ -1,8 +1,8 @@
 package io.intarsia.library.view;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;

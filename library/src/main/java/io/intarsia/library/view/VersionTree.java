@@ -1,8 +1,8 @@
 package io.intarsia.library.view;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;

@@ -1,12 +1,12 @@
 package io.intarsia.remote.protocol;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.bytes.Passwords;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.remote.account.TryLaterException;
 import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.store.error.DamagedException;

@@ -1,9 +1,9 @@
 package io.intarsia.remote.user;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.AccessToken;

@@ -1,12 +1,12 @@
 package io.intarsia.server.api;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.server.http.Answer;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.Parameter;
 import io.intarsia.server.http.PathPattern;
+import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

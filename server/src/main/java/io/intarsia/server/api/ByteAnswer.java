@@ -1,7 +1,7 @@
 package io.intarsia.server.api;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.regex.Pattern;

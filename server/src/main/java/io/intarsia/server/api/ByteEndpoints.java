@@ -1,11 +1,11 @@
 package io.intarsia.server.api;
 
-import io.intarsia.library.reference.NameBytes;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.pictures.PictureException;
@@ -35,7 +35,8 @@ final class ByteEndpoints {
           VersionSummary version = version(request, library);
           PathReference path =
               PathReference.parse(
-                  NameBytes.encode(version.image() + "@" + version.version() + ":/" + request.part("path")));
+                  NameBytes.encode(
+                      version.image() + "@" + version.version() + ":/" + request.part("path")));
           try (OpenTrees trees = library.openTrees();
               ByteSource file = trees.open(path)) {
             ByteAnswer.send(request, file, version.id());

@@ -38,8 +38,6 @@ record Route(String method, PathPattern path, Endpoint endpoint) {
    */
   @Nullable Map<String, String> match(String requested, List<String> parts)
       throws MalformedMessageException {
-    return requested.equals(method)
-        ? path.match(parts)
-        : null;
+    return requested.equals(method) ? path.match(parts) : null;
   }
 }

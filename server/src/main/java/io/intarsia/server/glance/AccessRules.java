@@ -77,7 +77,9 @@ record AccessRules(@Nullable List<Rule> all) {
     String inService = path.replaceFirst("^/" + GlanceHandler.PREFIX + "(?=/)", "");
     return all == null
         || all.stream()
-            .filter(rule -> rule.method.equals(request.getMethod()) || rule.method.equals(RequestMethod.of(request)))
+            .filter(rule ->
+                rule.method.equals(request.getMethod())
+                    || rule.method.equals(RequestMethod.of(request)))
             .anyMatch(rule -> matches(rule.path, path) || matches(rule.path, inService));
   }
 }

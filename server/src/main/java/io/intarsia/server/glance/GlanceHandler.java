@@ -1,10 +1,10 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.Library;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.PathPattern;
+import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

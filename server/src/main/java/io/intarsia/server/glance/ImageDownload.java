@@ -1,9 +1,9 @@
 package io.intarsia.server.glance;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.server.api.ByteRange;
+import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.io.OutputStream;
 import org.eclipse.jetty.http.HttpFields;

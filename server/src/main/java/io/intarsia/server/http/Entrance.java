@@ -91,7 +91,10 @@ public final class Entrance {
     return new RefusedException(
         new Failure(
             Failure.Kind.MISSING,
-            "there is nothing at " + RequestMethod.of(request) + " " + request.getHttpURI().getPath()));
+            "there is nothing at "
+                + RequestMethod.of(request)
+                + " "
+                + request.getHttpURI().getPath()));
   }
 
   /** What to tell the user of a failure. The administrator is told of those of the server. */

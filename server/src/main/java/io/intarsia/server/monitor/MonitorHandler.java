@@ -1,10 +1,10 @@
 package io.intarsia.server.monitor;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.server.http.Answer;
 import io.intarsia.server.http.Entrance;
+import io.intarsia.server.http.RequestMethod;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;

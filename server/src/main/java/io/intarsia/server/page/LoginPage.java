@@ -1,6 +1,5 @@
 package io.intarsia.server.page;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.Account;
@@ -9,6 +8,7 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.http.Entrance;
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.server.user.Logins;
 import io.intarsia.server.user.OwnAddress;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.intarsia.server.page;
 
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.PathPattern;
+import io.intarsia.server.http.RequestMethod;
 import io.intarsia.server.job.Jobs;
 import io.intarsia.server.upload.Uploads;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.intarsia.server.page;
 
-import io.intarsia.bytes.ControlCharacters;
-import io.intarsia.server.http.RequestMethod;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;

@@ -219,7 +219,14 @@ class HostileImageTest {
   @Test
   void whatDoesNotExistIsNotFound() throws Exception {
     for (String address :
-        List.of("content/no", "content/link", "files/no", "files/no*", "tar/no", "disks/7", "digest?disk=7")) {
+        List.of(
+            "content/no",
+            "content/link",
+            "files/no",
+            "files/no*",
+            "tar/no",
+            "disks/7",
+            "digest?disk=7")) {
       assertThat(get("/api/images/odd/1/" + address).statusCode()).as(address).isEqualTo(404);
     }
     assertThat(get("/images/odd/1/files?part=p9").statusCode()).isEqualTo(404);

@@ -238,7 +238,13 @@ class LoginsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"/, 303", "/images/disk, 303", "/login, 200", "/logout, 200", "/image/v2/images, 401"})
+  @CsvSource({
+    "/, 303",
+    "/images/disk, 303",
+    "/login, 200",
+    "/logout, 200",
+    "/image/v2/images, 401"
+  })
   void headAnswersAsGet(String path, int status) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       for (String method : List.of("GET", "HEAD")) {

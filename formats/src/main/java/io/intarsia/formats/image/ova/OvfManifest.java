@@ -1,10 +1,10 @@
 package io.intarsia.formats.image.ova;
 
-import io.intarsia.formats.image.Attachment;
-import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import java.io.IOException;
 import java.security.MessageDigest;

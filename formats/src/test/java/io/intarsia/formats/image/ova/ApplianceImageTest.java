@@ -17,7 +17,6 @@ import io.intarsia.formats.image.Qemu;
 import io.intarsia.formats.image.Unpacking;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -322,7 +321,9 @@ class ApplianceImageTest {
     TestAppliance appliance =
         new TestAppliance()
             .add("box.ovf", TestAppliance.descriptor("disk"))
-            .add("box.mf", (own + "\r\nSHA1(disk)= " + digest + "\r\n").getBytes(Charset.forName(encoding)))
+            .add(
+                "box.mf",
+                (own + "\r\nSHA1(disk)= " + digest + "\r\n").getBytes(Charset.forName(encoding)))
             .add("disk", disk);
     try (DiskImage image = open(appliance.bytes())) {
       assertThat(image.notes()).isEmpty();
