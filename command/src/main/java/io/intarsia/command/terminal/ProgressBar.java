@@ -28,7 +28,11 @@ public final class ProgressBar implements Progress {
   public synchronized void begin(String what, long totalBytes) {
     end();
     done.reset();
-    painter = Thread.ofPlatform().daemon().name("progress").start(() -> paint(what, totalBytes));
+    painter =
+        Thread.ofPlatform()
+            .daemon()
+            .name("progress")
+            .start(() -> paint(MessageLine.of(what), totalBytes));
   }
 
   @Override

@@ -22,7 +22,7 @@ public final class ProgressLines implements Progress {
 
   @Override
   public void begin(String what, long totalBytes) {
-    this.what = what;
+    this.what = MessageLine.of(what);
     this.total = totalBytes;
     done.reset();
     start = System.nanoTime();

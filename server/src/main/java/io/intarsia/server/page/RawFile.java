@@ -72,6 +72,7 @@ final class RawFile {
     headers.put(HttpHeader.CONTENT_TYPE, "application/x-tar");
     headers.put("Content-Disposition", disposition(false, name + ".tar"));
     if (RequestMethod.isHead(visit.request())) {
+      Content.Sink.asOutputStream(visit.response()).flush(); // else Jetty says that it has 0 bytes
       return;
     }
     String part = visit.value("part");
