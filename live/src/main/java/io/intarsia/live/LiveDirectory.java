@@ -76,7 +76,7 @@ final class LiveDirectory {
 
   /** Whether a live image was to go with a process that is gone. */
   boolean isAbandoned(LiveRecord live) throws IOException {
-    return Files.exists(of(live).resolve(TEMPORARY)) && LiveLock.owner(of(live)) == null;
+    return Files.exists(of(live).resolve(TEMPORARY)) && !LiveLock.isTaken(of(live));
   }
 
   /** Deletes what was left by processes that died while they discarded a live image. */

@@ -181,6 +181,7 @@ public final class LiveImages implements LiveService {
       attendance = records().attend();
     }
     OpenImage image = enter(Elsewhere.toOpen(records(), name));
+    image.announce();
     used.add(name);
     return new SharedDisk(image);
   }
@@ -232,6 +233,7 @@ public final class LiveImages implements LiveService {
     int nextLayer;
     try {
       if (image.isShared()) {
+        image.announce();
         return image.seal(); // a user itself
       }
       try (SealedImage sealed = image.seal()) {

@@ -23,7 +23,7 @@ final class LiveLock implements AutoCloseable {
   private static final String LOCK = "lock";
   private static final String OWNER = "owner";
   private static final long SURE_MILLIS = 100;
-  private static final long LONGEST_MILLIS = 2000;
+  private static final long LONGEST_MILLIS = 30_000;
 
   private final Path directory;
   private final FileChannel channel;
@@ -34,8 +34,8 @@ final class LiveLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock. One that looks taken is tried again for a moment: its owner may just have begun
-   * or ended, or somebody may only be looking.
+   * Takes the lock. This waits for a holder that has not {@linkplain #announce announced} itself:
+   * it is opening or closing the live image, or has it only for a step of a commit.
    *
    * @param directory of the live image
    * @throws LiveInUseException if another process has it
@@ -88,6 +88,7 @@ final class LiveLock implements AutoCloseable {
       try {
         DirectoryOwner.give(directory.resolve(LOCK));
         if (channel.tryLock() != null) {
+          Files.deleteIfExists(directory.resolve(OWNER)); // that of an owner that died
           HELD.add(directory);
           return new LiveLock(directory, channel);
         }
@@ -100,21 +101,24 @@ final class LiveLock implements AutoCloseable {
     }
   }
 
-  /** The process that has the live image open; null if none has. */
+  /** The process that has the live image open; null if none has announced that. */
   static @Nullable Owner owner(Path directory) throws IOException {
+    return isTaken(directory) ? Owner.read(directory.resolve(OWNER)) : null;
+  }
+
+  /** Whether this process or another one has the lock. */
+  static boolean isTaken(Path directory) throws IOException {
     synchronized (HELD) {
-      if (!HELD.contains(directory)) {
-        try (FileChannel channel =
-                FileChannel.open(directory.resolve(LOCK), StandardOpenOption.READ);
-            FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
-          if (free != null) {
-            return null;
-          }
-        } catch (NoSuchFileException e) {
-          return null;
-        }
+      if (HELD.contains(directory)) {
+        return true;
       }
-      return Owner.read(directory.resolve(OWNER));
+      try (FileChannel channel =
+              FileChannel.open(directory.resolve(LOCK), StandardOpenOption.READ);
+          FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
+        return free == null;
+      } catch (NoSuchFileException e) {
+        return false;
+      }
     }
   }
 
@@ -122,21 +126,24 @@ final class LiveLock implements AutoCloseable {
    * Writes down the owner of the lock and its socket, for other processes. Without this file they
    * only see that the lock is taken, so a live image on a full disk can still be opened.
    */
-  void announce(Owner owner) throws IOException {
-    Path file = directory.resolve(OWNER);
-    Files.deleteIfExists(file); // that of an owner that died
+  void announce(Owner owner) {
     try {
-      owner.write(file);
+      owner.write(directory.resolve(OWNER));
     } catch (IOException e) {
       // commits by other processes must wait until this one ends
     }
+  }
+
+  /** Has other processes wait for the lock, which is about to be given up. */
+  void withdraw() throws IOException {
+    Files.deleteIfExists(directory.resolve(OWNER));
   }
 
   @Override
   public void close() throws IOException {
     synchronized (HELD) {
       try {
-        Files.deleteIfExists(directory.resolve(OWNER));
+        withdraw();
       } finally {
         HELD.remove(directory);
         channel.close();

@@ -23,6 +23,7 @@ final class OpenImage {
   private final Semaphore committing = new Semaphore(1);
   private volatile LiveRecord live;
   private int users = 1;
+  private boolean isAnnounced;
 
   private OpenImage(
       Library library,
@@ -79,7 +80,6 @@ final class OpenImage {
       CommitSocket socket = CommitSocket.open(directory.of(live));
       OpenImage opened = new OpenImage(library, live, lock, use, disk, socket);
       socket.serve(opened);
-      lock.announce(Owner.ofProcess(socket.path()));
       return opened;
     } catch (IOException | RuntimeException e) {
       disk.close();
@@ -108,6 +108,14 @@ final class OpenImage {
     return true;
   }
 
+  /** Says that this process keeps it open. Other processes wait for it until then. */
+  synchronized void announce() {
+    if (!isAnnounced) {
+      isAnnounced = true;
+      lock.announce(Owner.ofProcess(socket.path()));
+    }
+  }
+
   /** Whether it has several users. */
   synchronized boolean isShared() {
     return users > 1;
@@ -129,7 +137,11 @@ final class OpenImage {
       try (lock;
           use;
           disk) {
-        socket.close(); // first: no commit begins any more
+        try {
+          lock.withdraw();
+        } finally {
+          socket.close(); // before the disk: no commit begins any more
+        }
       }
     }
   }

@@ -13,6 +13,8 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -137,6 +139,29 @@ class LiveImagesTest {
         assertThat(read(version)).isEqualTo(expected);
       }
       assertThat(otherProcess(store, "open")).isEqualTo("opened");
+    }
+  }
+
+  /** Other processes are refused by a user of a live image, and wait for any other holder. */
+  @Test
+  void aCommitNeverCountsAsAUser() throws IOException {
+    try (Library library = store(home.resolve("store"));
+        LiveImages images = new LiveImages(library)) {
+      try (WritableDisk disk = images.open("vm")) {
+        write(disk, 0, 1);
+        assertThat(images.find("vm").usedBy()).isNotNull();
+      }
+      InvocationHandler watch =
+          (_, method, arguments) -> {
+            assertThat(images.find("vm").usedBy()).as(method.getName()).isNull();
+            return method.invoke(library, arguments);
+          };
+      Object watched =
+          Proxy.newProxyInstance(
+              Library.class.getClassLoader(), new Class<?>[] {Library.class}, watch);
+      try (LiveImages committing = new LiveImages((Library) watched)) {
+        assertThat(committing.commit("vm", null, null, Progress.none())).isNotNull();
+      }
     }
   }
 
