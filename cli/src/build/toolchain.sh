@@ -1,4 +1,4 @@
-# Finds the JDK and other tools, and compiles the program; read in by build.sh, check and package.
+# Finds the JDK and other tools, and compiles the program; read in by build.sh, check, mvn and package.
 
 # Prints the major version of the JDK in $1, or nothing when it is none.
 jdk_major() {
