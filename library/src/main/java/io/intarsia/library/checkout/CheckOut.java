@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.error.DamagedVersionException;
@@ -58,7 +59,6 @@ public final class CheckOut {
       Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
       session = new ReadingSession(workspace, manifest, renewal);
       StoredImage image = StoredImage.of(reader()::readObject, manifest);
-      progress.begin("checking out " + found.name(), -1);
       CheckOutResult result = run(found.name(), image, out);
       progress.end();
       return result;
@@ -150,8 +150,8 @@ public final class CheckOut {
     }
 
     @Override
-    public long copy(DiskSink sink) throws IOException {
-      return new DiskWriter(session(), map(), sink, request.verify(), progress).write();
+    public long copy(DiskSink sink, LongConsumer begin) throws IOException {
+      return new DiskWriter(session(), map(), sink, request.verify(), progress).write(begin);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.formats.partition.PartitionTables;
@@ -41,7 +42,6 @@ public final class CheckOutElsewhere {
         ByteSource disk = version.open(i);
         disks.add(new Outgoing(i, disk, i < sectorBytes.size() ? sectorBytes.get(i) : 0));
       }
-      progress.begin("checking out " + version.name(), -1);
       CheckOutResult result =
           new DiskFiles(request, progress).write(version.name(), disks, backing, out);
       progress.end();
@@ -109,10 +109,11 @@ public final class CheckOutElsewhere {
     }
 
     @Override
-    public long copy(DiskSink sink) throws IOException {
+    public long copy(DiskSink sink, LongConsumer begin) throws IOException {
       long[] dataBytes = {0};
       visitData(0, size(), (_, length) -> dataBytes[0] += length);
       sink.expect(dataBytes[0]);
+      begin.accept(sink.wantsZeros() ? size() : dataBytes[0]);
       new DiskSteps<List<Piece>>(
               sink.wantsZeros() ? this::wholeStep : this::pieces, pieces -> write(pieces, sink))
           .run(size(), sink.wantsZeros() ? from -> from : source::nextData);

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
 import io.intarsia.library.error.LibraryException;
@@ -51,11 +52,14 @@ final class DiskFiles {
       OutgoingDisk disk = disks.get(i);
       GuestSectors sectors = disk.sectors();
       Path file = files.isEmpty() ? null : files.get(i);
+      String what = "checking out " + name + (disks.size() > 1 ? " d" + disk.number() : "");
+      LongConsumer begin = bytes -> progress.begin(what, bytes);
       if (file == null) {
+        begin.accept(disk.size());
         disk.stream(out);
         written += disk.size();
       } else {
-        written += writeNamed(disk, file, sectors.bytes(), backing);
+        written += writeNamed(disk, file, sectors.bytes(), backing, begin);
       }
       size += disk.size();
       warnings.addAll(warnings(disk.size(), sectors, file));
@@ -124,36 +128,36 @@ final class DiskFiles {
 
   /** Writes a file, and names it where the system's words do not. */
   private long writeNamed(
-      OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing)
+      OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing, LongConsumer begin)
       throws IOException {
     try {
-      return write(disk, file, sectorBytes, backing);
+      return write(disk, file, sectorBytes, backing, begin);
     } catch (IOException e) {
       throw UnwritableException.ofWriting(file.toString(), e);
     }
   }
 
-  private long write(OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing)
+  private long write(OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing, LongConsumer begin)
       throws IOException {
     Qcow2Options qcow2 = request.qcow2();
     if (qcow2 != null) {
-      return writeQcow2(disk, file, qcow2, backing);
+      return writeQcow2(disk, file, qcow2, backing, begin);
     }
     if (ContainerFormat.of(request.format()) == ContainerFormat.VMDK_STREAM) {
       requireWritable(file);
       try (ByteSource view = disk.open()) {
-        return VmdkStream.write(view, file, sectorBytes, progress);
+        return VmdkStream.write(view, file, sectorBytes, begin, progress);
       }
     }
     try (DiskSink sink = sink(disk, file, sectorBytes)) {
-      long written = disk.copy(sink);
+      long written = disk.copy(sink, begin);
       sink.finish();
       return written;
     }
   }
 
   private long writeQcow2(
-      OutgoingDisk stored, Path file, Qcow2Options options, @Nullable VersionDisks backing)
+      OutgoingDisk stored, Path file, Qcow2Options options, @Nullable VersionDisks backing, LongConsumer begin)
       throws IOException {
     requireWritable(file);
     Qcow2StreamWriter.Backing named = options.backingFile();
@@ -168,6 +172,7 @@ final class DiskFiles {
           options,
           backing == null || named == null ? null : backingFile(named, backing, stored.number()),
           file,
+ begin,
           progress);
     }
   }

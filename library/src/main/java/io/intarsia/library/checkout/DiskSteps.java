@@ -35,6 +35,19 @@ final class DiskSteps<T> {
     this.taker = taker;
   }
 
+  /** The bytes of all steps in which there may be data. */
+  static long bytes(long diskSize, Data data) throws IOException {
+    long bytes = 0;
+    long pos = data.next(0);
+    while (pos < diskSize) {
+      long start = pos - pos % STEP_BYTES;
+      long end = Math.min(diskSize, start + STEP_BYTES);
+      bytes += end - start;
+      pos = end == diskSize ? diskSize : data.next(end);
+    }
+    return bytes;
+  }
+
   /** Goes through all steps in which there may be data. */
   void run(long diskSize, Data data) throws IOException {
     ExecutorService threads = Threads.start("check-out");

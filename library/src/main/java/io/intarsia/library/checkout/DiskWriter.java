@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
@@ -24,6 +25,7 @@ final class DiskWriter {
   private final BlockMap map;
   private final DiskSink sink;
   private final FrameWindow window;
+  private final Progress progress;
   private FrameWork.@Nullable Piece last;
   private @Nullable FrameId lastFrame;
   private long position;
@@ -47,11 +49,19 @@ final class DiskWriter {
     this.piecesPerWindow = piecesPerWindow;
     this.map = map;
     this.sink = sink;
+    this.progress = progress;
     this.window = new FrameWindow(sink, verify, progress);
   }
 
-  /** Writes all of the disk and returns the bytes of data written. */
-  long write() throws IOException {
+  /**
+   * Writes all of the disk and returns the bytes of data written.
+   *
+   * @param begin takes the bytes that progress will count, before it counts the first
+   */
+  long write(LongConsumer begin) throws IOException {
+    if (sink.wantsZeros()) {
+      begin.accept(map.diskSize());
+    }
     ExecutorService threads = Threads.start("check-out");
     try {
       long step = BlockMap.SEGMENT_BYTES;
@@ -60,12 +70,14 @@ final class DiskWriter {
         map.visitChunks(pos, pos + 1, this::add);
         if (window.pieces() >= piecesPerWindow) {
           addLast(position);
+          expect(begin, pos - pos % step + step);
           writeWindow(threads);
           session.renew();
         }
         pos = map.nextStored(pos - pos % step + step);
       }
       addLast(map.diskSize());
+      expect(begin, map.diskSize());
       writeWindow(threads);
       zeros(map.diskSize());
     } finally {
@@ -106,16 +118,27 @@ final class DiskWriter {
     if (sink.wantsZeros() && position < to) {
       byte[] zeros = new byte[(int) Math.min(ZEROS_BYTES, to - position)];
       for (long pos = position; pos < to; pos += zeros.length) {
-        sink.write(pos, zeros, 0, (int) Math.min(zeros.length, to - pos), 0);
+        int length = (int) Math.min(zeros.length, to - pos);
+        sink.write(pos, zeros, 0, length, 0);
+        progress.advance(length);
       }
     }
   }
 
-  private void writeWindow(ExecutorService threads) throws IOException {
-    if (!begun) {
-      begun = true;
-      sink.expect(writtenBytes);
+  /** Says how much is to come, once. Most disks fit into one window, so their map is read once. */
+  private void expect(LongConsumer begin, long unread) throws IOException {
+    if (begun) {
+      return;
     }
+    begun = true;
+    sink.expect(writtenBytes);
+    if (!sink.wantsZeros()) {
+      long rest = unread < map.diskSize() ? map.mappedBytes(unread, map.diskSize()) : 0;
+      begin.accept(writtenBytes + rest);
+    }
+  }
+
+  private void writeWindow(ExecutorService threads) throws IOException {
     window.write(session.reader(), threads);
   }
 }

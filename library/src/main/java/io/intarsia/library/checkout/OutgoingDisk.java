@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.manifest.BlockMap;
@@ -32,8 +33,12 @@ interface OutgoingDisk {
   /** Adds the blocks that are to hold data. */
   void addTo(DataBlocks data) throws IOException;
 
-  /** Writes all of it, in any order; returns the bytes of data written. */
-  long copy(DiskSink sink) throws IOException;
+  /**
+   * Writes all of it, in any order; returns the bytes of data written.
+   *
+   * @param begin takes the bytes that progress will count, before it counts the first
+   */
+  long copy(DiskSink sink, LongConsumer begin) throws IOException;
 
   /** Writes all of it in order, zeros too. */
   void stream(OutputStream out) throws IOException;

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Zeros;
@@ -32,6 +33,7 @@ final class Qcow2Stream {
   private final Qcow2StreamWriter writer;
   private final Progress progress;
   private long written;
+  private long reached;
 
   /** Bytes from an offset on, which may be compressed, too. */
   private record Cluster(long number, byte[] bytes, int offset, byte @Nullable [] packed) {}
@@ -56,6 +58,7 @@ final class Qcow2Stream {
    *
    * @param below the disk of the backing file, or null
    * @param difference of the disk to that one, where it is known; then nothing else is read
+   * @param begin takes the bytes that progress will count
    * @return bytes of the disk that it holds
    */
   static long write(
@@ -65,6 +68,7 @@ final class Qcow2Stream {
       Qcow2Options options,
       Qcow2StreamWriter.@Nullable Backing backing,
       Path target,
+      LongConsumer begin,
       Progress progress)
       throws IOException {
     Qcow2StreamWriter.Compression compression = options.compression();
@@ -79,8 +83,10 @@ final class Qcow2Stream {
           Qcow2StreamWriter.create(file.channel(), disk.size(), cluster, compression, backing);
       Qcow2Stream stream = new Qcow2Stream(disk, below, cluster, compression, writer, progress);
       if (difference == null) {
+        begin.accept(DiskSteps.bytes(disk.size(), stream::nextData));
         new DiskSteps<>(stream::clusters, stream::append).run(disk.size(), stream::nextData);
       } else {
+        begin.accept(disk.size());
         stream.writeDifference(difference);
       }
       writer.finish();
@@ -95,9 +101,23 @@ final class Qcow2Stream {
       long first = start;
       long end = Math.min(disk.size(), start + WINDOW);
       RangeList ranges = difference.ranges(start, end);
-      new DiskSteps<>((from, length) -> clusters(from, length, ranges), this::append)
+      new DiskSteps<>((from, length) -> clusters(from, length, ranges), this::appendDifference)
           .run(end, from -> ranges.next(Math.max(first, from), end));
+      reach(end);
     }
+  }
+
+  private void appendDifference(List<Cluster> clusters) throws IOException {
+    append(clusters);
+    if (!clusters.isEmpty()) {
+      reach(clusters.getLast().number * clusterBytes);
+    }
+  }
+
+  /** How much differs is not known ahead, so progress goes by the place in the disk. */
+  private void reach(long offset) {
+    progress.advance(offset - reached);
+    reached = offset;
   }
 
   /** Those that touch some ranges, read in runs. */
@@ -133,6 +153,7 @@ final class Qcow2Stream {
         clusters.add(cluster(start, bytes, at, zero));
       }
     }
+    progress.advance(length);
     return clusters;
   }
 
@@ -144,9 +165,7 @@ final class Qcow2Stream {
   private void append(List<Cluster> clusters) throws IOException {
     for (Cluster each : clusters) {
       writer.cluster(each.number, each.bytes, each.offset, each.packed);
-      long length = Math.min(clusterBytes, disk.size() - each.number * clusterBytes);
-      written += length;
-      progress.advance(length);
+      written += Math.min(clusterBytes, disk.size() - each.number * clusterBytes);
     }
   }
 

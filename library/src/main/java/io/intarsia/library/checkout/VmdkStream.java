@@ -1,5 +1,6 @@
 package io.intarsia.library.checkout;
 
+import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.vmdk.VmdkStreamWriter;
 import io.intarsia.library.progress.Progress;
@@ -30,7 +31,7 @@ final class VmdkStream {
   }
 
   /** Writes the image and returns the bytes of data in it. */
-  static long write(ByteSource disk, Path target, int sectorBytes, Progress progress)
+  static long write(ByteSource disk, Path target, int sectorBytes, LongConsumer begin, Progress progress)
       throws IOException {
     ContainerFormat.VMDK_STREAM.requireHolds(disk.size());
     try (NewFile file = NewFile.create(target)) {
@@ -38,6 +39,7 @@ final class VmdkStream {
           new BufferedOutputStream(Channels.newOutputStream(file.channel()), DiskSteps.STEP_BYTES);
       String name = ContainerSink.nameForDescriptor(target);
       VmdkStreamWriter writer = new VmdkStreamWriter(out, disk.size(), name, sectorBytes);
+      begin.accept(DiskSteps.bytes(disk.size(), disk::nextData));
       long written = new VmdkStream(disk, writer, progress).write();
       out.flush();
       file.keep();
@@ -61,6 +63,7 @@ final class VmdkStream {
         grains.add(new Grain(start + at, there, packed));
       }
     }
+    progress.advance(length);
     return grains;
   }
 
@@ -68,7 +71,6 @@ final class VmdkStream {
     for (Grain grain : step) {
       writer.append(grain.place, grain.packed);
       writtenBytes += grain.length;
-      progress.advance(grain.length);
     }
   }
 }

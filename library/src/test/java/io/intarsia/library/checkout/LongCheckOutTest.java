@@ -115,7 +115,7 @@ class LongCheckOutTest {
               .disk("kept", 0)
               .manifest()
               .blockMap(object -> session.reader().readObject(object));
-      new DiskWriter(session, 50, map, new Memory(out), true, Progress.none()).write();
+      new DiskWriter(session, 50, map, new Memory(out), true, Progress.none()).write(_ -> {});
       assertFreed();
     }
     assertThat(out).isEqualTo(disk);
