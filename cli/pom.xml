@@ -30,7 +30,8 @@
   </properties>
   <build>
     <resources>
-      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+      <resource><directory>src/main/resources</directory><filtering>true</filtering><includes><include>**/*.properties</include></includes></resource>
+      <resource><directory>src/main/resources</directory><excludes><exclude>**/*.properties</exclude></excludes></resource>
     </resources>
     <plugins>
       <plugin>

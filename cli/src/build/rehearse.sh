@@ -50,6 +50,7 @@ echo a passphrase >"$stage/passphrase"
 tr ' ' '\t' >"$stage/script" <<END
 --version
 --help
+completion bash
 --store $stage/store init
 --store $stage/store checkin $stage/first.raw rehearsal
 --store $stage/store --json checkin $stage/second.raw rehearsal

@@ -246,6 +246,13 @@ class CommandsTest {
     assertThat(hits.get(0).get("path").asString()).isEqualTo("/etc/os-release");
     String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(big));
     assertThat(Run.json(home, "search", "--sha256", sha256)).hasSize(2);
+    String image = hits.get(0).get("image").asString();
+    assertThat(Run.json(home, "search", "--sha256", sha256, "--image", image + "@1"))
+        .singleElement()
+        .matches(hit -> hit.get("version").asInt() == 1);
+    String minute = hits.get(0).get("mtime").asString().substring(0, 16).replace('T', ' ');
+    assertThat(Run.good(home, "search", "os-rel*", "--changed", minute).text())
+        .contains("  " + minute + "  ");
   }
 
   @Test

@@ -54,6 +54,17 @@ class HistoryTest {
     assertThat(version("disk")).isEqualTo(4);
   }
 
+  @Test
+  void theDefaultIsNamedAsEveryVersion() throws IOException {
+    Run.good(home, "default", "disk@2");
+    assertThat(version("disk")).isEqualTo(2);
+    Run.good(home, "default", "disk@latest");
+    checkIn(4, "disk");
+    assertThat(version("disk")).isEqualTo(3);
+    Run.good(home, "default", "disk", "9999-01-01");
+    assertThat(version("disk")).isEqualTo(4);
+  }
+
   private static final String STILL =
       "'disk' still means disk@%d, and not disk@%d: 'intarsia default disk newest'";
 
@@ -184,7 +195,7 @@ class HistoryTest {
     checkIn(5, "web", "--derived-from", "disk@1");
     checkIn(6, "web");
     checkIn(7, "mail", "--derived-from", "disk@1");
-    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll("  20\\S*", ""))
+    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll(" +20\\S* \\S*", ""))
         .isEqualTo("disk@1\n└ web@1  <\n  web@2\n└ mail@1\ndisk@2\ndisk@3\n");
   }
 }

@@ -24,8 +24,20 @@ record Run(int status, byte[] out, String err) {
     return new Run(run.status, out.toByteArray(), run.err);
   }
 
+  /** The same with variables, and with standard error on a terminal or not. */
+  static Run in(Map<String, String> environment, boolean terminal, String... args) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Run run = into(out, environment, terminal, args);
+    return new Run(run.status, out.toByteArray(), run.err);
+  }
+
   /** Runs a command whose standard output goes elsewhere. */
   static Run into(OutputStream out, Path home, String... args) {
+    return into(out, Map.of("HOME", home.toString()), false, args);
+  }
+
+  private static Run into(
+      OutputStream out, Map<String, String> environment, boolean terminal, String... args) {
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Streams streams =
         new Streams(
@@ -33,8 +45,8 @@ record Run(int status, byte[] out, String err) {
             new StandardOutput(out),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             false,
-            false,
-            Map.of("HOME", home.toString()));
+            terminal,
+            environment);
     int status = Invocation.run(args, streams);
     return new Run(status, new byte[0], err.toString(StandardCharsets.UTF_8));
   }

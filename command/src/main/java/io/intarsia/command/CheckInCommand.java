@@ -200,7 +200,7 @@ public class CheckInCommand extends LibraryCommand {
         CheckInReport.json(json, result, layers.get() ? chain.layers() : List.of());
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(result.leftOut().isEmpty())) {
         if (layers.get()) {
           LayerReport.text(text, chain.layers(), "new");
         }

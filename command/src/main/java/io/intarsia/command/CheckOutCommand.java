@@ -198,7 +198,7 @@ final class CheckOutCommand extends LibraryCommand {
         json.endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         LayerReport.text(text, written, "written");
       }
     }
@@ -228,7 +228,7 @@ final class CheckOutCommand extends LibraryCommand {
             .endObject();
       }
     } else if (!toStandardOutput()) {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.print(image.get() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
         text.line(
             ", "

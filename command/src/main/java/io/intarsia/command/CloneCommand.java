@@ -101,7 +101,7 @@ public class CloneCommand extends LibraryCommand {
         LiveCommand.json(json, made);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.line(made.name() + ": " + Sizes.text(made.virtualBytes()));
       }
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,6 +22,16 @@ public abstract class Command implements Callable<Integer> {
 
   private static final String ONE = "1";
   private static final String AT_MOST_ONE = "0..1";
+
+  /** Lets a value begin with -q or -v, as in {@code --message "-very old"}. */
+  private static final IParameterPreprocessor DASHED =
+      (words, command, _, _) -> {
+        String value = words.isEmpty() ? "" : words.peek();
+        command
+            .parser()
+            .allowOptionsAsOptionParameters(value.startsWith("-q") || value.startsWith("-v"));
+        return false;
+      };
 
   private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
   private int parameters;
@@ -218,7 +229,7 @@ public abstract class Command implements Callable<Integer> {
   }
 
   private ArgSpec add(OptionSpec.Builder option) {
-    return add(option.description(literal(option.description())).build());
+    return add(option.description(literal(option.description())).preprocessor(DASHED).build());
   }
 
   private ArgSpec add(PositionalParamSpec.Builder parameter) {

@@ -75,7 +75,7 @@ public class CommitCommand extends LibraryCommand {
         }
       }
     } else if (result != null) {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         CheckInReport.text(text, result);
       }
     }

@@ -4,49 +4,71 @@ import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia default}. */
 final class DefaultCommand extends LibraryCommand {
   private static final String NEWEST = "newest";
-  private static final int NO_NUMBER = 0;
 
-  private final Word<String> name = nameParameter();
-  private final Word<Integer> version =
-      parameter(
+  private final Word<ImageReference> image =
+      parameter("NAME[@V]", Arguments::image, "The image, and the version that it is to mean.");
+  private final Word<String> version =
+      optionalParameter(
           "VERSION",
-          DefaultCommand::version,
           List.of(NEWEST),
-          "Its number, or 'newest' for whichever is the newest.");
+          "Instead of @V: the same after a space, or 'newest' to follow each new version.");
 
   DefaultCommand(Intarsia program) {
     super(
         program,
         "default",
         "Sets the version that a bare name means; without this it is the newest.");
-    examples("intarsia default debian 2", "intarsia default debian newest");
+    examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
-  private static Integer version(String text) throws Exception {
-    return text.equals(NEWEST)
-        ? NO_NUMBER
-        : Arguments.number(1, "no number of a version; 'intarsia versions NAME' lists them")
-            .convert(text);
+  @Override
+  protected void check() {
+    if (image.get().hasVersion() != version.isAbsent()) {
+      throw program.wrongUsage("name one version, as in 'default debian@2', or say 'newest'");
+    }
+    chosen();
+  }
+
+  /** The version that is named; null for whichever is the newest. */
+  private @Nullable ImageReference chosen() {
+    String word = version.orNull();
+    if (word == null || word.equals(NEWEST)) {
+      return word == null ? image.get() : null;
+    }
+    String prefix = image.get().name() + "@";
+    try {
+      return ImageReference.parse(word.startsWith(prefix) ? word : prefix + word);
+    } catch (LibraryException e) {
+      throw program.wrongUsage(
+          "'" + word + "' is no number of a version; 'intarsia versions NAME' lists them");
+    }
   }
 
   @Override
   protected int run(Library library) throws IOException {
-    int number = version.get();
-    if (number == NO_NUMBER) {
-      library.unsetDefault(name.get());
-      number = library.versions(name.get()).getLast().version();
+    String name = image.get().name();
+    ImageReference chosen = chosen();
+    int number;
+    if (chosen == null) {
+      library.unsetDefault(name);
+      number = library.versions(name).getLast().version();
     } else {
-      library.setDefault(name.get(), number);
+      Integer said = chosen.version();
+      number = said != null ? said : library.show(chosen).summary().version();
+      library.setDefault(name, number);
     }
     if (program.json()) {
       try (JsonOutput json = json()) {
-        json.object().put("image", name.get()).put("defaultVersion", number).endObject();
+        json.object().put("image", name).put("defaultVersion", number).endObject();
       }
     }
     return ExitStatus.DONE;

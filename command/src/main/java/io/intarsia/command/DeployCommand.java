@@ -73,7 +73,7 @@ final class DeployCommand extends LibraryCommand {
             .endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.print(
             result.version() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
         text.line(

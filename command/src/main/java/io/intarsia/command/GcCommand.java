@@ -30,7 +30,7 @@ final class GcCommand extends LibraryCommand {
         json.endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(!dryRun.get())) {
         GcReport.text(text, result);
       }
     }

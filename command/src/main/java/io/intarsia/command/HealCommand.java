@@ -36,7 +36,7 @@ final class HealCommand extends LibraryCommand {
             .endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(result.damaged().isEmpty() && result.healed().isEmpty())) {
         text(text, result);
       }
     }

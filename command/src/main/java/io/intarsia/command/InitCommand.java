@@ -102,7 +102,7 @@ final class InitCommand extends LibraryCommand {
         json.endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(recoveryKey == null)) {
         text.line("created " + program.storeDirectory());
         if (recoveryKey != null) {
           text.line("recovery key, shown only now; whoever has it opens the store:");

@@ -5,6 +5,7 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.ProgressBar;
 import io.intarsia.command.terminal.ProgressLines;
 import io.intarsia.command.terminal.Streams;
+import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -22,6 +23,7 @@ import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.KeyException;
 import io.intarsia.store.error.StoreExistsException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -61,11 +63,22 @@ public final class Intarsia extends Command {
           OptionSpec.builder(JSON)
               .description("Print one JSON document on standard output.")
               .scopeType(ScopeType.INHERIT));
+  private final Word<Boolean> quiet =
+      flag(
+          OptionSpec.builder("-q", "--quiet")
+              .description("Print no progress, and no report of work that went well.")
+              .scopeType(ScopeType.INHERIT));
+  private final Word<Boolean> verbose =
+      flag(
+          OptionSpec.builder("-v", "--verbose")
+              .description("Name the store and each long step on standard error, also in a log.")
+              .scopeType(ScopeType.INHERIT));
 
   private final Streams streams;
   private final Places places;
   private final @Nullable Given given;
   private @Nullable CommandLine line;
+  private @Nullable Progress shown;
 
   /** Finds stores in directories only. */
   public Intarsia(Streams streams) {
@@ -160,9 +173,55 @@ public final class Intarsia extends Command {
     if (given != null && given.progress() != null) {
       return given.progress();
     }
-    return streams.errIsTerminal()
-        ? new ProgressBar(streams.err())
-        : new ProgressLines(streams.err());
+    if (shown == null) {
+      shown = newProgress();
+    }
+    return shown;
+  }
+
+  /** Takes the bar of work that failed off the line, where the reason is to stand. */
+  void endProgress() {
+    if (shown instanceof ProgressBar bar) {
+      bar.end();
+    }
+  }
+
+  private Progress newProgress() {
+    if (isVerbose()) {
+      return new ProgressLines(streams.err());
+    }
+    return streams.errIsTerminal() && !isQuiet() ? new ProgressBar(streams.err()) : Progress.none();
+  }
+
+  /** Whether reports of work that went well are left out. */
+  public boolean isQuiet() {
+    return quiet.get();
+  }
+
+  /** Whether steps are named. With {@code -q} they are all that is printed. */
+  public boolean isVerbose() {
+    return verbose.get();
+  }
+
+  /** Names the store, if {@code -v} asks for it. */
+  void nameStore() {
+    if (isVerbose()) {
+      ServerAddress server = server();
+      note("the store is " + (server == null ? storeDirectory() : server));
+    }
+  }
+
+  /** Where a report of work goes: standard output, or nowhere with {@code -q}. */
+  public TextOutput report() {
+    OutputStream out = isQuiet() ? OutputStream.nullOutputStream() : streams.out();
+    return new TextOutput(out, streams.outIsTerminal());
+  }
+
+  /** A note that is no warning, so {@code -q} leaves it out. */
+  public void hint(String message) {
+    if (!isQuiet()) {
+      note(message);
+    }
   }
 
   /** Checks in the file that the request names, or what a server was given instead. */

@@ -185,7 +185,7 @@ final class InventoryCommand extends LibraryCommand {
             .endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.line("versions.csv  " + versions + " rows");
         text.line("packages.csv  " + packages + " rows");
         text.line("files.csv     " + files + " rows");

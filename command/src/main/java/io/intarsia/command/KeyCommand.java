@@ -5,12 +5,14 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.ReencryptResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** {@code intarsia key}. */
@@ -106,11 +108,13 @@ final class KeyCommand extends LibraryCommand {
         json.endArray();
       }
     } else {
+      List<String[]> rows = new ArrayList<>();
+      for (KeyInfo key : keys) {
+        String mark = key.isOpening() ? "(used now)" : "";
+        rows.add(new String[] {"" + key.id(), "" + key.kind(), Times.text(key.created()), mark});
+      }
       try (TextOutput text = text()) {
-        for (KeyInfo key : keys) {
-          String mark = key.isOpening() ? "  (used now)" : "";
-          text.line(key.id() + "  " + key.kind() + "  " + key.created() + mark);
-        }
+        text.table(rows, "llll");
       }
     }
     return ExitStatus.DONE;
@@ -122,7 +126,7 @@ final class KeyCommand extends LibraryCommand {
         json.object().put(jsonKey, number).endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.line(words + " " + number);
       }
     }
@@ -145,7 +149,7 @@ final class KeyCommand extends LibraryCommand {
         json.endArray().endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(done.damaged().isEmpty())) {
         text.line("what is stored from now on is under data key " + done.dataKey());
         if (reencrypt.get()) {
           text.line("rewrote " + Sizes.text(done.bytes()));

@@ -84,6 +84,7 @@ public abstract class LibraryCommand extends Command {
   @Override
   public final Integer call() throws IOException {
     check();
+    program.nameStore();
     try (Library library = open()) {
       noteSharedStore(library);
       int status = run(library);
@@ -92,6 +93,7 @@ public abstract class LibraryCommand extends Command {
       }
       return status;
     } finally {
+      program.endProgress();
       if (program.server() == null) {
         DirectoryOwner.giveAll(program.storeDirectory());
       }
@@ -129,6 +131,17 @@ public abstract class LibraryCommand extends Command {
     return new JsonOutput(program.streams().out());
   }
 
+  /** For a report of work that went well, which {@code -q} leaves out. */
+  protected final TextOutput report() {
+    return program.report();
+  }
+
+  /** For a report that {@code -q} leaves out only under a condition. */
+  protected final TextOutput report(boolean isDispensable) {
+    return isDispensable ? report() : text();
+  }
+
+  /** For what was asked for. */
   protected final TextOutput text() {
     return new TextOutput(program.streams().out(), program.streams().outIsTerminal());
   }

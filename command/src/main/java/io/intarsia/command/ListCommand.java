@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
@@ -106,7 +107,7 @@ final class ListCommand extends LibraryCommand {
             Integer.toString(image.versions()),
             Integer.toString(image.defaultVersion()),
             Sizes.text(image.virtualBytes()),
-            image.created(),
+            Times.text(image.created()),
             image.owner(),
             remark(image)
           });

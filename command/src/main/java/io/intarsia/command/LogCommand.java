@@ -4,6 +4,7 @@ import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.LogEntry;
@@ -74,7 +75,7 @@ final class LogCommand extends LibraryCommand {
     for (LogEntry entry : entries) {
       rows.add(
           new String[] {
-            Objects.requireNonNullElse(entry.time(), "-"),
+            Times.text(entry.time()),
             MessageLine.of(Objects.requireNonNullElse(entry.user(), "-")),
             entry.action(),
             entry.image() + (entry.version() == null ? "" : "@" + entry.version()),

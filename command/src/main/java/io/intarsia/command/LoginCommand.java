@@ -41,7 +41,7 @@ final class LoginCommand extends Command {
       throw new LibraryException("nothing is kept: " + e.getMessage(), e);
     }
     tokens.keep(address, token);
-    program.note("the token is kept in " + tokens.file() + "; 'intarsia logout' forgets it");
+    program.hint("the token is kept in " + tokens.file() + "; 'intarsia logout' forgets it");
     return ExitStatus.DONE;
   }
 }

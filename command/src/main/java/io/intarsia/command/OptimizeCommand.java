@@ -54,7 +54,7 @@ final class OptimizeCommand extends LibraryCommand {
         json.endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(!dryRun.get())) {
         text(text, result);
       }
     }

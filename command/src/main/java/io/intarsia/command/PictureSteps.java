@@ -137,7 +137,7 @@ final class PictureSteps {
       }
       return;
     }
-    try (TextOutput text = new TextOutput(program.streams().out(), false)) {
+    try (TextOutput text = program.report()) {
       text.print(output + ": " + Sizes.text(bytes));
       if (picture != null) {
         text.print(", " + picture.width() + "x" + picture.height() + " pixels");

@@ -69,7 +69,7 @@ public final class ReindexCommand extends LibraryCommand {
         json.object().put("files", files).put("bytes", bytes).endObject();
       }
     } else {
-      try (TextOutput out = text()) {
+      try (TextOutput out = report()) {
         out.line(
             files == 0
                 ? "nothing is new"
@@ -93,7 +93,7 @@ public final class ReindexCommand extends LibraryCommand {
         json.endArray();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         for (CheckInResult result : results) {
           CheckInReport.text(text, result);
         }

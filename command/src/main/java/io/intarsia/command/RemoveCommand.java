@@ -92,7 +92,7 @@ final class RemoveCommand extends LibraryCommand {
         json.endObject();
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(!dryRun.get())) {
         for (int version : result.versions()) {
           text.line((dryRun.get() ? "would remove " : "removed ") + result.image() + "@" + version);
         }

@@ -63,7 +63,7 @@ final class RepairCommand extends LibraryCommand {
         json(json, result);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(result.damaged().isEmpty() && result.damagedFiles() == 0)) {
         text(text, result);
       }
     }

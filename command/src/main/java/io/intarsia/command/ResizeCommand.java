@@ -37,7 +37,7 @@ final class ResizeCommand extends LibraryCommand {
         LiveCommand.json(json, resized);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.line(resized.name() + ": " + Sizes.text(resized.virtualBytes()));
       }
     }

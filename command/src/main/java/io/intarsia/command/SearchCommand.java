@@ -17,9 +17,12 @@ import io.intarsia.library.search.PackageCondition;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.search.SearchVisitor;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code intarsia search}. */
@@ -33,8 +36,8 @@ public final class SearchCommand extends LibraryCommand {
 
   private final Word<String> sha256 =
       option("--sha256", "HEX", Arguments::sha256, "The SHA-256 of the file's content.");
-  private final Word<String> image =
-      option("--image", "NAME", Arguments::name, "Search only this image.");
+  private final Word<ImageReference> image =
+      option("--image", "NAME[@V]", Arguments::image, "Search only this image, or this version.");
   private final Word<Boolean> defaultOnly =
       flag("--default-only", "Search only the default version of each image.");
 
@@ -92,13 +95,40 @@ public final class SearchCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    return packages.get().isEmpty() ? searchFiles(library) : searchPackages(library);
+    ImageReference named = image.orNull();
+    Integer only =
+        named != null && named.hasVersion() ? library.show(named).summary().version() : null;
+    Predicate<@Nullable Integer> isAsked = version -> only == null || only.equals(version);
+    return packages.get().isEmpty()
+        ? searchFiles(library, isAsked)
+        : searchPackages(library, isAsked);
   }
 
-  private int searchPackages(Library library) throws IOException {
+  private @Nullable String imageName() {
+    return image.isAbsent() ? null : image.get().name();
+  }
+
+  private void search(Library library, Predicate<@Nullable Integer> isAsked, SearchVisitor visitor)
+      throws IOException {
+    library.search(
+        query(),
+        hit -> {
+          if (isAsked.test(hit.version())) {
+            visitor.hit(hit);
+          }
+        });
+  }
+
+  private int searchPackages(Library library, Predicate<@Nullable Integer> isAsked)
+      throws IOException {
     PackagesReport report = new PackagesReport(true);
     library.searchPackages(
-        new PackageQuery(packages.get(), image.orNull(), !defaultOnly.get()), report::add);
+        new PackageQuery(packages.get(), imageName(), !defaultOnly.get()),
+        (version, installed) -> {
+          if (isAsked.test(version.version())) {
+            report.add(version, installed);
+          }
+        });
     if (program.json()) {
       try (JsonOutput json = json()) {
         report.json(json);
@@ -119,18 +149,19 @@ public final class SearchCommand extends LibraryCommand {
     }
   }
 
-  private int searchFiles(Library library) throws IOException {
+  private int searchFiles(Library library, Predicate<@Nullable Integer> isAsked)
+      throws IOException {
     SearchQuery query = query();
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        library.search(query, hit -> putHit(json, hit));
+        search(library, isAsked, hit -> putHit(json, hit));
         json.endArray();
       }
     } else {
       try (TextOutput text = text();
           SearchReport report = new SearchReport(text)) {
-        library.search(query, report::add);
+        search(library, isAsked, report::add);
         if (report.isEmpty() && !glob.isAbsent() && glob.get().indexOf('*') < 0) {
           program.note(
               "no file is named '%1$s'; '*%1$s*' finds names that contain it, and -i ignores case"
@@ -139,7 +170,10 @@ public final class SearchCommand extends LibraryCommand {
       }
     }
     if (query.text() != null) {
-      noteUnread(library.withUnreadText(query));
+      noteUnread(
+          library.withUnreadText(query).stream()
+              .filter(each -> isAsked.test(each.version()))
+              .toList());
     }
     return ExitStatus.DONE;
   }
@@ -163,7 +197,7 @@ public final class SearchCommand extends LibraryCommand {
     return new SearchQuery(
         glob.isAbsent() ? null : NameBytes.encode(glob.get()),
         sha256.orNull(),
-        image.orNull(),
+        imageName(),
         !defaultOnly.get(),
         ignoreCase.get(),
         new FileConditions(

@@ -34,7 +34,7 @@ final class TakeOverCommand extends LibraryCommand {
         LiveCommand.json(json, taken);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text.line(taken.name() + ": goes on here from " + taken.base());
       }
     }

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.remote.account.AccessToken;
@@ -145,7 +146,7 @@ final class TokenCommand extends LibraryCommand {
     try (TextOutput text = text()) {
       text.line(made.secret());
     }
-    program.note(
+    program.hint(
         "nobody can show this token again; 'intarsia token revoke "
             + made.token().id()
             + "' ends it");
@@ -158,7 +159,7 @@ final class TokenCommand extends LibraryCommand {
       }
       return;
     }
-    try (TextOutput text = text()) {
+    try (TextOutput text = report()) {
       text.line("revoked " + id);
     }
   }
@@ -181,8 +182,8 @@ final class TokenCommand extends LibraryCommand {
             token.user(),
             word(token.rights()),
             token.images().isEmpty() ? "all" : String.join(" ", new TreeSet<>(token.images())),
-            day(token.expires()),
-            day(token.used()),
+            time(token.expires()),
+            time(token.used()),
             MessageLine.of(token.purpose())
           });
     }
@@ -191,8 +192,8 @@ final class TokenCommand extends LibraryCommand {
     }
   }
 
-  private static String day(@Nullable Instant time) {
-    return time == null ? "never" : time.toString().substring(0, "2026-12-01".length());
+  private static String time(@Nullable Instant time) {
+    return time == null ? "never" : Times.text(time);
   }
 
   private static String word(TokenRights rights) {

@@ -213,7 +213,7 @@ final class UserCommand extends LibraryCommand {
       }
       return;
     }
-    try (TextOutput text = text()) {
+    try (TextOutput text = report()) {
       text.line(
           switch (done) {
             case add -> "added " + account.name();

@@ -62,7 +62,7 @@ final class VerifyCommand extends LibraryCommand {
         VerifyReport.json(json, result);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(result.damaged().isEmpty() && result.unprotected() == 0)) {
         VerifyReport.text(text, result);
       }
     }

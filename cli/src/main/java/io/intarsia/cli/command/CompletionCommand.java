@@ -6,15 +6,31 @@ import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import java.io.IOException;
-import picocli.AutoComplete;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
-/** {@code intarsia completion}. */
+/** {@code intarsia completion}: prints a script, and answers the questions of that script. */
 final class CompletionCommand extends Command {
+  /** The command line up to the cursor. */
+  private static final String LINE = "INTARSIA_COMPLETE";
+
+  /** The end of its last word, which the shell replaces: bash also parts words at = : and @. */
+  private static final String END = "INTARSIA_COMPLETE_END";
+
+  /** Words that mean nothing to a shell. A server could send any other as a name. */
+  private static final Pattern PLAIN = Pattern.compile("[\\w.@:/-]+");
+
   private final Word<Shell> shell = parameter("bash|zsh", Shell.class, "Which shell.");
   private final Intarsia program;
 
   CompletionCommand(Intarsia program) {
-    super("completion", "Prints a script that completes commands and options in a shell.");
+    super(
+        "completion",
+        "Prints a script that completes commands, options, files and image names in a shell.",
+        "An encrypted store gives names only if --key-file stands in the line.");
     examples(
         "source <(intarsia completion bash)",
         "intarsia completion zsh > ~/.intarsia-completion",
@@ -26,15 +42,30 @@ final class CompletionCommand extends Command {
   @Override
   public Integer call() throws IOException {
     program.refuseJson("completion writes a script");
-    // One script serves both: in zsh it turns on bash's way of completing.
-    String script = AutoComplete.bash("intarsia", program.line());
+    Map<String, String> environment = program.streams().environment();
     try (TextOutput text = new TextOutput(program.streams().out(), false)) {
-      if (shell.get() == Shell.zsh) {
-        text.line("autoload -Uz compinit bashcompinit && compinit && bashcompinit");
+      if (environment.containsKey(LINE)) {
+        answer(text, environment);
+      } else {
+        try (InputStream script = getClass().getResourceAsStream("completion." + shell.get())) {
+          text.text(Objects.requireNonNull(script).readAllBytes());
+        }
       }
-      text.print(script);
     }
     return ExitStatus.DONE;
+  }
+
+  private void answer(TextOutput text, Map<String, String> environment) throws IOException {
+    List<String> words = ShellWords.of(environment.getOrDefault(LINE, ""), environment);
+    Completion completion = new Completion(program.line().getCommandSpec(), words, environment);
+    text.line(completion.takesFiles() ? "files" : "words");
+    String typed = completion.typed();
+    int kept = Math.max(0, typed.length() - environment.getOrDefault(END, typed).length());
+    for (String word : completion.words()) {
+      if (word.startsWith(typed) && PLAIN.matcher(word).matches()) {
+        text.line(word.substring(kept));
+      }
+    }
   }
 
   /** The words. */

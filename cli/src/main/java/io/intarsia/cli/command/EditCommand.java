@@ -107,6 +107,15 @@ final class EditCommand extends LibraryCommand {
     if (commandStart() == words.get().size()) {
       throw program.wrongUsage("say what to run, as in 'edit debian -- rm etc/motd'");
     }
+    List<String> given = program.line().getParseResult().originalArgs();
+    if (!given.contains(END_OF_NAMES)
+        && given.stream()
+            .skip(given.indexOf("edit"))
+            .dropWhile(word -> !word.equals(words.get().get(commandStart())))
+            .anyMatch(word -> word.matches("-[qv]+|--quiet|--verbose"))) {
+      // 'grep -v' without its option would do the opposite.
+      throw program.wrongUsage("put '--' before a command that has options");
+    }
     if (retry.get() && !isOfMany()) {
       throw program.wrongUsage("--retry goes with many images");
     }
@@ -168,7 +177,7 @@ final class EditCommand extends LibraryCommand {
         }
       }
     } else if (result != null) {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         CheckInReport.text(text, result);
       }
     }
@@ -234,7 +243,7 @@ final class EditCommand extends LibraryCommand {
     } else {
       what = outcome.image() + ": failed: " + outcome.problem();
     }
-    try (TextOutput text = text()) {
+    try (TextOutput text = report(outcome.problem() == null)) {
       text.line(what);
     }
   }

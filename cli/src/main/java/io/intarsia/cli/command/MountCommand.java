@@ -155,8 +155,9 @@ final class MountCommand extends LibraryCommand {
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     byte[] said = process.getInputStream().readAllBytes();
-    program.streams().out().write(said);
-    program.streams().out().flush();
+    try (TextOutput text = report()) {
+      text.text(said);
+    }
     try {
       return said.length > 0 ? ExitStatus.DONE : process.waitFor();
     } catch (InterruptedException e) {
@@ -278,7 +279,8 @@ final class MountCommand extends LibraryCommand {
   }
 
   private void serve(Signals.Waiting end, Path directory) throws IOException {
-    try (TextOutput text = text()) {
+    // In the background, this line tells the starting process that the mount is there.
+    try (TextOutput text = report(!background.get())) {
       text.line(
           "mounted on "
               + directory

@@ -121,7 +121,7 @@ final class NbdCommand extends LibraryCommand {
     try (LiveImages live = new LiveImages(library)) {
       if (commitOnClose.get()) {
         live.commitOnClose(version -> {
-          program.note("committed " + version.image() + "@" + version.version());
+          program.hint("committed " + version.image() + "@" + version.version());
           new DefaultVersion(library).afterCommit(version).forEach(program::note);
         });
       }

@@ -140,12 +140,16 @@ final class RebaseCommand extends LibraryCommand {
         RebaseReport.json(json, result);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report(isDispensable(result))) {
         RebaseReport.text(text, result);
       }
     }
     tellDefault(said, result);
     return result.hasOpenConflicts() ? ExitStatus.FAILED : ExitStatus.DONE;
+  }
+
+  private boolean isDispensable(RebaseResult result) {
+    return !dryRun.get() && !result.hasOpenConflicts();
   }
 
   private int runAll(DerivedImages derived, RebaseRequest request, DefaultVersion said)
@@ -165,10 +169,10 @@ final class RebaseCommand extends LibraryCommand {
             failed[0] |= result == null || result.hasOpenConflicts();
             if (program.json()) {
               RebaseReport.json(json, outcome);
-            } else if (result != null) {
-              RebaseReport.text(text, result);
-            } else {
+            } else if (result == null) {
               program.note(outcome.image() + " was not rebased: " + outcome.problem());
+            } else if (!program.isQuiet() || !isDispensable(result)) {
+              RebaseReport.text(text, result);
             }
             tellDefault(said, result);
           });

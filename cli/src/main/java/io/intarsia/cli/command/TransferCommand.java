@@ -139,7 +139,7 @@ final class TransferCommand extends LibraryCommand {
         json(json, results, seconds);
       }
     } else {
-      try (TextOutput text = text()) {
+      try (TextOutput text = report()) {
         text(text, results);
       }
     }

@@ -34,7 +34,7 @@ final class UmountCommand extends Command {
       Mount.unmount(path);
     } else {
       image.unmount();
-      program.note(WritableMount.nextSteps(image.live()));
+      program.hint(WritableMount.nextSteps(image.live()));
     }
     return ExitStatus.DONE;
   }

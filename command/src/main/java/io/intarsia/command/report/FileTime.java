@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.terminal.Times;
 import io.intarsia.library.view.ListedFile;
 import java.time.Instant;
 
@@ -29,6 +30,7 @@ public final class FileTime {
 
   /** For people; seconds since 1970 as {@code date} takes them, where RFC 3339 has no time. */
   static String text(ListedFile file) {
-    return isUsual(file) ? standard(file) : "@" + file.mtimeSeconds();
+    String text = isUsual(file) ? Times.text(standard(file)) : "@" + file.mtimeSeconds();
+    return text + " ".repeat(Math.max(0, Times.WIDTH - text.length()));
   }
 }

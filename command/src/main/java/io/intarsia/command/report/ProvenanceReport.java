@@ -2,9 +2,11 @@ package io.intarsia.command.report;
 
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.library.history.ProvenanceNode;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -48,11 +50,12 @@ public final class ProvenanceReport {
    * A chain goes straight down; what branches off stands to the right, before the chain goes on.
    */
   public static void text(TextOutput text, ProvenanceNode root) throws IOException {
+    List<String[]> rows = new ArrayList<>();
     Deque<Line> open = new ArrayDeque<>();
     open.push(new Line(root, 0, false));
     while (!open.isEmpty()) {
       Line line = open.pop();
-      print(text, line);
+      rows.add(row(line));
       List<ProvenanceNode> derived = line.node.derived();
       int next = next(line.node);
       if (next >= 0) {
@@ -64,6 +67,7 @@ public final class ProvenanceReport {
         }
       }
     }
+    text.table(rows, "lll");
   }
 
   /** Which version continues the chain: the image's own next one; -1 if there is none. */
@@ -77,13 +81,14 @@ public final class ProvenanceReport {
     return -1;
   }
 
-  private static void print(TextOutput text, Line line) throws IOException {
+  private static String[] row(Line line) {
     ProvenanceNode node = line.node;
-    text.print(line.beginsBranch ? "  ".repeat(line.depth - 1) + "└ " : "  ".repeat(line.depth));
-    text.print(
-        node.isVisible()
-            ? node.image() + "@" + node.version() + "  " + node.created()
-            : node.image());
-    text.print(node.removed() ? "  (removed)" : "").line(node.asked() ? "  <" : "");
+    String indent =
+        line.beginsBranch ? "  ".repeat(line.depth - 1) + "└ " : "  ".repeat(line.depth);
+    return new String[] {
+      indent + node.image() + (node.isVisible() ? "@" + node.version() : ""),
+      node.isVisible() ? Times.text(node.created()) : "",
+      ((node.removed() ? "(removed)" : "") + (node.asked() ? "  <" : "")).strip()
+    };
   }
 }

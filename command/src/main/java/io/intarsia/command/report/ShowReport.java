@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.PartitionTypes;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.manifest.PlaceEntry.Area;
@@ -160,7 +161,7 @@ public final class ShowReport {
           Counts.text(summary.lost(), "chunk of it is", "chunks of it are")
               + " lost; 'intarsia verify' names the files");
     }
-    text.pair(WIDTH, "created", summary.created());
+    text.pair(WIDTH, "created", Times.text(summary.created()) + " UTC");
     if (summary.derivedFrom() != null) {
       text.pair(WIDTH, "derived from", summary.derivedFrom());
     }

@@ -4,6 +4,7 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class VersionsReport {
       rows.add(
           new String[] {
             version.version() + (version.isDefault() ? "*" : " "),
-            version.created(),
+            Times.text(version.created()),
             Sizes.text(version.virtualBytes()),
             Sizes.text(version.dataBytes()),
             Sizes.text(version.newBytes()),
@@ -58,8 +59,8 @@ public final class VersionsReport {
       rows.add(
           new String[] {
             version.image() + "@" + version.version(),
-            Objects.requireNonNullElse(version.removed(), ""),
-            version.created(),
+            Times.text(version.removed()),
+            Times.text(version.created()),
             MessageLine.of(Objects.requireNonNullElse(version.author(), "-")),
             Sizes.text(version.virtualBytes()),
             Sizes.text(version.dataBytes()),

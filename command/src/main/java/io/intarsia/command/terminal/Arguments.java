@@ -35,6 +35,10 @@ public final class Arguments {
 
   /** {@code NAME}. */
   public static String name(String text) {
+    if (text.matches("[\\w.-]+@[\\w-]+")) {
+      throw new TypeConversionException(
+          "'" + text + "' is no image name, and no single version is meant here: leave out the @V");
+    }
     try {
       ImageReference.checkName(text);
       return text;

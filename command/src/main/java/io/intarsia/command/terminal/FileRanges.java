@@ -10,6 +10,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Reads what people write for attributes of files: {@code >10MB}, {@code <2026-12-01}. */
 public final class FileRanges {
+  private static final int LAST_SECOND = 59;
   private static final int OCTAL = 8;
   private static final int ALL_BITS = 07777;
 
@@ -41,13 +42,19 @@ public final class FileRanges {
         long second = Instant.parse(text).getEpochSecond();
         return new Range(second, second);
       }
+      if (text.length() == Times.WIDTH) {
+        long minute = Instant.parse(text.replace(' ', 'T') + ":00Z").getEpochSecond();
+        return new Range(minute, minute + LAST_SECOND);
+      }
       LocalDate day = LocalDate.parse(text);
       return new Range(
           day.atStartOfDay(ZoneOffset.UTC).toEpochSecond(),
           day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toEpochSecond() - 1);
     } catch (DateTimeParseException e) {
       throw new TypeConversionException(
-          "'" + text + "' is no day; write it as 2026-12-01, or as 2026-12-01T13:00:00Z");
+          "'"
+              + text
+              + "' is no day; write it as 2026-12-01, '2026-12-01 13:00' or 2026-12-01T13:00:00Z");
     }
   }
 

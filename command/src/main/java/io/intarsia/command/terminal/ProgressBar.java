@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgressBar implements Progress {
   private static final int REFRESH_MILLIS = 100;
-  private static final int BAR_CELLS = 24;
+
+  /** With the figures, the line fits into 80 columns: one that wraps cannot be drawn anew. */
+  private static final int BAR_CELLS = 10;
+
   private static final int WHAT_CELLS = 24;
 
   /** Empties the line, so that something else can stand there. */

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** A line every ten seconds, for logs; nothing for what is done before. */
+/** Lines for a log: one when a step begins, one every ten seconds, and one when it ends. */
 public final class ProgressLines implements Progress {
   private static final long PERIOD_NANOS = 10_000_000_000L;
 
@@ -22,7 +22,9 @@ public final class ProgressLines implements Progress {
 
   @Override
   public void begin(String what, long totalBytes) {
+    end();
     this.what = MessageLine.of(what);
+    log.println("intarsia: " + this.what);
     this.total = totalBytes;
     done.reset();
     start = System.nanoTime();
@@ -35,12 +37,20 @@ public final class ProgressLines implements Progress {
     long now = System.nanoTime();
     long due = next.get();
     if (now - due >= 0 && next.compareAndSet(due, now + PERIOD_NANOS)) {
-      log.println("intarsia: " + what + ": " + ProgressBar.figures(done.sum(), total, now - start));
+      say(ProgressBar.figures(done.sum(), total, now - start));
     }
   }
 
   @Override
   public void end() {
+    if (!what.isEmpty()) {
+      say(Sizes.text(done.sum()) + " in " + Durations.text((System.nanoTime() - start) / 1e9));
+    }
+    what = "";
     next.set(System.nanoTime() + PERIOD_NANOS);
+  }
+
+  private void say(String figures) {
+    log.println("intarsia: " + what + ": " + figures);
   }
 }

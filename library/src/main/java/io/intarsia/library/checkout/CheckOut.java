@@ -1,6 +1,5 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.error.DamagedVersionException;
@@ -21,6 +20,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a version's disk out. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.formats.partition.PartitionTables;
@@ -9,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a version out that another library has, of which this one can read the disks. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
 import io.intarsia.library.error.LibraryException;
@@ -15,6 +14,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes disks to the files that a request names on this machine, in its format. */
@@ -128,7 +128,11 @@ final class DiskFiles {
 
   /** Writes a file, and names it where the system's words do not. */
   private long writeNamed(
-      OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing, LongConsumer begin)
+      OutgoingDisk disk,
+      Path file,
+      int sectorBytes,
+      @Nullable VersionDisks backing,
+      LongConsumer begin)
       throws IOException {
     try {
       return write(disk, file, sectorBytes, backing, begin);
@@ -137,7 +141,12 @@ final class DiskFiles {
     }
   }
 
-  private long write(OutgoingDisk disk, Path file, int sectorBytes, @Nullable VersionDisks backing, LongConsumer begin)
+  private long write(
+      OutgoingDisk disk,
+      Path file,
+      int sectorBytes,
+      @Nullable VersionDisks backing,
+      LongConsumer begin)
       throws IOException {
     Qcow2Options qcow2 = request.qcow2();
     if (qcow2 != null) {
@@ -157,7 +166,11 @@ final class DiskFiles {
   }
 
   private long writeQcow2(
-      OutgoingDisk stored, Path file, Qcow2Options options, @Nullable VersionDisks backing, LongConsumer begin)
+      OutgoingDisk stored,
+      Path file,
+      Qcow2Options options,
+      @Nullable VersionDisks backing,
+      LongConsumer begin)
       throws IOException {
     requireWritable(file);
     Qcow2StreamWriter.Backing named = options.backingFile();
@@ -172,7 +185,7 @@ final class DiskFiles {
           options,
           backing == null || named == null ? null : backingFile(named, backing, stored.number()),
           file,
- begin,
+          begin,
           progress);
     }
   }

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
@@ -11,6 +10,7 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.manifest.BlockMap;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A disk that is written to a file of this machine, wherever it is stored. */

@@ -1,6 +1,5 @@
 package io.intarsia.library.checkout;
 
-import java.util.function.LongConsumer;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.vmdk.VmdkStreamWriter;
 import io.intarsia.library.progress.Progress;
@@ -11,6 +10,7 @@ import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /**
  * Writes a disk as a streamOptimized VMDK image, whose grains stand in the order of the disk and
@@ -31,7 +31,8 @@ final class VmdkStream {
   }
 
   /** Writes the image and returns the bytes of data in it. */
-  static long write(ByteSource disk, Path target, int sectorBytes, LongConsumer begin, Progress progress)
+  static long write(
+      ByteSource disk, Path target, int sectorBytes, LongConsumer begin, Progress progress)
       throws IOException {
     ContainerFormat.VMDK_STREAM.requireHolds(disk.size());
     try (NewFile file = NewFile.create(target)) {
