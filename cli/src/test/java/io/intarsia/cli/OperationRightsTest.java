@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.WritableDisk;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
@@ -23,6 +24,7 @@ import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.error.LibraryException;
@@ -355,6 +357,14 @@ class OperationRightsTest {
         READER,
         "Library.checkIn(ChangedDisk,CheckInRequest,Progress)",
         user -> user.library.checkIn(changed(id()), request(null, "own" + ++made), SILENT));
+    of(
+        WRITER,
+        "Library.checkIn(GivenMachine,CheckInRequest,Progress)",
+        user -> user.library.checkIn(machine(null), request(null, "secret"), SILENT));
+    of(
+        READER,
+        "Library.checkIn(GivenMachine,CheckInRequest,Progress)",
+        user -> user.library.checkIn(machine(id()), request(null, "own" + ++made), SILENT));
   }
 
   private void backupLines() {
@@ -792,6 +802,16 @@ class OperationRightsTest {
     return new ChangedDisk(disk, base, 0, all);
   }
 
+  /** Its disk has the size of the stored one, and a new first block. */
+  private GivenMachine machine(@Nullable String base) {
+    ByteSource disk = new MemorySource("disk", Arrays.copyOf(newBlock(), 1 << 20));
+    RangeList first = new RangeList();
+    first.add(0, BLOCK.length);
+    GivenMachine.Changes changes =
+        base == null ? null : new GivenMachine.Changes(0, ChangedRanges.of(first, disk.size()));
+    return new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, changes)), List.of(), base);
+  }
+
   /** A live image of the caller with something to commit. */
   private String written() throws IOException {
     String name = "live" + ++made;
@@ -1003,6 +1023,7 @@ class OperationRightsTest {
             "Library.checkIn(GivenImage,CheckInRequest,Progress)",
             "Library.checkIn(ChangedDisk,CheckInRequest,Progress)",
             "BackupRecords.report(BackupAttempt)",
+            "Library.checkIn(GivenMachine,CheckInRequest,Progress)",
             "Transfer.finish(SentVersion,List,String,Progress)");
   }
 

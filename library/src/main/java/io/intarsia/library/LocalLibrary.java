@@ -12,6 +12,7 @@ import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.Reindex;
 import io.intarsia.library.checkout.CheckOut;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -189,6 +190,15 @@ final class LocalLibrary implements Library {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
       return stored(workspace, new CheckIn(workspace, request, progress).run(disk));
+    });
+  }
+
+  @Override
+  public CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
+      throws IOException {
+    return workspaces.call(workspace -> {
+      workspace.requireWritable();
+      return stored(workspace, new CheckIn(workspace, request, progress).run(machine));
     });
   }
 

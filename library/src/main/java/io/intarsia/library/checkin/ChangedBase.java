@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
@@ -7,6 +8,7 @@ import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.checkin.base.BaseDisk;
+import io.intarsia.library.checkin.base.BaseMaps;
 import io.intarsia.library.checkin.base.SameRanges;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.kept.KeptDisk;
@@ -25,39 +27,58 @@ import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The stored version from which a disk differs only in some ranges. */
+/** The stored version from which disks differ only in some ranges. */
 final class ChangedBase {
   /** Ranges of changed bytes that are kept in memory. */
   private static final int MAX_RANGES = 1 << 20;
 
   private final Workspace workspace;
   private final Fingerprint manifest;
-  private final int number;
+  private final List<GivenMachine.Disk> disks;
   private final ChangedRanges changes;
   private final @Nullable VersionId version;
 
   /**
    * @param manifest of the version's image
-   * @param number of the disk in it
+   * @param disks of the new version; at least one has changes. Only a single disk may have another
+   *     size than its stored one
    * @param version null where only the manifest is known
    */
   ChangedBase(
       Workspace workspace,
       Fingerprint manifest,
-      int number,
-      ChangedRanges changes,
+      List<GivenMachine.Disk> disks,
       @Nullable VersionId version) {
     this.workspace = workspace;
     this.manifest = manifest;
-    this.number = number;
-    this.changes = changes;
+    this.disks = disks;
+    this.changes = new JoinedChanges(disks);
     this.version = version;
   }
 
-  /** Bytes that may differ. */
-  long changedBytes(long diskSize) throws IOException {
+  /** One disk with the sectors of the stored disk of that number. */
+  static List<GivenMachine.Disk> oneDisk(ByteSource disk, int number, ChangedRanges changes) {
+    return List.of(new GivenMachine.Disk(disk, 0, new GivenMachine.Changes(number, changes)));
+  }
+
+  /** Bytes that may differ; of disks without changes those that are no holes. */
+  long changedBytes() throws IOException {
+    long bytes = 0;
+    for (GivenMachine.Disk disk : disks) {
+      GivenMachine.Changes known = disk.changes();
+      bytes +=
+          known == null
+              ? DataBytes.of(List.of(disk.bytes()))
+              : changedBytes(known.ranges(), disk.bytes().size());
+    }
+    return bytes;
+  }
+
+  private static long changedBytes(ChangedRanges changes, long diskSize) throws IOException {
     long bytes = 0;
     long pos = changes.nextChanged(0);
     while (pos < diskSize) {
@@ -75,7 +96,7 @@ final class ChangedBase {
    */
   long keptBytes(RangeList renewed) throws IOException {
     StoredImage image = image();
-    BlockMap map = disk(image).blockMap(workspace.objects());
+    BlockMap map = stored(image, only()).manifest().blockMap(workspace.objects());
     VersionId id = image.disks().size() == 1 ? version(workspace.catalog()) : null;
     Version known = id == null ? null : workspace.catalog().version(id);
     long[] inside = {0};
@@ -84,9 +105,10 @@ final class ChangedBase {
     return Math.max(0, all - inside[0]);
   }
 
-  /** See {@link DiskManifest#sectorBytes}. */
-  int sectorBytes() throws IOException {
-    return disk(image()).sectorBytes();
+  /** See {@link DiskManifest#sectorBytes}, of the stored disk below one; 0 where there is none. */
+  int sectorBytes(int disk) throws IOException {
+    GivenMachine.Changes known = disks.get(disk).changes();
+    return known == null ? 0 : stored(image(), known).manifest().sectorBytes();
   }
 
   /** The version, or one with the same disks; null where none is known any more. */
@@ -109,7 +131,9 @@ final class ChangedBase {
 
   /** The version as a guide for what is read. */
   Guides guides(ImagePlan plan, int chunkSize) throws IOException {
-    return GuideChoice.of(workspace.objects(), image(), number, plan, chunkSize);
+    return disks.size() == 1
+        ? GuideChoice.of(workspace.objects(), image(), only().baseDisk(), plan, chunkSize)
+        : GuideChoice.of(workspace.objects(), image(), plan, chunkSize);
   }
 
   /**
@@ -124,10 +148,21 @@ final class ChangedBase {
       return null;
     }
     ChunkReader reader = DiskSession.readerOfTask(workspace.store());
-    DiskManifest disk = disk(image());
-    SameRanges ranges = new SameRanges(changes::nextChanged, changes::nextSame, plan, disk.size());
+    StoredImage image = image();
+    BaseMaps maps = new BaseMaps();
+    long storedEnd = 0;
+    for (int i = 0; i < disks.size(); i++) {
+      GivenMachine.Changes known = disks.get(i).changes();
+      if (known != null) {
+        DiskManifest disk = stored(image, known).manifest();
+        long start = plan.disks().get(i).start();
+        maps.add(start, disk.blockMap(reader::readObject));
+        storedEnd = start + disk.size();
+      }
+    }
+    SameRanges ranges = new SameRanges(changes::nextChanged, changes::nextSame, plan, storedEnd);
     return new BaseDisk(
-        disk.blockMap(reader::readObject),
+        maps,
         ranges,
         plan,
         guides.files(),
@@ -136,18 +171,19 @@ final class ChangedBase {
         workspace.store().header().chunkSize());
   }
 
-  /** Finds what of the stored disk still holds, so that it need not be planned. */
-  Keeping keeping(long diskSize) throws IOException {
-    if (isDamaged()) {
+  /** Finds what of a single disk still holds, so that it need not be planned. */
+  Keeping keeping() throws IOException {
+    if (disks.size() > 1 || isDamaged()) {
       return _ -> null;
     }
     StoredImage image = image();
-    StoredDisk disk = image.disk("the version " + manifest.toHex(), number);
+    StoredDisk disk = stored(image, only());
+    long diskSize = disks.getFirst().bytes().size();
     RangeList changed = changedRanges(diskSize);
     boolean onlyPartitions =
         image.places().stream()
-            .noneMatch(
-                place -> place.disk() == number && place.kind() != StoredPlace.Kind.PARTITION);
+            .noneMatch(place ->
+                place.disk() == disk.number() && place.kind() != StoredPlace.Kind.PARTITION);
     if (!onlyPartitions || changed == null || disk.manifest().size() != diskSize) {
       return _ -> null;
     }
@@ -174,8 +210,13 @@ final class ChangedBase {
     return StoredImage.of(workspace.objects(), manifest);
   }
 
-  private DiskManifest disk(StoredImage image) throws IOException {
-    return image.disk("the version " + manifest.toHex(), number).manifest();
+  /** The changes of a single disk. */
+  private GivenMachine.Changes only() {
+    return Objects.requireNonNull(disks.getFirst().changes());
+  }
+
+  private StoredDisk stored(StoredImage image, GivenMachine.Changes known) throws IOException {
+    return image.disk("the version " + manifest.toHex(), known.baseDisk());
   }
 
   private boolean isDamaged() throws IOException {

@@ -96,9 +96,30 @@ public final class CheckIn {
         id == null
             ? null
             : new ChangedBase(
-                workspace, Fingerprint.parse(id), changed.baseDisk(), changed.changes(), null);
+                workspace,
+                Fingerprint.parse(id),
+                ChangedBase.oneDisk(changed.disk(), changed.baseDisk(), changed.changes()),
+                null);
     return new ImageCheckIn(workspace, request, image, changed.disk(), base, () -> {}, progress)
         .run();
+  }
+
+  /**
+   * Checks in the disks of a machine; the request names no file.
+   *
+   * @throws LibraryException when the machine or the names are refused; nothing was changed then
+   */
+  public CheckInResult run(GivenMachine machine) throws IOException {
+    workspace.rights().requireName(request.name());
+    if (request.keepFile() || request.backing() != null) {
+      throw new LibraryException("a machine has no image file to keep, and no backing file");
+    }
+    try (MachineImage image = MachineImage.open(workspace, machine)) {
+      requireStorable(image);
+      ChangedBase base = image.base(workspace);
+      return new ImageCheckIn(workspace, request, image, image.disk(), base, () -> {}, progress)
+          .run();
+    }
   }
 
   private @Nullable StoredBacking storedBacking() throws IOException {

@@ -2,6 +2,7 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.error.LibraryException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +15,30 @@ import org.jspecify.annotations.Nullable;
  *     where no disk has any
  */
 public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable String base) {
+  /** Most disks of a machine. */
+  public static final int MAX_DISKS = 256;
+
+  /** Most files of a machine. */
+  public static final int MAX_FILES = 16;
+
   public GivenMachine {
     disks = List.copyOf(disks);
     files = List.copyOf(files);
+  }
+
+  /**
+   * Returns where a library takes so many disks and files, and files of these sizes.
+   *
+   * @throws LibraryException otherwise
+   */
+  public void requireBounds() throws LibraryException {
+    if (disks.isEmpty() || disks.size() > MAX_DISKS) {
+      throw new LibraryException("a machine has 1 to " + MAX_DISKS + " disks, not " + disks.size());
+    }
+    if (files.size() > MAX_FILES
+        || files.stream().anyMatch(file -> file.bytes().length > Attachment.MAX_BYTES)) {
+      throw new LibraryException("a machine has up to " + MAX_FILES + " files of up to 1 MiB");
+    }
   }
 
   /**

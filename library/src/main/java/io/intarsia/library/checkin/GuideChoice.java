@@ -55,11 +55,16 @@ final class GuideChoice {
       throws IOException {
     try {
       StoredImage image = StoredImage.of(objects, Fingerprint.read(version.manifest(), 0));
-      return new Guides(
-          blocks(objects, image, plan, chunkSize), files(objects, image, "", plan, chunkSize));
+      return of(objects, image, plan, chunkSize);
     } catch (StoreException e) {
       return Guides.none();
     }
+  }
+
+  /** An image as a guide, each of its disks for the one with the same number. */
+  static Guides of(ObjectSource objects, StoredImage image, ImagePlan plan, int chunkSize) {
+    return new Guides(
+        blocks(objects, image, plan, chunkSize), files(objects, image, "", plan, chunkSize));
   }
 
   /**

@@ -59,7 +59,7 @@ final class ImageCheckIn {
 
   /**
    * @param file that the image is in
-   * @param base from which the image's one disk differs only in parts; null for all others
+   * @param base from which the image's disks differ only in parts; null for all others
    */
   ImageCheckIn(
       Workspace workspace,
@@ -101,11 +101,7 @@ final class ImageCheckIn {
     ChangedBase known = base;
     return known == null
         ? new Planning(image.disks(), options)
-        : new Planning(
-            image.disks(),
-            options,
-            known.keeping(image.disk().size()),
-            () -> known.changedBytes(image.disk().size()));
+        : new Planning(image.disks(), options, known.keeping(), known::changedBytes);
   }
 
   /** Takes what is stored of the same bytes, if anything is. */
@@ -147,10 +143,12 @@ final class ImageCheckIn {
 
   /** What the manifests of the disks are to say of their sectors. */
   private List<Integer> unusualSectors() throws IOException {
-    if (base != null) {
-      return List.of(base.sectorBytes());
+    List<Integer> unusual = new ArrayList<>();
+    for (int stated : image.sectorBytes()) {
+      int bytes = stated == 0 && base != null ? base.sectorBytes(unusual.size()) : stated;
+      unusual.add(bytes == 512 ? 0 : bytes);
     }
-    return image.sectorBytes().stream().map(bytes -> bytes == 512 ? 0 : bytes).toList();
+    return unusual;
   }
 
   private @Nullable VersionId derivedFrom() throws IOException {

@@ -96,18 +96,20 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     return new ChangedBase(
         workspace,
         Fingerprint.read(version.version().manifest(), 0),
-        0,
-        new ChangedRanges() {
-          @Override
-          public long nextChanged(long offset) throws IOException {
-            return overlay.nextOwn(offset);
-          }
+        ChangedBase.oneDisk(
+            overlay,
+            0,
+            new ChangedRanges() {
+              @Override
+              public long nextChanged(long offset) throws IOException {
+                return overlay.nextOwn(offset);
+              }
 
-          @Override
-          public long nextSame(long offset) throws IOException {
-            return overlay.nextBelow(offset);
-          }
-        },
+              @Override
+              public long nextSame(long offset) throws IOException {
+                return overlay.nextBelow(offset);
+              }
+            }),
         version.version().id());
   }
 

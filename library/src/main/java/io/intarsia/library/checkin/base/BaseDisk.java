@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored disk from which a check-in takes what did not change, without reading it. What gc has
+ * The stored disks from which a check-in takes what did not change, without reading it. What gc has
  * retired, and what is damaged as far as that is met, is not taken: it has to be read. Used by one
  * thread.
  */
@@ -26,7 +26,7 @@ public final class BaseDisk {
     boolean isKnown(Fingerprint fingerprint) throws IOException;
   }
 
-  private final BlockMap map;
+  private final BaseMaps maps;
   private final @Nullable Renewed renewed;
   private final SameRanges ranges;
   private final BasePieces pieces;
@@ -35,21 +35,21 @@ public final class BaseDisk {
   private final Known known;
 
   /**
-   * @param map of the stored disk
-   * @param files of the version that has it
+   * @param maps of the stored disks
+   * @param files of the version that has them
    */
   public BaseDisk(
-      BlockMap map,
+      BaseMaps maps,
       SameRanges ranges,
       ImagePlan plan,
       FileGuide files,
       ChunkReader reader,
       Known known,
       int chunkSize) {
-    this.map = map;
+    this.maps = maps;
     this.renewed = plan.renewed();
     this.ranges = ranges;
-    this.pieces = new BasePieces(map, reader::readObject);
+    this.pieces = new BasePieces(maps, reader::readObject);
     this.contents = new BaseContents(plan.contents(), ranges, pieces, reader, files);
     this.chunks = new BaseChunks(plan.contents(), ranges, pieces, reader, known, chunkSize);
     this.known = known;
@@ -100,10 +100,10 @@ public final class BaseDisk {
     }
   }
 
-  /** Visits the segments of the stored disk's map in a range that begins and ends with some. */
+  /** Visits the segments of the first disk's map in a range that begins and ends with some. */
   public void visitSegments(long from, long to, BlockMap.SegmentVisitor visitor)
       throws IOException {
-    map.visitSegments(from, to, visitor);
+    maps.at(0).map().visitSegments(from, to, visitor);
   }
 
   /**

@@ -10,40 +10,45 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The pieces of a stored disk's block map; segments that were read last are kept. */
+/** The pieces of stored disks' block maps; segments that were read last are kept. */
 final class BasePieces {
   private static final int KEPT_SEGMENTS = 64;
 
-  private final BlockMap map;
+  private final BaseMaps maps;
   private final ObjectSource objects;
   private final RecentlyUsed<Long, Segment> segments = new RecentlyUsed<>(KEPT_SEGMENTS);
 
-  BasePieces(BlockMap map, ObjectSource objects) {
-    this.map = map;
+  BasePieces(BaseMaps maps, ObjectSource objects) {
+    this.maps = maps;
     this.objects = objects;
   }
 
   /** How far a step from a place goes that costs at most one segment. */
   long stepEnd(long offset) {
-    long stored = map.nextStored(offset);
-    return stored > offset
-        ? stored
-        : offset - offset % BlockMap.SEGMENT_BYTES + BlockMap.SEGMENT_BYTES;
+    if (!maps.has(offset)) {
+      return Long.MAX_VALUE;
+    }
+    BaseMaps.Placed disk = maps.at(offset);
+    long stored = disk.nextStored(offset);
+    return stored > offset ? stored : disk.segmentEnd(offset);
   }
 
   /** Visits what a range consists of, in order; pieces that reach beyond it are cut there. */
   void visit(long from, long to, BlockMap.Visitor visitor) throws IOException {
     long pos = from;
     while (pos < to) {
-      long stored = Math.min(to, map.nextStored(pos));
+      if (!maps.has(pos)) {
+        throw new IllegalStateException("no stored disk has the byte " + pos);
+      }
+      BaseMaps.Placed disk = maps.at(pos);
+      long stored = Math.min(to, disk.nextStored(pos));
       if (stored > pos) {
         visitor.zeros(pos, stored - pos);
         pos = stored;
         continue;
       }
-      long start = pos - pos % BlockMap.SEGMENT_BYTES;
-      long end = Math.min(to, start + BlockMap.SEGMENT_BYTES);
-      segment(start).visit(pos, end, visitor);
+      long end = Math.min(to, disk.segmentEnd(pos));
+      segment(disk, disk.segmentStart(pos)).visit(pos, end, visitor);
       pos = end;
     }
   }
@@ -56,12 +61,12 @@ final class BasePieces {
     visit(from, to, new Chunks(visitor));
   }
 
-  private Segment segment(long start) throws IOException {
+  private Segment segment(BaseMaps.Placed disk, long start) throws IOException {
     return segments.get(
         start,
         () -> {
-          Segment read = new Segment();
-          map.visit(start, start + 1, read);
+          Segment read = new Segment(disk.start());
+          disk.map().visit(start - disk.start(), start - disk.start() + 1, read);
           return read;
         });
   }
@@ -92,20 +97,25 @@ final class BasePieces {
 
   private static final class Segment implements BlockMap.Visitor {
     private final List<Step> steps = new ArrayList<>();
+    private final long diskStart;
+
+    Segment(long diskStart) {
+      this.diskStart = diskStart;
+    }
 
     @Override
     public void zeros(long diskOffset, long length) {
-      steps.add(new Zeros(diskOffset, length));
+      steps.add(new Zeros(diskStart + diskOffset, length));
     }
 
     @Override
     public void place(long diskOffset, ContentId content, long from, long length) {
-      steps.add(new Piece(diskOffset, length, content, from));
+      steps.add(new Piece(diskStart + diskOffset, length, content, from));
     }
 
     @Override
     public void cell(long diskOffset, long length, Fingerprint fingerprint) {
-      steps.add(new Cell(diskOffset, length, fingerprint));
+      steps.add(new Cell(diskStart + diskOffset, length, fingerprint));
     }
 
     void visit(long from, long to, BlockMap.Visitor visitor) throws IOException {

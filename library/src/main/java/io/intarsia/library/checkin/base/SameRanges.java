@@ -26,7 +26,7 @@ public final class SameRanges {
    * @param changed finds bytes that may differ
    * @param same finds bytes that do not
    * @param plan of the disk; what it drops differs
-   * @param storedBytes size of the stored disk; what lies behind it differs
+   * @param storedBytes where the last stored disk ends; what lies behind it differs
    */
   public SameRanges(Search changed, Search same, ImagePlan plan, long storedBytes) {
     this.changed = changed;

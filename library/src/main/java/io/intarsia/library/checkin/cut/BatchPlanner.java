@@ -54,7 +54,7 @@ public final class BatchPlanner {
   }
 
   /**
-   * @param base the stored disk from which the one disk of the plan differs only in parts, or null
+   * @param base the stored disks from which those of the plan differ only in parts, or null
    */
   public BatchPlanner(
       ImagePlan plan,

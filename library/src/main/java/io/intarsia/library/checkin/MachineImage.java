@@ -1,0 +1,139 @@
+package io.intarsia.library.checkin;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.formats.image.DiskImage;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.view.DiskSession;
+import io.intarsia.library.view.OpenDisk;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A machine as an image with whole disks: those with changes are completed from the store. */
+final class MachineImage implements DiskImage {
+  private static final int MAX_NAME_BYTES = 255;
+  private static final Set<Integer> SECTORS =
+      Set.of(0, 512, 1024, 2048, 4096, 8192, 16384, 32768, 65536);
+
+  private final GivenMachine machine;
+  private final List<ByteSource> disks = new ArrayList<>();
+  private final List<ByteSource> opened = new ArrayList<>();
+
+  private MachineImage(GivenMachine machine) {
+    this.machine = machine;
+  }
+
+  /**
+   * Opens the stored disks that the machine needs.
+   *
+   * @throws LibraryException when the machine is refused, or the user may not read its base
+   */
+  static MachineImage open(Workspace workspace, GivenMachine machine) throws IOException {
+    machine.requireBounds();
+    requireFiles(machine.files());
+    MachineImage image = new MachineImage(machine);
+    DiskSession session = DiskSession.ofOneTask();
+    try {
+      for (GivenMachine.Disk disk : machine.disks()) {
+        image.add(workspace, session, disk);
+      }
+      return image;
+    } catch (IOException | RuntimeException | Error e) {
+      image.close();
+      throw e;
+    }
+  }
+
+  private static void requireFiles(List<Attachment> files) throws LibraryException {
+    Set<String> taken = new HashSet<>(Set.of("", ".", ".."));
+    for (Attachment file : files) {
+      String name = file.name();
+      if (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES
+          || name.chars().anyMatch(each -> each == '/' || Character.isISOControl(each))
+          || !taken.add(name)) {
+        throw new LibraryException(
+            "each file of a machine needs a name of its own, of up to 255 bytes, without '/' and"
+                + " control characters");
+      }
+    }
+  }
+
+  private void add(Workspace workspace, DiskSession session, GivenMachine.Disk disk)
+      throws IOException {
+    ByteSource given = disk.bytes();
+    if (!SECTORS.contains(disk.sectorBytes())) {
+      throw new LibraryException(
+          given.description() + " cannot have sectors of " + disk.sectorBytes() + " bytes");
+    }
+    GivenMachine.Changes changes = disk.changes();
+    if (changes == null) {
+      disks.add(given);
+      return;
+    }
+    String base = machine.base();
+    if (base == null) {
+      throw new LibraryException(given.description() + " has changes, and the machine no base");
+    }
+    ByteSource stored = OpenDisk.open(workspace, session, base, changes.baseDisk());
+    opened.add(stored);
+    if (stored.size() != given.size()) {
+      throw new LibraryException(
+          "%s has %s bytes, and %s has %s: check it in whole"
+              .formatted(given.description(), given.size(), stored.description(), stored.size()));
+    }
+    disks.add(new PatchedDisk(stored, given, changes.ranges()));
+  }
+
+  /** The version from which unchanged data is taken; null where all disks are read whole. */
+  @Nullable ChangedBase base(Workspace workspace) {
+    String base = machine.base();
+    return base == null || opened.isEmpty()
+        ? null
+        : new ChangedBase(workspace, Fingerprint.parse(base), machine.disks(), null);
+  }
+
+  @Override
+  public String format() {
+    return "raw";
+  }
+
+  @Override
+  public ByteSource disk() {
+    return disks.getFirst();
+  }
+
+  @Override
+  public List<ByteSource> disks() {
+    return List.copyOf(disks);
+  }
+
+  @Override
+  public List<Integer> sectorBytes() {
+    return machine.disks().stream().map(GivenMachine.Disk::sectorBytes).toList();
+  }
+
+  @Override
+  public List<Attachment> attachments() {
+    return machine.files();
+  }
+
+  @Override
+  public List<String> leftOut() {
+    return List.of();
+  }
+
+  /** The given disks stay open. */
+  @Override
+  public void close() throws IOException {
+    for (ByteSource stored : opened) {
+      stored.close();
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.intarsia.library.checkin;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.HoleCache;
+import io.intarsia.bytes.Ranges;
+import java.io.IOException;
+
+/** A stored disk with the changed ranges of a given one. No other byte of that one is read. */
+final class PatchedDisk implements ByteSource {
+  private final ByteSource stored;
+  private final ByteSource given;
+  private final ChangedRanges changes;
+  private final HoleCache holes;
+
+  /** Up to where the bytes are those of one source. */
+  private record Part(ByteSource source, long end) {}
+
+  /**
+   * @param stored of the size of the given disk
+   */
+  PatchedDisk(ByteSource stored, ByteSource given, ChangedRanges changes) {
+    this.stored = stored;
+    this.given = given;
+    this.changes = changes;
+    this.holes = new HoleCache(given.size(), this::run);
+  }
+
+  @Override
+  public long size() {
+    return given.size();
+  }
+
+  @Override
+  public String description() {
+    return given.description();
+  }
+
+  private Part part(long offset) throws IOException {
+    long changed = changes.nextChanged(offset);
+    long end = Math.min(size(), changed > offset ? changed : changes.nextSame(offset));
+    if (end <= offset) {
+      throw new IOException("byte " + offset + " of " + description() + " is changed and the same");
+    }
+    return new Part(changed > offset ? stored : given, end);
+  }
+
+  @Override
+  public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+    Ranges.check(this, offset, length);
+    for (int done = 0; done < length; ) {
+      Part part = part(offset + done);
+      int count = (int) Math.min(length - done, part.end - offset - done);
+      part.source.read(offset + done, target, targetOffset + done, count);
+      done += count;
+    }
+  }
+
+  @Override
+  public long nextData(long offset) throws IOException {
+    return holes.nextData(offset);
+  }
+
+  @Override
+  public long nextHole(long offset) throws IOException {
+    return holes.nextHole(offset);
+  }
+
+  private HoleCache.Run run(long offset) throws IOException {
+    boolean isHole = part(offset).source.nextData(offset) > offset;
+    long pos = offset;
+    while (pos < size()) {
+      Part part = part(pos);
+      long other = isHole ? part.source.nextData(pos) : part.source.nextHole(pos);
+      if (other < part.end) {
+        return new HoleCache.Run(offset, other, isHole);
+      }
+      pos = part.end;
+    }
+    return new HoleCache.Run(offset, size(), isHole);
+  }
+
+  /** Both disks stay open. */
+  @Override
+  public void close() {}
+}
