@@ -243,6 +243,7 @@ class JsonDocumentsTest {
 
   private void runOnUsers() throws IOException {
     String password = Files.writeString(home.resolve("password"), "correct horse\n").toString();
+    run("backup", 1, "backup", "--all", "--connect", "test:///default");
     run("user add", 0, "user", "add", "anna.test", "--group", "web", "--password-file", password);
     for (String change : List.of("change", "disable", "enable")) {
       run("user " + change, 0, "user", change, "anna.test");

@@ -210,7 +210,7 @@ class UsageTest {
         "rm -f a, there is no command 'rm'; 'intarsia remove' does that",
         "reflog, there is no command 'reflog'; 'intarsia versions' does that",
         "ls-files a, there is no command 'ls-files'; 'intarsia ls' does that",
-        "help backup, there is no command 'backup'; 'intarsia checkin' does that",
+        "help import, there is no command 'import'; 'intarsia checkin' does that",
         "help verfy, there is no command 'verfy'; did you mean 'verify'?",
         "nonsense, there is no command 'nonsense' (see",
         "verify --smaple 5%, there is no option '--smaple'; did you mean '--sample'?",

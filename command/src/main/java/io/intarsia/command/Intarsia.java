@@ -331,7 +331,7 @@ public final class Intarsia extends Command {
   }
 
   /** Opens the store. The default one is created first if it is missing and the image opens. */
-  Library openOrCreate(CheckInRequest first) throws IOException {
+  public Library openOrCreate(CheckInRequest first) throws IOException {
     if (given != null || server() != null) {
       return open();
     }

@@ -7,10 +7,14 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.history.Retention;
+import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import java.io.IOException;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A command that works on a store that exists. */
 public abstract class LibraryCommand extends Command {
@@ -19,6 +23,7 @@ public abstract class LibraryCommand extends Command {
       Set.of(
           "init",
           "checkin",
+          "backup",
           "clone",
           "commit",
           "edit",
@@ -79,6 +84,42 @@ public abstract class LibraryCommand extends Command {
         "--keep-default",
         "Have the bare NAME go on meaning the version that it means; 'intarsia default' releases"
             + " the new one.");
+  }
+
+  /** Which versions stay; {@link Retention#NOTHING} where no option says so. */
+  protected final Supplier<Retention> retentionOptions() {
+    Word<Integer> last =
+        keep("--keep-last", "Remove all versions of NAME but the newest N and the default one.");
+    Word<Integer> daily =
+        keep(
+            "--keep-daily",
+            "Keep the newest version of each of the last N days that have one (UTC).");
+    Word<Integer> weekly =
+        keep("--keep-weekly", "Keep the newest version of each of the last N weeks that have one.");
+    Word<Integer> monthly =
+        keep(
+            "--keep-monthly",
+            "Keep the newest version of each of the last N months that have one.");
+    return () ->
+        new Retention(last.orElse(0), daily.orElse(0), weekly.orElse(0), monthly.orElse(0));
+  }
+
+  private Word<Integer> keep(String name, String description) {
+    return option(
+        name,
+        "N",
+        Arguments.number(1, "no number of versions to keep; 1 is the least"),
+        description);
+  }
+
+  /** The versions are removed, whatever becomes of gc. */
+  protected final @Nullable GcResult gcIfDue(Library library) {
+    try {
+      return library.gcIfDue(program.progress());
+    } catch (IOException e) {
+      program.note("removed, but gc, which gc.auto asks for, failed: " + e.getMessage());
+      return null;
+    }
   }
 
   @Override

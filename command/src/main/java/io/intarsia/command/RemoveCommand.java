@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
-import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
@@ -11,6 +10,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia remove}. */
@@ -19,16 +19,7 @@ final class RemoveCommand extends LibraryCommand {
 
   private final Word<Boolean> all =
       flag("--all", "Remove all versions of NAME, the default one too.");
-  private final Word<Integer> keepLast =
-      keep("--keep-last", "Remove all versions of NAME but the newest N and the default one.");
-  private final Word<Integer> keepDaily =
-      keep(
-          "--keep-daily",
-          "Keep the newest version of each of the last N days that have one (UTC).");
-  private final Word<Integer> keepWeekly =
-      keep("--keep-weekly", "Keep the newest version of each of the last N weeks that have one.");
-  private final Word<Integer> keepMonthly =
-      keep("--keep-monthly", "Keep the newest version of each of the last N months that have one.");
+  private final Supplier<Retention> retention = retentionOptions();
   private final Word<Boolean> dryRun =
       flag("--dry-run", "Only say what would be removed, and how much gc would free then.");
 
@@ -46,29 +37,15 @@ final class RemoveCommand extends LibraryCommand {
         "intarsia remove debian --all");
   }
 
-  private Word<Integer> keep(String name, String description) {
-    return option(
-        name,
-        "N",
-        Arguments.number(1, "no number of versions to keep; 1 is the least"),
-        description);
-  }
-
   private boolean keepsSome() {
-    return !(keepLast.isAbsent()
-        && keepDaily.isAbsent()
-        && keepWeekly.isAbsent()
-        && keepMonthly.isAbsent());
+    return !retention.get().equals(Retention.NOTHING);
   }
 
   private RemoveResult remove(Library library) throws IOException {
     if (!all.get() && !keepsSome()) {
       return library.remove(image.get(), dryRun.get());
     }
-    Retention stay =
-        new Retention(
-            keepLast.orElse(0), keepDaily.orElse(0), keepWeekly.orElse(0), keepMonthly.orElse(0));
-    return library.removeAllBut(image.get().name(), stay, dryRun.get());
+    return library.removeAllBut(image.get().name(), retention.get(), dryRun.get());
   }
 
   @Override
@@ -110,16 +87,6 @@ final class RemoveCommand extends LibraryCommand {
       return library.gcWithout(result.image(), result.versions(), program.progress());
     } catch (IOException e) {
       program.note("how much would become free is not known: " + e.getMessage());
-      return null;
-    }
-  }
-
-  /** The versions are removed, whatever becomes of gc. */
-  private @Nullable GcResult gcIfDue(Library library) {
-    try {
-      return library.gcIfDue(program.progress());
-    } catch (IOException e) {
-      program.note("removed, but gc, which gc.auto asks for, failed: " + e.getMessage());
       return null;
     }
   }

@@ -32,7 +32,7 @@ public record Virsh(String uri) {
 
   /** The words that start {@code virsh} on this connection. */
   public List<String> program() {
-    return List.of("virsh", "--quiet", "--no-pkttyagent", "--connect", uri);
+    return List.of("virsh", "--quiet", "--connect", uri);
   }
 
   /**

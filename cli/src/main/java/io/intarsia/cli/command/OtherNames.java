@@ -9,7 +9,7 @@ final class OtherNames {
   private static final Map<String, String> COMMANDS = new HashMap<>();
 
   static {
-    put("checkin", "add", "backup", "commit", "create", "import", "load", "put", "store");
+    put("checkin", "add", "commit", "create", "import", "load", "put", "store");
     put("checkout", "clone", "dd", "export", "get", "restore", "save");
     put("list", "images");
     put("versions", "reflog", "snapshots", "tags");

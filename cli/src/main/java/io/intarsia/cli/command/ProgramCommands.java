@@ -35,6 +35,7 @@ public final class ProgramCommands {
           .with("edit", EditCommand::new)
           .with("put", PutCommand::new)
           .with(LibraryCommands.ALL, "discard", "resize", "takeover")
+          .with("backup", BackupCommand::new)
           .with("nbd", NbdCommand::new)
           .with("serve", ServeCommand::new)
           .with("node", NodeCommand::new)

@@ -1,0 +1,41 @@
+package io.intarsia.backup.take;
+
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.progress.Progress;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** What a VM keeps outside of its disks. */
+final class Firmware {
+  private Firmware() {}
+
+  /** The variables of UEFI, compressed; null for none. Notes what a backup cannot have. */
+  static byte @Nullable [] variables(Xml definition, Progress progress) throws IOException {
+    String vm = definition.text("name");
+    if (definition.first("devices/tpm") != null) {
+      progress.note(vm + ": the state of its TPM is not stored; keep the guest's recovery keys");
+    }
+    String source = definition.get("os/nvram/source", "file");
+    String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
+    // libvirt makes the file when the VM first starts.
+    if (path.isEmpty() || Files.notExists(Path.of(path))) {
+      return null;
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
+      Files.copy(Path.of(path), out);
+    }
+    if (bytes.size() > Attachment.MAX_BYTES) {
+      progress.note(
+          vm + ": the variables of its firmware take more than 1 MiB, and are not stored");
+      return null;
+    }
+    return bytes.toByteArray();
+  }
+}

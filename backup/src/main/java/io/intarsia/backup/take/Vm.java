@@ -1,0 +1,47 @@
+package io.intarsia.backup.take;
+
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** A VM that libvirt knows. */
+public record Vm(String uuid, String name) {
+
+  /** All VMs of a host, running or off, by name. */
+  public static List<Vm> all(Virsh virsh) throws IOException {
+    return withStandIns(virsh).stream().filter(vm -> !StandIn.isOne(vm)).toList();
+  }
+
+  static List<Vm> withStandIns(Virsh virsh) throws IOException {
+    List<Vm> all = new ArrayList<>();
+    for (String line : virsh.lines("list", "--all", "--uuid", "--name")) {
+      String[] words = line.strip().split(" +", 2);
+      all.add(new Vm(words[0], words[words.length - 1]));
+    }
+    all.sort(Comparator.comparing(Vm::name));
+    return all;
+  }
+
+  /**
+   * The VM with a name or a UUID.
+   *
+   * @throws LibraryException when there is none
+   */
+  public static Vm find(Virsh virsh, String name) throws IOException {
+    for (Vm vm : all(virsh)) {
+      if (vm.is(name)) {
+        return vm;
+      }
+    }
+    throw new LibraryException(
+        "there is no VM '" + name + "' at " + virsh.uri() + "; 'virsh list --all' lists them");
+  }
+
+  /** Whether a word is its name or its UUID. */
+  public boolean is(String word) {
+    return name.equals(word) || uuid.equalsIgnoreCase(word);
+  }
+}

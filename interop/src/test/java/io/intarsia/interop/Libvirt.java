@@ -1,0 +1,129 @@
+package io.intarsia.interop;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A libvirt daemon of the test's own, as a user's session has it. Its VMs stay paused, so no guest
+ * takes the processor: {@link #write} writes in the guest's place.
+ */
+final class Libvirt implements AutoCloseable {
+  private final Path home;
+  private Process daemon;
+
+  private Libvirt(Path home) throws IOException {
+    this.home = home;
+    Files.createDirectories(home.resolve("libvirt"));
+    Files.writeString(home.resolve("libvirt/qemu.conf"), "stdio_handler = \"file\"\n");
+    this.daemon = startDaemon();
+  }
+
+  /** Starts one. Its directory is short, as sockets need it. */
+  static Libvirt start() throws IOException {
+    return new Libvirt(Files.createTempDirectory(Path.of("/tmp"), "lv"));
+  }
+
+  private Process startDaemon() throws IOException {
+    List<String> words = new ArrayList<>(environment());
+    if (Tool.run("id", "-u").text().strip().equals("0")) {
+      // Root would get the daemon of the whole system.
+      words.addAll(List.of("unshare", "--map-user=65534", "--map-group=65534"));
+    }
+    words.add("/usr/sbin/libvirtd");
+    Process started =
+        new ProcessBuilder(words)
+            .redirectErrorStream(true)
+            .redirectOutput(home.resolve("log").toFile())
+            .start();
+    while (tryVirsh("version").status() != 0) {
+      if (!started.isAlive()) {
+        throw new AssertionError(Files.readString(home.resolve("log")));
+      }
+    }
+    return started;
+  }
+
+  /** Kills the daemon, and starts another one. The VMs go on. */
+  void killAndRestart() throws IOException, InterruptedException {
+    daemon.destroyForcibly().waitFor();
+    daemon = startDaemon();
+  }
+
+  /** The words before a program that is to use this daemon. */
+  List<String> environment() {
+    return List.of(
+        "env",
+        "HOME=" + home,
+        "XDG_CONFIG_HOME=" + home,
+        "XDG_CACHE_HOME=" + home.resolve("cache"),
+        "XDG_RUNTIME_DIR=" + home.resolve("run"),
+        "LIBVIRT_AUTOSTART=0",
+        "LIBVIRT_DEFAULT_URI=qemu+unix:///session?socket=" + home + "/run/libvirt/libvirt-sock");
+  }
+
+  /** Runs a command of {@code virsh} that must succeed. */
+  String virsh(Object... args) {
+    Tool done = tryVirsh(args);
+    if (done.status() != 0) {
+      throw new AssertionError(List.of(args) + ": " + done.text());
+    }
+    return done.text().strip();
+  }
+
+  Tool tryVirsh(Object... args) {
+    Stream<Object> program = Stream.concat(environment().stream(), Stream.of("virsh", "-q"));
+    return Tool.start(
+        Duration.ofMinutes(5), true, Stream.concat(program, Stream.of(args)).toArray());
+  }
+
+  /** Defines a VM whose disks vda, vdb... are these files. Their names end with their formats. */
+  void define(String name, Path... disks) throws IOException {
+    StringBuilder devices = new StringBuilder();
+    for (int i = 0; i < disks.length; i++) {
+      devices.append(
+          """
+          <disk type='file' device='disk'><driver name='qemu' type='%s'/>
+          <source file='%s'/><target dev='vd%c' bus='virtio'/></disk>
+          """
+              .formatted(disks[i].toString().replaceAll(".*\\.", ""), disks[i], (char) ('a' + i)));
+    }
+    Path file = home.resolve("definition.xml");
+    Files.writeString(
+        file,
+        """
+        <domain type='qemu'><name>%s</name><memory unit='MiB'>32</memory>
+        <os><type arch='x86_64' machine='pc'>hvm</type></os><devices>%s</devices></domain>
+        """
+            .formatted(name, devices));
+    virsh("define", file);
+  }
+
+  /** Fills a range of a running VM's disk with one byte. Disks count from 0. */
+  void write(String vm, int disk, int value, long offset, long length) {
+    String device = "/machine/peripheral/virtio-disk" + disk + "/virtio-backend";
+    for (String command : List.of("write -P " + value + " " + offset + " " + length, "flush")) {
+      virsh("qemu-monitor-command", vm, "--hmp", "qemu-io -d " + device + " \"" + command + "\"");
+    }
+  }
+
+  /** Kills the QEMU of a VM, and waits until libvirt has noticed it. */
+  void kill(String vm) throws IOException {
+    String pid = Files.readString(home.resolve("run/libvirt/qemu/run/" + vm + ".pid")).strip();
+    ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
+    while (!virsh("domstate", vm).equals("shut off")) {
+      Thread.onSpinWait();
+    }
+  }
+
+  @Override
+  public void close() {
+    virsh("list", "--uuid").lines().forEach(vm -> tryVirsh("destroy", vm.strip()));
+    daemon.destroyForcibly().onExit().join();
+    Tool.run("rm", "-rf", home);
+  }
+}
