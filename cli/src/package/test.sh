@@ -59,6 +59,7 @@ files() { chroot "$debian" find / -xdev -path /proc -prune -o -path /var -prune 
 files >"$stage/before"
 cp "$dist"/intarsia_*.deb "$debian/var/tmp/"
 chroot "$debian" sh -c 'apt-get install -y --no-install-recommends /var/tmp/intarsia_*.deb'
+[ "$(stat -c %a "$debian/etc/default/intarsia-backup")" = 600 ]
 chroot "$debian" useradd -m someone
 chroot "$debian" su - someone -c 'intarsia demo'
 chroot "$debian" userdel -r someone
