@@ -6,6 +6,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.cluster.TestCluster;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.live.LiveImages;
 import java.awt.image.BufferedImage;
 import java.io.File;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -171,6 +173,7 @@ class JsonDocumentsTest {
     run("scan --advisories", 0, "scan", "disk", "--advisories", file);
     run("scan --with", 0, "scan", "disk", "--with", "ls");
     runOnLiveImages();
+    runOnBackups();
     runServing("nbd", () -> {}, "nbd", "--listen", "unix:" + home.resolve("nbd"));
     runServing("serve", () -> {}, "serve", "--socket", home.resolve("socket").toString());
     Libraries.create(home.resolve("mirror"), 1 << 16).close();
@@ -208,6 +211,19 @@ class JsonDocumentsTest {
     run("heal", 0, "heal");
     runOnCluster(disk);
     assertThat(seen).containsAll(commands.keySet());
+  }
+
+  private void runOnBackups() throws IOException {
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library
+          .backups()
+          .report(new BackupAttempt("a", new UUID(0, 1) + "", "host", "disk", 1, null));
+      library
+          .backups()
+          .report(new BackupAttempt("b", new UUID(0, 2) + "", "host", "b", null, "full"));
+    }
+    run("backups", 1, "backups");
+    run("backups --forget", 0, "backups", "--forget", "b");
   }
 
   private void runOnLiveImages() throws IOException {

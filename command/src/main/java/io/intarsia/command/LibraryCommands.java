@@ -29,6 +29,7 @@ public final class LibraryCommands {
           .with("takeover", TakeOverCommand::new)
           .with("login", LoginCommand::new)
           .with("logout", LogoutCommand::new)
+          .with("backups", BackupsCommand::new)
           .with("outdated", OutdatedCommand::new)
           .with("provenance", ProvenanceCommand::new)
           .with("log", LogCommand::new)

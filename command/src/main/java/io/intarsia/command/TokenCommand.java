@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
@@ -21,16 +22,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code intarsia token}. */
 final class TokenCommand extends LibraryCommand {
-  private static final Pattern LIFE = Pattern.compile("([1-9]\\d{0,3})([hdw])");
-  private static final int DAYS_OF_A_WEEK = 7;
-
   private final Word<What> what =
       optionalParameter("create|revoke", What.class, "What to do; else all are listed.");
   private final Word<String> word =
@@ -41,7 +36,7 @@ final class TokenCommand extends LibraryCommand {
   private final Word<Boolean> feed =
       flag("--feed", "It may only read the feed of outdated images, also as part of an address.");
   private final Word<Duration> expires =
-      option("--expires", "TIME", TokenCommand::life, "When it ends: after 12h, 30d or 8w.");
+      option("--expires", "TIME", Durations::parse, "When it ends: after 12h, 30d or 8w.");
   private final Word<List<String>> images =
       options(
           described(
@@ -68,19 +63,6 @@ final class TokenCommand extends LibraryCommand {
         "intarsia token create --user anna --read-only",
         "intarsia token",
         "intarsia token revoke 1f0c9a3b");
-  }
-
-  private static Duration life(String text) {
-    Matcher matcher = LIFE.matcher(text);
-    if (!matcher.matches()) {
-      throw new TypeConversionException("'" + text + "' is no time; write 12h, 30d or 8w");
-    }
-    int number = Integer.parseInt(matcher.group(1));
-    return switch (matcher.group(2)) {
-      case "h" -> Duration.ofHours(number);
-      case "d" -> Duration.ofDays(number);
-      default -> Duration.ofDays((long) number * DAYS_OF_A_WEEK);
-    };
   }
 
   @Override

@@ -47,6 +47,7 @@ public final class ProgramCommands {
           .with(
               LibraryCommands.ALL,
               "outdated",
+              "backups",
               "provenance",
               "log",
               "describe",

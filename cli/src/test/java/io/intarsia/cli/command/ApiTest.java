@@ -8,6 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +78,7 @@ class ApiTest {
           "GET packages/search: packages/search?package=dash%3E0&package=d*",
           "GET similarity: similarity?image=disk%401&image=disk%402",
           "GET outdated",
+          "GET backups: backups?max-age=2d",
           "GET log: log?since=2020-01-01",
           "GET images/{image}/log: images/disk/log",
           "GET images/{image}/access: images/disk/access",
@@ -125,6 +128,9 @@ class ApiTest {
   static void start() throws Exception {
     library = Libraries.create(home.resolve("store"), 1 << 16);
     library.checkIn(CheckInRequest.of(image(), "disk"), Progress.none());
+    library
+        .backups()
+        .report(new BackupAttempt("vm", new UUID(0, 1) + "", "host", "disk", 1, "full"));
     try (AccountService accounts = Accounts.of(library)) {
       accounts.addAccount(new Account("anna", Set.of(), true, false, null), null);
     }

@@ -1,5 +1,6 @@
 package io.intarsia.library.backup;
 
+import io.intarsia.bytes.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,16 @@ public record BackupAttempt(
   private static final int MAX_NAME_LENGTH = 255;
   private static final int MAX_ERROR_LENGTH = 1000;
 
-  /** Each text becomes one line. Names are cut after 255 characters, the error after 1,000. */
+  /**
+   * Each text becomes one line. Names are cut after 255 characters, the error after 1,000. The
+   * error loses the passwords in its addresses.
+   */
   public BackupAttempt {
     vm = line(vm, MAX_NAME_LENGTH);
     uuid = line(uuid, MAX_NAME_LENGTH);
     host = line(host, MAX_NAME_LENGTH);
     image = line(image, MAX_NAME_LENGTH);
-    error = error == null ? null : line(error, MAX_ERROR_LENGTH);
+    error = error == null ? null : line(Passwords.hidden(error), MAX_ERROR_LENGTH);
   }
 
   private static String line(String text, int maxLength) {

@@ -15,6 +15,7 @@ final class Routes {
           Route.of("GET", "images", "list", "label"),
           Route.of("GET", "removed", "list --removed"),
           Route.of("GET", "outdated", "outdated"),
+          Route.of("GET", "backups", "backups", "max-age"),
           Route.of("GET", "log", "log", "since"),
           Route.of(
               "GET",

@@ -33,6 +33,7 @@ public final class MonitorHandler extends Handler.Abstract {
     this.entrance = entrance;
     this.registry = metrics.registry();
     StoreMetrics.register(registry, library);
+    registry.register(new BackupMetrics(library));
   }
 
   @Override

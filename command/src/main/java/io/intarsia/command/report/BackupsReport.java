@@ -1,0 +1,68 @@
+package io.intarsia.command.report;
+
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.BackupStatus.BackupError;
+import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * How the backups of VMs stand, as text and as JSON.
+ *
+ * @param oldest a backup from before that time is too old
+ */
+public record BackupsReport(List<BackupStatus> vms, Instant oldest) {
+
+  public void text(TextOutput text) throws IOException {
+    List<String[]> rows = new ArrayList<>();
+    rows.add(new String[] {"VM", "HOST", "STATE", "LAST GOOD", "TIME", "LAST ERROR"});
+    for (BackupStatus vm : vms) {
+      GoodBackup good = vm.lastGood();
+      BackupError error = vm.lastError();
+      rows.add(
+          new String[] {
+            MessageLine.of(vm.vm()),
+            MessageLine.of(vm.host()),
+            state(vm),
+            good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version(),
+            good == null ? "-" : Times.text(good.time()),
+            error == null ? "-" : Times.text(error.time()) + "  " + MessageLine.of(error.text())
+          });
+    }
+    text.table(rows, "llllll");
+  }
+
+  public void json(JsonOutput json) {
+    json.array();
+    vms.forEach(vm -> json(json, vm));
+    json.endArray();
+  }
+
+  private void json(JsonOutput json, BackupStatus vm) {
+    GoodBackup good = vm.lastGood();
+    BackupError error = vm.lastError();
+    json.object()
+        .put("vm", vm.vm())
+        .put("uuid", vm.uuid())
+        .put("host", vm.host())
+        .put("image", vm.image())
+        .put("state", state(vm))
+        .put("tried", vm.tried().toString())
+        .put("good", good == null ? null : good.image() + "@" + good.version())
+        .put("goodTime", good == null ? null : good.time().toString())
+        .put("error", error == null ? null : error.text())
+        .put("errorTime", error == null ? null : error.time().toString())
+        .endObject();
+  }
+
+  private String state(BackupStatus vm) {
+    return vm.state(oldest).name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,73 @@
+package io.intarsia.server.monitor;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.BackupStatus.BackupError;
+import io.intarsia.library.backup.BackupStatus.GoodBackup;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** How the backups of each VM stand. */
+final class BackupMetrics implements MultiCollector {
+  private final Library library;
+  private List<BackupStatus> known = List.of();
+
+  /**
+   * @param library of an administrator
+   */
+  BackupMetrics(Library library) {
+    this.library = library;
+  }
+
+  @Override
+  public MetricSnapshots collect() {
+    Map<Labels, Double> good = new HashMap<>();
+    Map<Labels, Double> errors = new HashMap<>();
+    Map<Labels, Double> failed = new HashMap<>();
+    // Two users may report the same VM. A series can stand only once: the worse value counts.
+    for (BackupStatus vm : list()) {
+      Labels labels = Labels.of("vm", vm.vm(), "uuid", vm.uuid(), "host", vm.host());
+      GoodBackup backup = vm.lastGood();
+      good.merge(labels, backup == null ? Double.POSITIVE_INFINITY : age(backup.time()), Math::max);
+      failed.merge(labels, vm.failed() ? 1.0 : 0.0, Math::max);
+      BackupError error = vm.lastError();
+      if (error != null) {
+        errors.merge(labels, age(error.time()), Math::min);
+      }
+    }
+    return MetricSnapshots.of(
+        gauge("intarsia_backup_age_seconds", "Age of a VM's last good backup; +Inf for none", good),
+        gauge("intarsia_backup_error_age_seconds", "Age of a VM's last error of a backup", errors),
+        gauge("intarsia_backup_failed", "1 if the latest try to back up a VM failed", failed));
+  }
+
+  /** While the store cannot be read, the backups that were known grow older. */
+  private synchronized List<BackupStatus> list() {
+    try {
+      known = library.backups().list();
+      return known;
+    } catch (IOException e) {
+      return known;
+    }
+  }
+
+  private static double age(Instant time) {
+    return (double) Math.max(0, Duration.between(time, Instant.now()).toSeconds());
+  }
+
+  private static GaugeSnapshot gauge(String name, String help, Map<Labels, Double> values) {
+    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+    values.forEach(
+        (labels, value) -> gauge.dataPoint(new GaugeDataPointSnapshot(value, labels, null)));
+    return gauge.build();
+  }
+}

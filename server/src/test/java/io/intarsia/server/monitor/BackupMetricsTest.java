@@ -1,0 +1,53 @@
+package io.intarsia.server.monitor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.rights.Principal;
+import io.prometheus.metrics.config.EscapingScheme;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupMetricsTest {
+  @TempDir Path home = Path.of("");
+
+  @Test
+  void eachVmHasOneSeriesAndNoBackupIsInfinitelyOld() throws IOException {
+    try (Library library = Libraries.create(home.resolve("store"), 1 << 16)) {
+      Path disk = Files.write(home.resolve("disk"), new byte[4096]);
+      library.checkIn(CheckInRequest.of(disk, "web"), Progress.none());
+      library.backups().report(new BackupAttempt("web", new UUID(0, 1) + "", "h", "web", 1, null));
+      for (String name : List.of("anna.test", "bert.test")) {
+        try (Library user = Libraries.forUser(library, new Principal(name, Set.of(), false))) {
+          user.backups()
+              .report(new BackupAttempt("d\"b", new UUID(0, 2) + "", "h", "db", null, "x"));
+        }
+      }
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      PrometheusTextFormatWriter.create()
+          .write(out, new BackupMetrics(library).collect(), EscapingScheme.UNDERSCORE_ESCAPING);
+      assertThat(out.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#")))
+          .map(line ->
+              line.replaceFirst("host=.*vm=", "").replaceFirst("(seconds.*) [0-9.]+$", "$1 N"))
+          .containsExactlyInAnyOrder(
+              "intarsia_backup_age_seconds{\"web\"} N",
+              "intarsia_backup_age_seconds{\"d\\\"b\"} +Inf",
+              "intarsia_backup_error_age_seconds{\"d\\\"b\"} N",
+              "intarsia_backup_failed{\"web\"} 0.0",
+              "intarsia_backup_failed{\"d\\\"b\"} 1.0");
+    }
+  }
+}

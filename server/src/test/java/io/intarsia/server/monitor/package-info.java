@@ -1,0 +1,4 @@
+@NullMarked
+package io.intarsia.server.monitor;
+
+import org.jspecify.annotations.NullMarked;
