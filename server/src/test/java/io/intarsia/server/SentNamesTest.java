@@ -37,7 +37,7 @@ class SentNamesTest {
 
   /** What no operation takes or returns, and travels beside these. */
   private static final List<String> BESIDE =
-      List.of("Extents", "FlatProvenance", "HeldFiles$Described", "MetDamage");
+      List.of("Extents", "FlatProvenance", "HeldFiles$Described", "MetDamage", "SentMachine");
 
   private final TreeMap<String, String> names = new TreeMap<>();
   private final Set<Class<?>> seen = new HashSet<>();
@@ -94,7 +94,9 @@ class SentNamesTest {
           operation.parameters().stream()
               .map(parameter -> parameter.role().name())
               .collect(Collectors.joining(" ")));
-      Arrays.stream(operation.method().getGenericParameterTypes()).forEach(this::add);
+      operation.parameters().stream()
+          .filter(parameter -> parameter.role() != Operation.Role.MACHINE) // as SentMachine
+          .forEach(parameter -> add(parameter.type()));
       add(operation.method().getGenericReturnType());
     }
     STORED.forEach(this::add);

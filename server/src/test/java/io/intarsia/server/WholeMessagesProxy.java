@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,9 +24,18 @@ final class WholeMessagesProxy implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final int target;
+  private final UnaryOperator<String> rewriting;
   private final AtomicInteger requests = new AtomicInteger();
 
   WholeMessagesProxy(int target) throws IOException {
+    this(target, head -> head);
+  }
+
+  /**
+   * @param rewriting of the head of each request
+   */
+  WholeMessagesProxy(int target, UnaryOperator<String> rewriting) throws IOException {
+    this.rewriting = rewriting;
     this.target = target;
     Thread.startVirtualThread(this::accept);
   }
@@ -53,7 +63,7 @@ final class WholeMessagesProxy implements AutoCloseable {
   private void pass(Socket client) {
     try (client;
         Socket server = new Socket(InetAddress.getLoopbackAddress(), target)) {
-      String head = head(client.getInputStream());
+      String head = rewriting.apply(head(client.getInputStream()));
       Matcher length = LENGTH.matcher(head);
       if (!length.find()) {
         return; // a request without an end

@@ -1,10 +1,12 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.HeldFiles;
+import io.intarsia.remote.protocol.HeldMachine;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.MetDamage;
 import io.intarsia.remote.protocol.Operation;
@@ -38,6 +40,7 @@ final class RemoteCall {
   private OutputStream output = OutputStream.nullOutputStream();
   private @Nullable InputStream input;
   private @Nullable GivenImage image;
+  private @Nullable HeldMachine machine;
   private @Nullable HeldFiles held;
   private @Nullable Object visitor;
   private @Nullable Method visit;
@@ -71,7 +74,7 @@ final class RemoteCall {
     }
   }
 
-  private void bind() {
+  private void bind() throws IOException {
     List<Operation.Parameter> parameters = operation.parameters();
     for (int i = 0; i < parameters.size(); i++) {
       Operation.Parameter parameter = parameters.get(i);
@@ -82,6 +85,7 @@ final class RemoteCall {
         case OUTPUT -> output = (OutputStream) Objects.requireNonNull(argument);
         case INPUT -> input = (InputStream) Objects.requireNonNull(argument);
         case IMAGE -> image = (GivenImage) argument;
+        case MACHINE -> machine = HeldMachine.of((GivenMachine) Objects.requireNonNull(argument));
         case VISITOR -> {
           visitor = argument;
           visit = visit((Class<?>) parameter.type());
@@ -120,6 +124,9 @@ final class RemoteCall {
     }
     if (image != null) {
       held = HeldFiles.offer(wire, image);
+    }
+    if (machine != null) {
+      held = machine.offer(wire);
     }
     if (operation.isConversation()) {
       wire.flush();

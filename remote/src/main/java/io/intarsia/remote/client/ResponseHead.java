@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ResponseHead(int status, Map<String, String> headers) {
   private static final int LONGEST_LINE = 1 << 14;
   private static final int MOST_LINES = 200;
+  private static final int NOT_FOUND = 404;
   private static final int TOO_SLOW = 408;
   private static final int TOO_LARGE = 413;
   private static final int TOO_MANY = 429;
@@ -104,6 +105,13 @@ record ResponseHead(int status, Map<String, String> headers) {
                   + code
                   + "; its time limit may be too short, such as proxy_read_timeout of nginx",
               null);
+      case NOT_FOUND -> // a server answers a call that it lacks with a web page
+          new LibraryException(
+              "the server at "
+                  + address
+                  + " does not know this call"
+                  + code
+                  + ": update it if it is older than this program, else check the address");
       case TOO_LARGE ->
           new LibraryException(
               "a proxy at "

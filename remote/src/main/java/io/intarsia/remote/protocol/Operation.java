@@ -2,6 +2,7 @@ package io.intarsia.remote.protocol;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.progress.Progress;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,10 +87,10 @@ public record Operation(String name, Class<?> service, Method method) {
 
   /** Whether the server asks for more while it works, so that the request has no end before. */
   public boolean isConversation() {
-    return opensDisk() || sendsFiles();
+    return opensDisk() || sendsFiles() || has(Role.MACHINE);
   }
 
-  /** Whether the server reads files of the client. */
+  /** Whether the server reads files of the client, which can be offered only once. */
   public boolean sendsFiles() {
     return has(Role.IMAGE);
   }
@@ -119,7 +120,9 @@ public record Operation(String name, Class<?> service, Method method) {
     /** It takes results one by one: an interface of one method. */
     VISITOR,
     /** The server reads its files. */
-    IMAGE;
+    IMAGE,
+    /** The server reads its disks. */
+    MACHINE;
 
     private static Role of(Class<?> type) {
       if (type == Progress.class) {
@@ -133,6 +136,9 @@ public record Operation(String name, Class<?> service, Method method) {
       }
       if (type == GivenImage.class) {
         return IMAGE;
+      }
+      if (type == GivenMachine.class) {
+        return MACHINE;
       }
       return type.isInterface() && type.isAnnotationPresent(FunctionalInterface.class)
           ? VISITOR

@@ -5,6 +5,7 @@ import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.VerifyRequest;
@@ -70,6 +71,12 @@ public final class Operations {
           library("derived", "derived", String.class),
           library("outdated", "outdated"),
           library("checkin", "checkIn", GivenImage.class, CheckInRequest.class, Progress.class),
+          library(
+              "checkin-machine",
+              "checkIn",
+              GivenMachine.class,
+              CheckInRequest.class,
+              Progress.class),
           library(
               "checkout", "checkOut", CheckOutRequest.class, OutputStream.class, Progress.class),
           library("disk", "openDisk", ImageReference.class, int.class),

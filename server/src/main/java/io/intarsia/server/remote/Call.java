@@ -7,6 +7,7 @@ import io.intarsia.remote.protocol.MalformedMessageException;
 import io.intarsia.remote.protocol.MetDamage;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.ReadFiles;
+import io.intarsia.remote.protocol.ReadMachine;
 import io.intarsia.remote.protocol.SentData;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
@@ -73,6 +74,7 @@ final class Call {
             case INPUT -> new SentData(wire);
             case VISITOR -> visitor((Class<?>) parameter.type());
             case IMAGE -> new ReadFiles(wire).image();
+            case MACHINE -> ReadMachine.of(wire);
           };
       if (arguments[i] == null && !parameter.mayBeNull()) {
         throw new MalformedMessageException("argument " + (i + 1) + " is missing");

@@ -1,12 +1,10 @@
-package io.intarsia.library.checkin.plan;
+package io.intarsia.bytes;
 
-import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.List;
 
-/** Several disks as one sequence of bytes, one after the other. */
-final class JoinedDisks implements ByteSource {
+/** Several disks as one sequence of bytes, one after the other. Closing it leaves them open. */
+public final class JoinedDisks implements ByteSource {
   private final List<ByteSource> disks;
   private final long[] ends;
 
@@ -21,7 +19,7 @@ final class JoinedDisks implements ByteSource {
   }
 
   /** Joins disks; one disk is itself. */
-  static ByteSource of(List<ByteSource> disks) {
+  public static ByteSource of(List<ByteSource> disks) {
     return disks.size() == 1 ? disks.getFirst() : new JoinedDisks(disks);
   }
 

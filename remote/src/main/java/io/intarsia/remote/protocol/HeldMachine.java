@@ -1,0 +1,138 @@
+package io.intarsia.remote.protocol;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.CoarseRanges;
+import io.intarsia.bytes.JoinedDisks;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.PackedRanges;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.Ranges;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A machine of this process, as the other side of a wire reads it ({@link SentMachine}). */
+public final class HeldMachine {
+  private final GivenMachine machine;
+  private final List<SentMachine.File> files = new ArrayList<>();
+  private final List<SentMachine.Disk> disks = new ArrayList<>();
+  private final List<ByteSource> parts = new ArrayList<>();
+  private final List<ByteSource> sentBytes = new ArrayList<>();
+  private int changedLeft = SentMachine.MAX_RANGES;
+
+  private HeldMachine(GivenMachine machine) {
+    this.machine = machine;
+  }
+
+  /**
+   * Looks where the disks have changes and data, and reads none of these yet.
+   *
+   * @throws LibraryException where a server does not take so much
+   */
+  public static HeldMachine of(GivenMachine machine) throws IOException {
+    machine.requireBounds();
+    HeldMachine held = new HeldMachine(machine);
+    for (Attachment file : machine.files()) {
+      held.files.add(new SentMachine.File(file.name(), file.bytes().length));
+      held.parts.add(new MemorySource(file.name(), file.bytes()));
+    }
+    for (GivenMachine.Disk disk : machine.disks()) {
+      held.add(disk);
+    }
+    held.parts.addAll(held.sentBytes);
+    return held;
+  }
+
+  /** Tells the other side of the machine, and holds it. Its disks are never closed. */
+  public HeldFiles offer(Wire wire) throws IOException {
+    wire.send(SentMachine.MESSAGE, new SentMachine(disks, files, machine.base()));
+    return HeldFiles.offer(wire, JoinedDisks.of(parts));
+  }
+
+  private void add(GivenMachine.Disk disk) throws IOException {
+    ByteSource bytes = disk.bytes();
+    GivenMachine.Changes changes = disk.changes();
+    RangeList changed = new RangeList();
+    if (changes == null) {
+      changed.add(0, bytes.size());
+    } else {
+      list(changes.ranges(), bytes, changed);
+    }
+    changedLeft -= changed.count();
+    RangeList data = data(bytes, changed);
+    disks.add(
+        new SentMachine.Disk(
+            bytes.description(),
+            bytes.size(),
+            disk.sectorBytes(),
+            changes == null ? null : changes.baseDisk(),
+            changed.count(),
+            data.count()));
+    parts.add(table(changed));
+    parts.add(table(data));
+    sentBytes.add(new Packed(bytes, new PackedRanges(SentMachine.sent(changed, data))));
+  }
+
+  private void list(ChangedRanges changes, ByteSource disk, RangeList into) throws IOException {
+    for (long pos = changes.nextChanged(0); pos < disk.size(); ) {
+      long same = Math.min(disk.size(), changes.nextSame(pos));
+      into.add(pos, same);
+      if (into.count() > changedLeft - machine.disks().size()) {
+        throw new LibraryException(
+            disk.description() + " has changed in too many places for a server: check it in whole");
+      }
+      pos = changes.nextChanged(same);
+    }
+  }
+
+  /** Covers all data in the changed ranges. */
+  private RangeList data(ByteSource disk, RangeList changed) throws IOException {
+    CoarseRanges data = new CoarseRanges(SentMachine.MAX_RANGES / machine.disks().size());
+    changed.visit(
+        0,
+        disk.size(),
+        (from, to) -> {
+          for (long pos = disk.nextData(from); pos < to; ) {
+            long hole = Math.min(to, disk.nextHole(pos));
+            data.add(pos, hole);
+            pos = hole < to ? disk.nextData(hole) : to;
+          }
+        });
+    return data.list();
+  }
+
+  private static ByteSource table(RangeList ranges) {
+    ByteBuffer table = ByteBuffer.allocate(ranges.count() * SentMachine.RANGE_BYTES);
+    for (int i = 0; i < ranges.count(); i++) {
+      table.putLong(ranges.from(i)).putLong(ranges.to(i));
+    }
+    return new MemorySource("ranges", table.array());
+  }
+
+  /** The bytes of some ranges of a disk, which stays open. No other one can be asked for. */
+  private record Packed(ByteSource disk, PackedRanges ranges) implements ByteSource {
+    @Override
+    public long size() {
+      return ranges.size();
+    }
+
+    @Override
+    public String description() {
+      return disk.description();
+    }
+
+    @Override
+    public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+      Ranges.check(this, offset, length);
+      ranges.visit(offset, length, (from, at, n) -> disk.read(from, target, targetOffset + at, n));
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,143 @@
+package io.intarsia.remote.protocol;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.PackedRanges;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.ReadAhead;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.GivenMachine;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads the machine that the other side of a wire holds ({@link SentMachine}). */
+public final class ReadMachine {
+  private final ByteSource file;
+  private final ReadAhead bytes;
+
+  /** Where the next part of the file begins. */
+  private long position;
+
+  private ReadMachine(ByteSource file) {
+    this.file = file;
+    this.bytes = new ReadAhead(file.size(), this::ask);
+  }
+
+  /** The machine that the other side offers with its next messages. */
+  public static GivenMachine of(Wire wire) throws IOException {
+    if (!SentMachine.MESSAGE.equals(wire.next())
+        || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
+      throw new MalformedMessageException("a machine must follow the arguments");
+    }
+    sent.requireBounds();
+    return new ReadMachine(new ReadFiles(wire).disk(() -> {})).machine(sent);
+  }
+
+  /** Waits for the answer: no question may be under way when the call ends. */
+  private CompletableFuture<byte[]> ask(long offset, int length) {
+    try {
+      return CompletableFuture.completedFuture(file.read(offset, length));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private GivenMachine machine(SentMachine sent) throws IOException {
+    List<Attachment> files = new ArrayList<>();
+    for (SentMachine.File each : sent.files()) {
+      files.add(new Attachment(each.name(), next(each.size())));
+    }
+    List<RangeList> changed = new ArrayList<>();
+    List<RangeList> data = new ArrayList<>();
+    for (SentMachine.Disk disk : sent.disks()) {
+      changed.add(ranges(disk.changedRanges(), disk.size()));
+      data.add(SentMachine.sent(changed.getLast(), ranges(disk.dataRanges(), disk.size())));
+    }
+    List<GivenMachine.Disk> disks = new ArrayList<>();
+    for (int i = 0; i < data.size(); i++) {
+      SentMachine.Disk disk = sent.disks().get(i);
+      Integer base = disk.baseDisk();
+      ChangedRanges changes = ChangedRanges.of(changed.get(i), disk.size());
+      long start = skip(data.get(i).bytes());
+      disks.add(
+          new GivenMachine.Disk(
+              new Disk(disk, data.get(i), (at, to, from, n) -> bytes.read(start + at, to, from, n)),
+              disk.sectorBytes(),
+              base == null ? null : new GivenMachine.Changes(base, changes)));
+    }
+    return new GivenMachine(disks, files, sent.base());
+  }
+
+  private RangeList ranges(int count, long diskBytes) throws IOException {
+    ByteBuffer table = ByteBuffer.wrap(next(count * SentMachine.RANGE_BYTES));
+    RangeList ranges = new RangeList();
+    for (long end = 0; table.hasRemaining(); ) {
+      long from = table.getLong();
+      long to = table.getLong();
+      if (from < end || to <= from || to > diskBytes) {
+        throw new MalformedMessageException("ranges of a disk are out of order, or outside of it");
+      }
+      ranges.add(from, to);
+      end = to;
+    }
+    return ranges;
+  }
+
+  private byte[] next(int length) throws IOException {
+    long start = skip(length);
+    byte[] part = new byte[length];
+    bytes.read(start, part, 0, length);
+    return part;
+  }
+
+  /** Goes over the next part of the file, and returns where it begins. */
+  private long skip(long length) throws MalformedMessageException {
+    if (position + length > file.size()) {
+      throw new MalformedMessageException("the file of a machine is too short");
+    }
+    position += length;
+    return position - length;
+  }
+
+  /** A disk, with zeros where nothing travels. */
+  private record Disk(
+      SentMachine.Disk sent, RangeList data, PackedRanges places, PackedRanges.Reader packed)
+      implements ByteSource {
+    Disk(SentMachine.Disk sent, RangeList data, PackedRanges.Reader packed) {
+      this(sent, data, new PackedRanges(data), packed);
+    }
+
+    @Override
+    public long size() {
+      return sent.size();
+    }
+
+    @Override
+    public String description() {
+      return sent.description();
+    }
+
+    @Override
+    public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+      Ranges.check(this, offset, length);
+      places.unpack(packed, offset, target, targetOffset, length);
+    }
+
+    @Override
+    public long nextData(long offset) {
+      return data.next(offset, size());
+    }
+
+    @Override
+    public long nextHole(long offset) {
+      return Math.min(size(), data.nextOutside(offset));
+    }
+
+    @Override
+    public void close() {}
+  }
+}

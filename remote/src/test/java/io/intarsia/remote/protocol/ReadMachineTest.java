@@ -1,0 +1,73 @@
+package io.intarsia.remote.protocol;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.remote.protocol.SentMachine.Disk;
+import io.intarsia.remote.protocol.SentMachine.File;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What a server does not believe of a machine. */
+class ReadMachineTest {
+  private static Disk disk(long size, int changed, int data) {
+    return new Disk("disk", size, 512, 0, changed, data);
+  }
+
+  /**
+   * @param numbers all of the machine's file
+   */
+  private static void assertRefused(
+      String words, List<Disk> disks, List<File> files, long... numbers) throws IOException {
+    ByteBuffer file = ByteBuffer.allocate(numbers.length * Long.BYTES);
+    file.asLongBuffer().put(numbers);
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    Wire client = new Wire(InputStream.nullInputStream(), said, 0);
+    client.send(SentMachine.MESSAGE, new SentMachine(disks, files, null));
+    client.send(HeldFiles.FILE, new HeldFiles.Described(0, file.capacity(), "file"));
+    client.sendData(file.array(), 0, file.capacity());
+    client.flush();
+    InputStream heard = new ByteArrayInputStream(said.toByteArray());
+    assertThatThrownBy(
+            () -> ReadMachine.of(new Wire(heard, OutputStream.nullOutputStream(), 1 << 20)))
+        .isInstanceOf(MalformedMessageException.class)
+        .hasMessageContaining(words);
+  }
+
+  @Test
+  void numbersAreBounded() throws IOException {
+    Disk fine = disk(512, 0, 0);
+    for (List<Disk> disks :
+        List.of(
+            Collections.nCopies(257, fine),
+            List.of(disk(-1, 0, 0)),
+            List.of(disk(Long.MAX_VALUE, 0, 0)),
+            List.of(disk(512, -1, 0)),
+            Collections.nCopies(2, disk(512, Integer.MAX_VALUE, 0)),
+            Collections.nCopies(2, disk(512, 0, SentMachine.MAX_RANGES)))) {
+      assertRefused("too many or too large", disks, List.of());
+    }
+    for (List<File> files :
+        List.of(
+            Collections.nCopies(17, new File("file", 0)),
+            List.of(new File("file", -1)),
+            List.of(new File("file", 2 << 20)))) {
+      assertRefused("too many or too large", List.of(fine), files);
+    }
+  }
+
+  @Test
+  void rangesLieInOrderOnTheirDisk() throws IOException {
+    List<Disk> disk = List.of(disk(512, 1, 1));
+    assertRefused("out of order", disk, List.of(), 0, 513, 0, 1);
+    assertRefused("out of order", disk, List.of(), -1, 1, 0, 1);
+    assertRefused("out of order", List.of(disk(512, 2, 0)), List.of(), 0, 9, 8, 10);
+    assertRefused("too short", disk, List.of(), 0, 512, 0, 512);
+  }
+}

@@ -1,0 +1,198 @@
+package io.intarsia.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.checkin.GivenMachine.Changes;
+import io.intarsia.library.checkin.GivenMachine.Disk;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.remote.account.Account;
+import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.account.TokenRequest;
+import io.intarsia.remote.account.TokenRights;
+import io.intarsia.remote.client.RemoteLibrary;
+import io.intarsia.remote.client.ServerAccess;
+import io.intarsia.remote.client.ServerAddress;
+import io.intarsia.remote.user.Accounts;
+import io.intarsia.server.user.LocalUsers;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The server reads the disks of a machine through the connection. */
+class MachineThroughServerTest {
+  private static final CheckInRequest REQUEST =
+      new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+  private static final int SIZE = (6 << 20) + 512;
+
+  @TempDir Path directory = Path.of("");
+  private final Random random = new Random(38);
+  private final AtomicLong readBytes = new AtomicLong();
+  private Library local;
+  private LibraryServer server;
+  private String token = "";
+
+  @BeforeEach
+  void start() throws IOException {
+    local = Libraries.create(directory.resolve("store"), 1 << 16);
+    try (AccountService accounts = Accounts.of(local)) {
+      accounts.addAccount(new Account("anna.test", Set.of(), false), null);
+      TokenRequest all = new TokenRequest("anna.test", "", TokenRights.ALL, Set.of(), null);
+      token = accounts.createToken(all).secret();
+    }
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    server =
+        LibraryServer.start(
+            local,
+            new ServerSettings(directory.resolve("socket"), any, null),
+            new LocalUsers(Set.of(System.getProperty("user.name", ""))),
+            _ -> {});
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    server.close();
+    local.close();
+  }
+
+  private Library at(String address) throws IOException {
+    return RemoteLibrary.open(
+        new ServerAccess(Objects.requireNonNull(ServerAddress.parse(address)), token, null, false));
+  }
+
+  @Test
+  void throughASocket() throws IOException {
+    try (Library remote = RemoteLibrary.open(directory.resolve("socket"))) {
+      backUpTwice(remote);
+    }
+  }
+
+  /** It loses some answers. Hundreds of changes take few requests. */
+  @Test
+  void throughAProxy() throws IOException {
+    try (WholeMessagesProxy proxy = new WholeMessagesProxy(server.port());
+        Library remote = at("http://127.0.0.1:" + proxy.port())) {
+      backUpTwice(remote);
+      assertThat(proxy.requests()).isLessThan(250);
+    }
+  }
+
+  private void backUpTwice(Library remote) throws IOException {
+    List<byte[]> disks = List.of(noise(SIZE), noise(SIZE));
+    List<Attachment> files =
+        List.of(new Attachment("empty", new byte[0]), new Attachment("nvram.gz", noise(100_000)));
+    RangeList all = new RangeList();
+    all.add(0, SIZE);
+    List<Disk> whole =
+        disks.stream().map(each -> new Disk(new Only(each, all), 512, null)).toList();
+    String base =
+        remote.checkIn(new GivenMachine(whole, files, null), REQUEST, Progress.none()).id();
+    RangeList changed = new RangeList();
+    for (int at = 0; at < SIZE - 1000; at += 1000 + random.nextInt(20_000)) {
+      changed.add(at, at + 700L);
+      for (byte[] disk : disks) {
+        System.arraycopy(noise(700), 0, disk, at, 700);
+      }
+    }
+    ChangedRanges ranges = ChangedRanges.of(changed, SIZE);
+    List<Disk> parts =
+        List.of(
+            new Disk(new Only(disks.get(0), changed), 512, new Changes(0, ranges)),
+            new Disk(new Only(disks.get(1), changed), 512, new Changes(1, ranges)));
+    readBytes.set(0);
+    remote.checkIn(new GivenMachine(parts, files, base), REQUEST, Progress.none());
+    assertThat(readBytes).hasValue(2 * changed.bytes());
+    for (int i = 0; i < 2; i++) {
+      try (ByteSource stored = local.openDisk(ImageReference.parse("vm@2"), i)) {
+        assertThat(Arrays.mismatch(stored.read(0, SIZE), disks.get(i))).isNegative();
+      }
+    }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    local.cat(PathReference.parse("vm:attachments:/nvram.gz"), file);
+    assertThat(file.toByteArray()).isEqualTo(files.getLast().bytes());
+
+    Disk broken = new Disk(new Only(disks.getFirst(), changed), 512, null);
+    GivenMachine unreadable = new GivenMachine(List.of(broken), files, null);
+    assertThatThrownBy(() -> remote.checkIn(unreadable, REQUEST, Progress.none()))
+        .hasMessageContaining("is not to be read");
+    assertThat(local.versions("vm")).hasSize(2);
+  }
+
+  /** The proxy gives the call a name that the server does not know. */
+  @Test
+  void anOlderServerIsToBeUpdated() throws IOException {
+    Disk disk = new Disk(new MemorySource("disk", noise(512)), 512, null);
+    GivenMachine machine = new GivenMachine(List.of(disk), List.of(), null);
+    try (WholeMessagesProxy proxy =
+            new WholeMessagesProxy(server.port(), head -> head.replace("-machine", "-later"));
+        Library remote = at("http://127.0.0.1:" + proxy.port())) {
+      assertThatThrownBy(() -> remote.checkIn(machine, REQUEST, Progress.none()))
+          .hasMessageContainingAll("does not know this call", "update it");
+    }
+  }
+
+  private byte[] noise(int length) {
+    byte[] bytes = new byte[length];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  /** A disk of which only some ranges can be read, and which its owner closes. */
+  private final class Only implements ByteSource {
+    private final byte[] bytes;
+    private final RangeList ranges;
+
+    Only(byte[] bytes, RangeList ranges) {
+      this.bytes = bytes;
+      this.ranges = ranges;
+    }
+
+    @Override
+    public long size() {
+      return bytes.length;
+    }
+
+    @Override
+    public String description() {
+      return "disk";
+    }
+
+    @Override
+    public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
+      if (ranges.nextOutside(offset) < offset + length) {
+        throw new IOException(offset + " is not to be read");
+      }
+      readBytes.addAndGet(length);
+      System.arraycopy(bytes, (int) offset, target, targetOffset, length);
+    }
+
+    @Override
+    public void close() {
+      throw new AssertionError("closed");
+    }
+  }
+}
