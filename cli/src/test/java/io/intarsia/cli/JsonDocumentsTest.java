@@ -240,6 +240,8 @@ class JsonDocumentsTest {
     run("edit", 1, "edit", "--all", "--part", "none", "--", "true");
     run("resize", 0, "resize", "vm", "1GiB");
     run("discard", 0, "discard", "vm");
+    RestoreCommandTest.addBackup(home, "web", 0);
+    run("restore", 0, "restore", "web", "--copy=" + home, "--no-start", RestoreCommandTest.LIBVIRT);
   }
 
   private void runOnCluster(String disk) throws IOException {

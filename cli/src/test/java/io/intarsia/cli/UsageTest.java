@@ -58,6 +58,7 @@ class UsageTest {
           "resize",
           "takeover",
           "nbd",
+          "restore",
           "serve",
           "node",
           "nodes",

@@ -323,6 +323,11 @@ public final class Intarsia extends Command {
     return new KeyInput(keyFile.orNull(), streams);
   }
 
+  /** What {@code --key-file} names; null without it. */
+  public @Nullable Path keyFile() {
+    return keyFile.orNull();
+  }
+
   /** A key that is given for what will not be encrypted is a mistake. */
   void refuseKey() throws KeyException {
     if (!keyFile.isAbsent()) {

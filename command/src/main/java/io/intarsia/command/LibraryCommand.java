@@ -25,6 +25,7 @@ public abstract class LibraryCommand extends Command {
           "checkin",
           "backup",
           "clone",
+          "restore",
           "commit",
           "edit",
           "put",

@@ -15,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /** Where a server listens: {@code unix:PATH} or {@code HOST:PORT}. */
 public record ListenAddress(SocketAddress address) {
@@ -110,6 +112,22 @@ public record ListenAddress(SocketAddress address) {
       throw new IOException(this + " is in use by another server; name another with --listen");
     } catch (ConnectException e) {
       Files.delete(unix.getPath());
+    }
+  }
+
+  /**
+   * Has the socket that {@link #bind} made belong to a user, who alone can open it then.
+   *
+   * @param user a name or a number
+   */
+  public void giveTo(String user) throws IOException {
+    Path socket = ((UnixDomainSocketAddress) address).getPath();
+    try {
+      Files.getFileAttributeView(socket, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setOwner(
+              socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
+    } catch (UserPrincipalNotFoundException e) {
+      throw new IOException("this machine has no user '" + user + "'", e);
     }
   }
 

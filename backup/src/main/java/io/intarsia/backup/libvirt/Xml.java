@@ -6,6 +6,9 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -18,6 +21,7 @@ import javax.xml.transform.stream.StreamResult;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
@@ -117,6 +121,32 @@ public final class Xml {
   public Xml set(String attribute, String value) {
     element.setAttribute(attribute, value);
     return this;
+  }
+
+  /** Takes attributes away, and returns this element. */
+  public Xml unset(String... attributes) {
+    List.of(attributes).forEach(element::removeAttribute);
+    return this;
+  }
+
+  /** All attributes by their names, declarations of namespaces too. */
+  public Map<String, String> attributes() {
+    Map<String, String> found = new TreeMap<>();
+    NamedNodeMap all = element.getAttributes();
+    for (int i = 0; i < all.getLength(); i++) {
+      found.put(all.item(i).getNodeName(), all.item(i).getNodeValue());
+    }
+    return found;
+  }
+
+  /** This element and all below it, at any depth. */
+  public Stream<Xml> tree() {
+    return Stream.concat(Stream.of(this), children().stream().flatMap(Xml::tree));
+  }
+
+  /** The text of this element and of those below it. */
+  public String content() {
+    return element.getTextContent();
   }
 
   /** Sets the text, and returns this element. */

@@ -11,7 +11,7 @@ enum CommandGroup {
   INSIDE("Look inside images", "extract mount umount compare search digest similarity"),
   SOFTWARE("Software in images", "packages scan sbom inventory"),
   RUN("Run VMs", "deploy nbd clone live commit resize discard takeover"),
-  BACKUP("Back up VMs", "backup backups"),
+  BACKUP("Back up VMs", "backup backups restore"),
   CHANGE("Change images", "edit put rebase outdated"),
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),
   SHARE("Servers and users", "push pull login logout serve node nodes user token access"),

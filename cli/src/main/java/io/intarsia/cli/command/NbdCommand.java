@@ -43,6 +43,11 @@ final class NbdCommand extends LibraryCommand {
           NbdCommand::address,
           "Where to listen (default: the socket that systemd passes, else a Unix socket that only"
               + " you can open).");
+  private final Word<String> socketUser =
+      option(
+          "--socket-user",
+          "USER",
+          "Give the socket of --listen to this user, such as the one of libvirt's QEMU. Needs root.");
   private final Word<Boolean> readOnly = flag("--read-only", "Let nobody write to live images.");
   private final Word<Boolean> single =
       flag("--single", "Admit one client at a time to each live image.");
@@ -98,6 +103,9 @@ final class NbdCommand extends LibraryCommand {
     if (!listen.isAbsent()) {
       checkAddress(listen.get());
     }
+    if (!socketUser.isAbsent() && (listen.isAbsent() || !listen.get().isUnix())) {
+      throw program.wrongUsage("--socket-user needs --listen unix:PATH");
+    }
   }
 
   private void checkAddress(ListenAddress address) {
@@ -152,6 +160,9 @@ final class NbdCommand extends LibraryCommand {
     ListenAddress address = listen.isAbsent() ? ownSocket(program) : listen.get();
     ServerSocketChannel own = address.bind();
     try (own) {
+      if (!socketUser.isAbsent()) {
+        address.giveTo(socketUser.get());
+      }
       serve(own, offered, identity);
     } finally {
       address.remove();

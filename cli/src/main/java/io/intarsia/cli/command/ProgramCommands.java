@@ -37,6 +37,7 @@ public final class ProgramCommands {
           .with(LibraryCommands.ALL, "discard", "resize", "takeover")
           .with("backup", BackupCommand::new)
           .with("nbd", NbdCommand::new)
+          .with("restore", RestoreCommand::new)
           .with("serve", ServeCommand::new)
           .with("node", NodeCommand::new)
           .with("nodes", NodesCommand::new)

@@ -1,0 +1,75 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.restore.definition.DiskSource;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkout.CheckOutRequest;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.live.LiveImage;
+import io.intarsia.live.LiveService;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the disks of a restored VM: files, or live images and their server. */
+record NewDisks(
+    Library library, LiveService live, Hypervisor hypervisor, RestoreRequest.Disks kind) {
+
+  /** Names for them that nothing has yet. */
+  Places places(String vm, StoredMachine machine) throws IOException {
+    if (kind instanceof RestoreRequest.Copies copies) {
+      Path directory = copies.directory().toAbsolutePath();
+      return Places.of(vm, machine, true, directory, directory).free(_ -> false, _ -> false);
+    }
+    if (hypervisor.isOfSystem() && Hypervisor.ownUser() != 0) {
+      throw new LibraryException(
+          "only root can serve live images to the VMs of the system: use sudo, or --copy DIR");
+    }
+    Set<String> taken = live.list().stream().map(LiveImage::name).collect(Collectors.toSet());
+    return Places.of(vm, machine, false, hypervisor.sockets(), hypervisor.variables())
+        .free(taken::contains, service()::has);
+  }
+
+  private DiskService service() {
+    return hypervisor.isOfSystem() ? SystemdUnits.orProcess() : new DetachedProcess();
+  }
+
+  /** Returns the server of the live images; null for files. */
+  Restored.@Nullable Server make(
+      ImageReference version, Places places, Undo undo, Progress progress) throws IOException {
+    List<DiskSource> disks = List.copyOf(places.disks().values());
+    List<String> exports = new ArrayList<>();
+    for (int number = 0; number < disks.size(); number++) {
+      switch (disks.get(number)) {
+        case DiskSource.File file -> {
+          // The check-out replaces the empty file, and keeps its mode.
+          Path reserved = undo.createFile(file.path());
+          CheckOutRequest request = new CheckOutRequest(version, reserved, "qcow2", number, true);
+          library
+              .checkOut(request, OutputStream.nullOutputStream(), progress)
+              .warnings()
+              .forEach(progress::note);
+        }
+        case DiskSource.Live image -> {
+          live.create(image.name(), version, number, null);
+          undo.add("the live image " + image.name(), () -> live.discard(image.name()));
+          exports.add(image.export());
+        }
+      }
+    }
+    if (!(kind instanceof RestoreRequest.Program program)) {
+      return null;
+    }
+    int user = hypervisor.qemuUser();
+    return service()
+        .start(
+            new DiskService.Task(program, places.server(), exports, places.socket(), user), undo);
+  }
+}

@@ -1,0 +1,91 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.restore.definition.DiskSource;
+import io.intarsia.library.error.LibraryException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The names of all that a restore makes. They come from the name of the VM and the targets of its
+ * disks, but only from their letters and digits.
+ *
+ * @param stem what all names begin with
+ * @param directory of the copies, or of the socket
+ * @param variablesDirectory of the firmware's variables
+ */
+record Places(
+    String stem, List<String> targets, boolean copies, Path directory, Path variablesDirectory) {
+
+  /** The path of a socket has 107 bytes at most. */
+  private static final int MAX_STEM_LENGTH = 40;
+
+  static Places of(
+      String vm, StoredMachine machine, boolean copies, Path directory, Path variablesDirectory)
+      throws LibraryException {
+    List<String> targets = machine.disks().stream().map(StoredMachine.Disk::target).toList();
+    if (!targets.stream().allMatch(target -> target.matches("[a-z0-9]{1,20}"))
+        || targets.stream().distinct().count() < targets.size()) {
+      throw new LibraryException("the backup does not name its disks as libvirt does: " + targets);
+    }
+    String plain = vm.replaceAll("[^\\w-]", "-").replaceFirst("^[_-]+", "");
+    String stem =
+        plain.isEmpty() ? "vm" : plain.substring(0, Math.min(plain.length(), MAX_STEM_LENGTH));
+    return new Places(stem, targets, copies, directory, variablesDirectory);
+  }
+
+  /** These names, with a number where one of them is taken. */
+  Places free(Predicate<String> isLiveImage, Predicate<String> isServer) {
+    Places places = this;
+    for (int n = 2; places.isTaken(isLiveImage, isServer); n++) {
+      places = new Places(stem + "-" + n, targets, copies, directory, variablesDirectory);
+    }
+    return places;
+  }
+
+  private boolean isTaken(Predicate<String> isLiveImage, Predicate<String> isServer) {
+    return exists(variables())
+        || disks().values().stream()
+            .anyMatch(disk ->
+                switch (disk) {
+                  case DiskSource.File file -> exists(file.path());
+                  case DiskSource.Live live ->
+                      isLiveImage.test(live.name()) || exists(socket()) || isServer.test(server());
+                });
+  }
+
+  private static boolean exists(Path path) {
+    return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  /** By their targets, in the order of the version. */
+  Map<String, DiskSource> disks() {
+    Map<String, DiskSource> disks = new LinkedHashMap<>();
+    for (String target : targets) {
+      String name = stem + "-" + target;
+      disks.put(
+          target,
+          copies
+              ? new DiskSource.File(directory.resolve(name + ".qcow2"))
+              : new DiskSource.Live(name, socket()));
+    }
+    return disks;
+  }
+
+  Path variables() {
+    return variablesDirectory.resolve(stem + "_VARS.fd");
+  }
+
+  String server() {
+    return "intarsia-vm-" + stem;
+  }
+
+  Path socket() {
+    return directory.resolve(server() + ".sock");
+  }
+}

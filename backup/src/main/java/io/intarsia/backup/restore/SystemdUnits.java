@@ -1,0 +1,135 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A server that systemd starts for the first client of its socket. The socket is there before
+ * libvirt starts any VM, also after a restart of the host.
+ *
+ * @param directory of the units
+ * @param systemctl the program
+ */
+record SystemdUnits(Path directory, String systemctl) implements DiskService {
+
+  /** Those of this machine, if systemd runs it. */
+  static DiskService orProcess() {
+    return Files.isDirectory(Path.of("/run/systemd/system"))
+        ? new SystemdUnits(Path.of("/etc/systemd/system"), "systemctl")
+        : new DetachedProcess();
+  }
+
+  @Override
+  public boolean has(String name) {
+    return Stream.of(".socket", ".service", ".env")
+        .anyMatch(end -> Files.exists(directory.resolve(name + end), LinkOption.NOFOLLOW_LINKS));
+  }
+
+  @Override
+  public Restored.Server start(Task task, Undo undo) throws IOException {
+    String socket = task.name() + ".socket";
+    String service = task.name() + ".service";
+    undo.add("systemd's copy of " + service, () -> systemctl("daemon-reload"));
+    Path variables = directory.resolve(task.name() + ".env");
+    if (!task.program().variables().isEmpty()) {
+      Files.writeString(undo.createFile(variables), variables(task));
+    }
+    write(socket, socketUnit(task), undo);
+    write(service, serviceUnit(task, variables), undo);
+    systemctl("daemon-reload");
+    undo.add(
+        socket,
+        () -> {
+          systemctl("stop", socket, service);
+          systemctl("disable", socket);
+        });
+    systemctl("enable", "--now", socket);
+    if (!Greeting.await(task.socket(), () -> false)) {
+      throw new LibraryException(
+          "the server of the live images does not start: 'journalctl -u " + service + "' says why");
+    }
+    return new Restored.Server(
+        service,
+        task.socket(),
+        "systemctl disable --now %s; systemctl stop %s; rm %s.*"
+            .formatted(socket, service, directory.resolve(task.name())),
+        null);
+  }
+
+  private static String socketUnit(Task task) {
+    return """
+    [Unit]
+    Description=Disks of a VM that 'intarsia restore' defined
+
+    [Socket]
+    ListenStream=%s
+    SocketUser=%s
+    SocketMode=0600
+    RemoveOnStop=yes
+
+    [Install]
+    WantedBy=sockets.target
+    """
+        .formatted(task.socket(), task.user());
+  }
+
+  private static String serviceUnit(Task task, Path variables) {
+    return """
+    [Unit]
+    Description=Disks of a VM that 'intarsia restore' defined
+    # When the host shuts down, the guests end before their disks, and the disks before the network.
+    Before=libvirt-guests.service
+    After=network-online.target remote-fs.target
+    Wants=network-online.target
+
+    [Service]
+    User=root
+    EnvironmentFile=-%s
+    ExecStart=%s
+    """
+        .formatted(variables, command(task));
+  }
+
+  private void write(String name, String text, Undo undo) throws IOException {
+    Path unit = Files.writeString(undo.createFile(directory.resolve(name)), text);
+    Files.setPosixFilePermissions(unit, PosixFilePermissions.fromString("rw-r--r--"));
+  }
+
+  /** As systemd.service(5) has command lines. */
+  private static String command(Task task) {
+    return Stream.of(task.program().words(), List.of("nbd"), task.exports())
+        .flatMap(List::stream)
+        .map(word -> word.replaceAll("[\\\\\"]", "\\\\$0").replaceAll("[%$]", "$0$0"))
+        .map(word -> '"' + word.replace("\n", "\\n") + '"')
+        .collect(Collectors.joining(" "));
+  }
+
+  /** As systemd.exec(5) has files of variables. */
+  private static String variables(Task task) {
+    return new TreeMap<>(task.program().variables())
+        .entrySet().stream()
+            .map(is ->
+                is.getKey() + "=\"" + is.getValue().replaceAll("[\\\\\"`$]", "\\\\$0") + "\"\n")
+            .collect(Collectors.joining());
+  }
+
+  private void systemctl(String... words) throws IOException {
+    List<String> command = new ArrayList<>(List.of(systemctl));
+    command.addAll(List.of(words));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.onExit().join().exitValue() != 0) {
+      throw new LibraryException("'systemctl " + String.join(" ", words) + "' failed: " + said);
+    }
+  }
+}

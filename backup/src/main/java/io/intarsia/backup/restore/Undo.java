@@ -1,0 +1,73 @@
+package io.intarsia.backup.restore;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/** Takes back what a restore has made, the last thing first, unless it is kept. */
+final class Undo implements AutoCloseable {
+  private final Deque<Made> made = new ArrayDeque<>();
+  private final Consumer<String> people;
+
+  /** Removes one thing. */
+  @FunctionalInterface
+  interface Step {
+    void run() throws IOException;
+  }
+
+  private record Made(String what, Step removal) {}
+
+  /**
+   * @param people learn what could not be removed
+   */
+  Undo(Consumer<String> people) {
+    this.people = people;
+  }
+
+  void add(String what, Step removal) {
+    made.push(new Made(what, removal));
+  }
+
+  /** Makes an empty file that only its owner can read; fails if the name is taken. */
+  Path createFile(Path file) throws IOException {
+    createDirectories(file.getParent() == null ? file : file.getParent());
+    Files.createFile(
+        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    add(file.toString(), () -> Files.deleteIfExists(file));
+    return file;
+  }
+
+  /** QEMU's user passes through these directories, whatever the umask is. */
+  private void createDirectories(Path directory) throws IOException {
+    Path above = directory.getParent();
+    if (above != null && !Files.isDirectory(directory)) {
+      createDirectories(above);
+      Files.createDirectory(directory);
+      add(directory.toString(), () -> Files.deleteIfExists(directory));
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
+    }
+  }
+
+  void keepAll() {
+    made.clear();
+  }
+
+  @Override
+  public void close() {
+    boolean interrupted = Thread.interrupted();
+    for (Made each : made) {
+      try {
+        each.removal.run();
+      } catch (IOException | RuntimeException e) {
+        people.accept(each.what + " is left behind: " + e.getMessage());
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

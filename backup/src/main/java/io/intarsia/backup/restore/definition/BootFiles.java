@@ -1,0 +1,72 @@
+package io.intarsia.backup.restore.definition;
+
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.error.LibraryException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The files of the host that a VM starts from: firmware, its variables, and a kernel. */
+final class BootFiles {
+  private static final List<String> READ =
+      List.of("os/loader", "os/shim", "os/kernel", "os/initrd", "os/dtb", "os/acpi/table");
+
+  private BootFiles() {}
+
+  static void rewrite(Xml domain, @Nullable Path variables, HostAccess access)
+      throws LibraryException {
+    for (String path : READ) {
+      for (Xml file : domain.all(path)) {
+        require(file.name(), file.content(), access);
+      }
+    }
+    for (Xml entry : domain.all("sysinfo/entry")) {
+      require("firmware setting", entry.get("file"), access);
+    }
+    for (Xml loader : domain.all("os/loader")) {
+      boolean isWritten =
+          loader.get("type").equals("pflash") && !loader.get("readonly").equals("yes");
+      if (isWritten && !access.allowsExclusive("writing to " + loader.content())) {
+        loader.set("readonly", "yes");
+      }
+    }
+    for (Xml store : domain.all("os/varstore")) {
+      if (!access.allowsExclusive(HostAccess.describe(store))) {
+        store.remove();
+      }
+    }
+    if (variables != null) {
+      setVariables(domain, variables, access);
+    }
+  }
+
+  private static void setVariables(Xml domain, Path variables, HostAccess access)
+      throws LibraryException {
+    for (Xml os : domain.all("os")) {
+      if (os.first("nvram") == null) {
+        os.add("nvram");
+      }
+    }
+    for (Xml nvram : domain.all("os/nvram")) {
+      nvram.unset("type").setText(variables.toString());
+      if (HostAccess.isGone(nvram.get("template"))) {
+        nvram.unset("template", "templateFormat");
+      }
+      require("template of variables", nvram.get("template"), access);
+    }
+  }
+
+  private static void require(String what, String file, HostAccess access) throws LibraryException {
+    if (file.isEmpty() || access.allowsReading(what, file)) {
+      return;
+    }
+    throw new LibraryException(
+        "the VM needs the "
+            + what
+            + " "
+            + file
+            + (HostAccess.isGone(file)
+                ? ", which this host does not have: put it there"
+                : ", which not every user may read: --trust allows that"));
+  }
+}

@@ -1,0 +1,73 @@
+package io.intarsia.backup.restore.definition;
+
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definition of a restored VM.
+ *
+ * @param text libvirt's document
+ * @param granted what of the host the VM gets
+ * @param notes how the VM differs from the stored one, a sentence each
+ * @param cardsDown MAC addresses of the network cards that were disconnected
+ */
+public record Definition(
+    String text, List<String> granted, List<String> notes, List<String> cardsDown) {
+
+  /**
+   * What takes the place of the original's files.
+   *
+   * @param disks by the targets of the stored disks
+   * @param variables the file for the variables of the firmware; null for a VM without any
+   */
+  public record Storage(Map<String, DiskSource> disks, @Nullable Path variables) {}
+
+  /**
+   * Rewrites a stored definition.
+   *
+   * @param trusted whether the user vouches for all that it asks of the host
+   * @throws LibraryException when the VM cannot be had without what it may not have
+   */
+  public static Definition of(
+      String stored, Identity identity, Storage storage, Host host, boolean trusted)
+      throws IOException {
+    Xml domain = Xml.parse(stored);
+    HostAccess access = new HostAccess(identity.besideOriginal(), trusted);
+    checkNamespaces(domain, access);
+    identity.writeInto(domain);
+    BootFiles.rewrite(domain, storage.variables(), access);
+    Disks.rewrite(domain, storage.disks(), access);
+    List<String> down = NetworkCards.rewrite(domain, host, access);
+    Devices.rewrite(domain, host, access);
+    return new Definition(domain.toString(), access.granted(), access.notes(), down);
+  }
+
+  /**
+   * libvirt writes namespaces only in the metadata and for extensions such as {@code
+   * qemu:commandline}. Elsewhere it would read a name with a prefix differently than this package.
+   */
+  private static void checkNamespaces(Xml domain, HostAccess access) throws LibraryException {
+    for (Xml part : domain.children()) {
+      if (hasNamespace(part) && !part.name().equals("metadata")) {
+        if (!access.allowsPrivileged(HostAccess.describe(part))) {
+          part.remove();
+        }
+      } else if (!part.name().equals("metadata")
+          && part.tree().anyMatch(Definition::hasNamespace)) {
+        throw new LibraryException(
+            "the stored definition is not libvirt's: it has a namespace in <" + part.name() + ">");
+      }
+    }
+  }
+
+  private static boolean hasNamespace(Xml element) {
+    return element.name().contains(":")
+        || element.attributes().keySet().stream()
+            .anyMatch(name -> name.contains(":") || name.equals("xmlns"));
+  }
+}

@@ -1,0 +1,142 @@
+package io.intarsia.backup.restore.definition;
+
+import io.intarsia.backup.libvirt.Xml;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Decides about all that reaches into the host, other than disks and network cards. */
+final class Devices {
+  /** Kinds of character devices that have no place of the host, or one that libvirt chooses. */
+  private static final Set<String> PLACELESS =
+      Set.of("pty", "null", "vc", "spicevmc", "spiceport", "qemu-vdagent", "dbus");
+
+  /** A socket that libvirt chose, and chooses again for a channel without a source. */
+  private static final Pattern CHOSEN = Pattern.compile(".*/qemu/channel/.*|");
+
+  /** Devices of the host that all VMs may share. */
+  private static final Pattern SHARED =
+      Pattern.compile("/dev/(u?random|dri/renderD\\d+|dri/by-path/[\\w:.-]+-render)");
+
+  private Devices() {}
+
+  static void rewrite(Xml domain, Host host, HostAccess access) {
+    for (Xml label : domain.all("seclabel")) {
+      boolean isUsual =
+          label.get("model").equals("none")
+              || (label.get("type").equals("dynamic") && label.first("baselabel") == null);
+      String what = "seclabel " + label.get("type") + " " + HostAccess.meaning(label);
+      if (isUsual || !access.allowsPrivileged(what.strip())) {
+        label.remove();
+      }
+    }
+    for (Xml devices : domain.all("devices")) {
+      for (Xml device : devices.children()) {
+        if (!stays(device, host, access)) {
+          device.remove();
+        }
+      }
+    }
+  }
+
+  /** Changes a device so that it can stay, if that is possible. */
+  private static boolean stays(Xml device, Host host, HostAccess access) {
+    String what = HostAccess.describe(device);
+    switch (device.name()) {
+      case "disk", "interface" -> {
+        return true;
+      }
+      case "emulator" -> {
+        // Without one, libvirt chooses that of this host.
+        return host.emulators().contains(device.content())
+            || (!HostAccess.isGone(device.content()) && access.allowsPrivileged(what));
+      }
+      case "serial", "console", "parallel", "channel" -> {
+        port(device, access);
+        return true;
+      }
+      case "filesystem" -> {
+        return device.first("readonly") == null
+            ? access.allowsExclusive(what)
+            : access.allowsPrivileged(what);
+      }
+      case "hostdev", "shmem", "lease" -> {
+        return access.allowsExclusive(what);
+      }
+      case "graphics" -> screen(device, access);
+      case "vsock" -> {
+        if (access.isBesideOriginal()) {
+          device.all("cid").forEach(cid -> cid.set("auto", "yes").unset("address"));
+        }
+      }
+      case "tpm" -> {
+        if (device.get("backend", "type").equals("emulator")) {
+          access.note("the backup does not have the keys in the TPM: the guest may ask for others");
+        } else {
+          return access.allowsExclusive(what);
+        }
+      }
+      default -> {}
+    }
+    return device.tree().noneMatch(Devices::namesPlace) || access.allowsExclusive(what);
+  }
+
+  /** Whether an element names a file or an address of the host. */
+  private static boolean namesPlace(Xml element) {
+    Stream<String> text =
+        element.children().isEmpty() ? Stream.of(element.content().strip()) : Stream.of();
+    Map<String, String> attributes = element.attributes();
+    attributes.remove("passwd");
+    return Stream.concat(attributes.values().stream(), text)
+            .anyMatch(value -> value.contains("/") && !SHARED.matcher(value).matches())
+        || Stream.of("file", "path", "evdev", "socket", "service")
+            .anyMatch(name -> !element.get(name).isEmpty())
+        || element.name().equals("path")
+        || (element.name().equals("smartcard") && element.get("mode").startsWith("host"));
+  }
+
+  private static void port(Xml port, HostAccess access) {
+    for (Xml log : port.all("log")) {
+      if (!access.allowsExclusive(HostAccess.describe(log))) {
+        log.remove();
+      }
+    }
+    String type = port.get("type");
+    boolean isChannel = type.equals("unix") && port.get("target", "type").equals("virtio");
+    if (type.equals("pty") || (isChannel && CHOSEN.matcher(port.get("source", "path")).matches())) {
+      port.unset("tty").all("source").forEach(Xml::remove);
+    } else if (!PLACELESS.contains(type)) {
+      // The first console is the first serial port once more.
+      String name = port.get("target", "type").equals("serial") ? "serial" : port.name();
+      if (!access.allowsExclusive((name + " " + type + " " + HostAccess.meaning(port)).strip())) {
+        port.all("source").forEach(Xml::remove);
+        port.all("protocol").forEach(Xml::remove);
+        port.set("type", isChannel && port.name().equals("channel") ? "unix" : "pty");
+      }
+    }
+  }
+
+  private static void screen(Xml screen, HostAccess access) {
+    for (Xml place : screen.tree().toList()) {
+      String socket = place.get("socket");
+      if (!socket.isEmpty() && !access.allowsExclusive("screen " + socket)) {
+        place.unset("socket");
+      }
+    }
+    boolean hasPorts = Stream.of("port", "tlsPort").anyMatch(name -> !screen.get(name).isEmpty());
+    if (hasPorts && access.isBesideOriginal()) {
+      if (!screen.get("autoport").equals("yes")) {
+        access.note("libvirt chooses the port of the screen: 'virsh domdisplay' shows it");
+      }
+      screen.unset("port", "tlsPort").set("autoport", "yes");
+    }
+    if (access.isBesideOriginal() && !screen.get("websocket").isEmpty()) {
+      screen.set("websocket", "-1");
+    }
+    String address = screen.get("listen", "address");
+    if (!Set.of("", "127.0.0.1", "::1").contains(address)) {
+      access.grant(screen.get("type") + " on " + address);
+    }
+  }
+}

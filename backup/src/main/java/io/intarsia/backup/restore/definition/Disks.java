@@ -1,0 +1,104 @@
+package io.intarsia.backup.restore.definition;
+
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.error.LibraryException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Gives the stored disks their new sources, and decides about the others. */
+final class Disks {
+  /** Elements that tell of where a disk lay. */
+  private static final List<String> OF_SOURCE =
+      List.of("source", "backingStore", "auth", "encryption", "mirror", "privateData");
+
+  private static final String RECONNECT_SECONDS = "60";
+
+  private Disks() {}
+
+  static void rewrite(Xml domain, Map<String, DiskSource> sources, HostAccess access)
+      throws LibraryException {
+    Map<String, DiskSource> left = new HashMap<>(sources);
+    for (Xml disk : domain.all("devices/disk")) {
+      DiskSource source = left.remove(disk.get("target", "dev"));
+      if (source != null) {
+        stored(disk, source, access);
+      } else if (!disk.all("source").stream().allMatch(Disks::isEmpty) && !stays(disk, access)) {
+        leaveOut(disk);
+      }
+    }
+    if (!left.isEmpty()) {
+      throw new LibraryException(
+          "the stored definition has no disk '" + left.keySet().iterator().next() + "'");
+    }
+  }
+
+  private static boolean isEmpty(Xml source) {
+    return HostAccess.meaning(source).isEmpty() && source.get("protocol").isEmpty();
+  }
+
+  private static void stored(Xml disk, DiskSource source, HostAccess access) {
+    if (disk.tree().anyMatch(each -> each.name().equals("encryption"))) {
+      access.note("the host encrypted " + name(disk) + " of the original, but not this one");
+    }
+    OF_SOURCE.forEach(name -> disk.all(name).forEach(Xml::remove));
+    disk.all("shareable").forEach(Xml::remove);
+    disk.all("driver/metadata_cache").forEach(Xml::remove);
+    if (disk.get("device").equals("lun")) {
+      disk.set("device", "disk").unset("sgio", "rawio");
+    }
+    if (disk.first("driver") == null) {
+      disk.add("driver");
+    }
+    String format = source instanceof DiskSource.File ? "qcow2" : "raw";
+    disk.all("driver").forEach(driver -> driver.set("name", "qemu").set("type", format));
+    switch (source) {
+      case DiskSource.File file ->
+          disk.set("type", "file").add("source").set("file", file.path().toString());
+      case DiskSource.Live live -> {
+        Xml nbd = disk.set("type", "network").add("source");
+        nbd.set("protocol", "nbd").set("name", live.export());
+        nbd.add("host").set("transport", "unix").set("socket", live.socket().toString());
+        nbd.add("reconnect").set("delay", RECONNECT_SECONDS); // libvirt before 9.2 skips it
+      }
+    }
+  }
+
+  /** Whether a disk that was not stored keeps its source. */
+  private static boolean stays(Xml disk, HostAccess access) {
+    String file = disk.get("type").equals("file") ? disk.get("source", "file") : "";
+    if (!file.isEmpty() && HostAccess.isGone(file)) {
+      access.note(
+          name(disk) + (isDrive(disk) ? " is empty: " : " is left out: ") + file + " is gone");
+      return false;
+    }
+    String what = name(disk) + " " + HostAccess.meaning(disk);
+    if (disk.first("readonly") == null && !disk.get("device").equals("cdrom")) {
+      return access.allowsExclusive(what + ", which is not in the backup");
+    }
+    boolean isOneFile =
+        !file.isEmpty()
+            && disk.get("driver", "type").equals("raw")
+            && disk.all("driver").size() == 1
+            && disk.tree().filter(each -> each.name().equals("source")).count() == 1;
+    return isOneFile ? access.allowsReading(name(disk), file) : access.allowsPrivileged(what);
+  }
+
+  private static void leaveOut(Xml disk) {
+    if (isDrive(disk)) {
+      OF_SOURCE.forEach(name -> disk.all(name).forEach(Xml::remove));
+      disk.set("type", "file");
+    } else {
+      disk.remove();
+    }
+  }
+
+  /** Whether it can be empty. */
+  private static boolean isDrive(Xml disk) {
+    return List.of("cdrom", "floppy").contains(disk.get("device"));
+  }
+
+  private static String name(Xml disk) {
+    return (disk.get("device").equals("cdrom") ? "CD-ROM " : "disk ") + disk.get("target", "dev");
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Makes the definition of a restored VM of the stored one, which is untrusted. Changes nothing on
+ * the host. The elements are described in <a href="https://libvirt.org/formatdomain.html">Domain
+ * XML format</a>.
+ */
+@NullMarked
+package io.intarsia.backup.restore.definition;
+
+import org.jspecify.annotations.NullMarked;

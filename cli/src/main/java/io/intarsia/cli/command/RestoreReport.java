@@ -1,0 +1,124 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.backup.restore.Restored;
+import io.intarsia.backup.restore.ShellWords;
+import io.intarsia.backup.restore.definition.DiskSource;
+import io.intarsia.backup.restore.definition.Identity;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+/**
+ * What {@code intarsia restore} prints.
+ *
+ * @param uri of libvirt
+ */
+record RestoreReport(Restored restored, boolean started, String uri) {
+
+  void json(JsonOutput json) {
+    Identity vm = restored.identity();
+    json.object()
+        .put("image", restored.version().name())
+        .put("version", Objects.requireNonNull(restored.version().version()))
+        .put("vm", vm.name())
+        .put("uuid", vm.uuid())
+        .put("besideOriginal", vm.besideOriginal())
+        .put("started", started)
+        .array("disks");
+    restored
+        .disks()
+        .forEach((target, source) ->
+            json.object()
+                .put("target", target)
+                .put("file", source instanceof DiskSource.File file ? file.path().toString() : null)
+                .put("live", source instanceof DiskSource.Live live ? live.name() : null)
+                .endObject());
+    json.endArray();
+    Restored.Server server = restored.server();
+    if (server != null) {
+      json.object("server")
+          .put("name", server.name())
+          .put("socket", server.socket().toString())
+          .put("stop", server.stop())
+          .put("start", server.start())
+          .endObject();
+    }
+    json.put("disconnected", restored.definition().cardsDown())
+        .put("granted", restored.definition().granted())
+        .put("notes", restored.definition().notes())
+        .endObject();
+  }
+
+  /**
+   * @param store asked for only where there are live images
+   */
+  void text(TextOutput text, Supplier<Path> store) throws IOException {
+    Identity vm = restored.identity();
+    List<String> lines = new ArrayList<>();
+    lines.add(vm.name() + (started ? " runs from " : " is defined from ") + restored.version());
+    restored
+        .disks()
+        .forEach((target, source) ->
+            lines.add(
+                "  "
+                    + target
+                    + switch (source) {
+                      case DiskSource.File file -> ": " + file.path();
+                      case DiskSource.Live live -> ": the live image " + live.name();
+                    }));
+    if (vm.besideOriginal()) {
+      lines.add("  the original exists, so this VM has another name and the UUID " + vm.uuid());
+    }
+    restored.definition().granted().forEach(what -> lines.add("  gets of the host: " + what));
+    restored.definition().notes().forEach(note -> lines.add("  " + note));
+    if (!restored.definition().cardsDown().isEmpty()) {
+      lines.add("The guest may use the IP address of another VM, so it is offline. To connect it:");
+      for (String mac : restored.definition().cardsDown()) {
+        String up = virsh("domif-setlink") + " " + mac + " up";
+        lines.add("  " + (started ? up + "; " : "") + up + " --config");
+      }
+    }
+    Restored.Server server = restored.server();
+    if (server != null) {
+      server(server, store.get(), lines);
+    }
+    for (String line : lines) {
+      text.line(MessageLine.printable(line)); // the names come from the store
+    }
+  }
+
+  private void server(Restored.Server server, Path store, List<String> lines) {
+    if (server.start() == null) {
+      lines.add("The disks are served by " + server.name() + ", also after a restart of the host.");
+    } else {
+      lines.add("The disks are served by " + server.name() + ". After a restart of the host:");
+      lines.add("  " + server.start());
+    }
+    lines.add("To move the VM to files of its own while it runs:");
+    List<String> end = new ArrayList<>(List.of(server.stop()));
+    restored
+        .disks()
+        .forEach((target, source) -> {
+          String live = ((DiskSource.Live) source).name();
+          String file = ShellWords.of(restored.images().resolve(live + ".qcow2").toString());
+          lines.add(
+              "  %s %s %s --format qcow2 --transient-job --pivot"
+                  .formatted(virsh("blockcopy"), target, file));
+          end.add("intarsia --store " + ShellWords.of(store.toString()) + " discard " + live);
+        });
+    lines.add("After that, or when the VM is gone, end the server and delete the live images:");
+    lines.add("  " + String.join("; ", end));
+  }
+
+  private String virsh(String command) {
+    String name = restored.identity().name();
+    String vm = name.startsWith("-") ? restored.identity().uuid() : ShellWords.of(name);
+    return "virsh -c " + ShellWords.of(uri) + " " + command + " " + vm;
+  }
+}
