@@ -254,6 +254,23 @@ class JsonDocumentsTest {
       run("clone", 0, "--store", one, "clone", "disk", "vm");
       run("live", 0, "--store", other, "live");
       run("takeover", 0, "--store", other, "takeover", "vm");
+      Run.good(home, "push", "web", one);
+      Run restored =
+          Run.good(
+              home,
+              "--json",
+              "--store",
+              one,
+              "restore",
+              "web",
+              "--no-start",
+              RestoreCommandTest.LIBVIRT);
+      String stop = MAPPER.readTree(restored.out()).at("/server/stop").asString();
+      ProcessHandle server =
+          ProcessHandle.of(Long.parseLong(stop.replace("kill ", ""))).orElseThrow();
+      server.destroy();
+      server.onExit().join();
+      check("restore", restored.out());
       Runnable list = () -> run("nodes", 0, "--store", other, "nodes");
       runServing("node", list, "--store", one, "node", "--listen", "127.0.0.1:0");
     }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Host;
@@ -14,12 +15,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The libvirt of this machine that gets a restored VM, and its places. */
+/** The libvirt of this machine that gets a restored VM. */
 final class Hypervisor {
   private static final Pattern MAC = Pattern.compile("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}");
 
   private final Virsh virsh;
-  private final Map<String, String> environment;
+  private final Directories directories;
   private final Xml capabilities;
 
   Hypervisor(Virsh virsh, Map<String, String> environment) throws IOException {
@@ -30,7 +31,7 @@ final class Hypervisor {
               + virsh.uri());
     }
     this.virsh = virsh;
-    this.environment = environment;
+    this.directories = new Directories(virsh.uri(), environment);
     this.capabilities = Xml.parse(virsh.run("capabilities"));
   }
 
@@ -54,11 +55,6 @@ final class Hypervisor {
             .collect(Collectors.toSet()));
   }
 
-  /** Whether it is the daemon of the whole machine, and not that of one user. */
-  boolean isOfSystem() {
-    return virsh.uri().matches("[^?]*/system(\\?.*)?");
-  }
-
   /** The number of the user who runs QEMU. */
   int qemuUser() throws IOException {
     for (Xml model : capabilities.all("host/secmodel")) {
@@ -80,27 +76,7 @@ final class Hypervisor {
         .anyMatch(model -> Set.of("apparmor", "selinux").contains(model.content()));
   }
 
-  /** A directory for sockets in which no other user can write. */
-  Path sockets() {
-    return isOfSystem() ? Path.of("/run") : own("XDG_RUNTIME_DIR", ".cache");
-  }
-
-  /** Where libvirt keeps the variables of firmware. */
-  Path variables() {
-    return (isOfSystem() ? Path.of("/var/lib") : own("XDG_CONFIG_HOME", ".config"))
-        .resolve("libvirt/qemu/nvram");
-  }
-
-  /** Where disks usually lie. */
-  Path images() {
-    return (isOfSystem() ? Path.of("/var/lib") : own("XDG_DATA_HOME", ".local/share"))
-        .resolve("libvirt/images");
-  }
-
-  private Path own(String variable, String inHome) {
-    String set = environment.getOrDefault(variable, "");
-    return set.isEmpty()
-        ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), inHome)
-        : Path.of(set);
+  Directories directories() {
+    return directories;
   }
 }

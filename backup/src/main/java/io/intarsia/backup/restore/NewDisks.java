@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -28,17 +29,20 @@ record NewDisks(
       Path directory = copies.directory().toAbsolutePath();
       return Places.of(vm, machine, true, directory, directory).free(_ -> false, _ -> false);
     }
-    if (hypervisor.isOfSystem() && Hypervisor.ownUser() != 0) {
+    Directories directories = hypervisor.directories();
+    if (directories.areOfSystem() && Hypervisor.ownUser() != 0) {
       throw new LibraryException(
           "only root can serve live images to the VMs of the system: use sudo, or --copy DIR");
     }
     Set<String> taken = live.list().stream().map(LiveImage::name).collect(Collectors.toSet());
-    return Places.of(vm, machine, false, hypervisor.sockets(), hypervisor.variables())
+    return Places.of(vm, machine, false, directories.sockets(), directories.variables())
         .free(taken::contains, service()::has);
   }
 
   private DiskService service() {
-    return hypervisor.isOfSystem() ? SystemdUnits.orProcess() : new DetachedProcess();
+    return hypervisor.directories().areOfSystem()
+        ? SystemdUnits.orProcess()
+        : new DetachedProcess();
   }
 
   /** Returns the server of the live images; null for files. */

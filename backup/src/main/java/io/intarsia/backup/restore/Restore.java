@@ -52,7 +52,7 @@ public record Restore(
     Host host = hypervisor.host();
     Xml stored = Xml.parse(machine.definition());
     Identity identity = Identity.of(stored, host, request.name());
-    boolean hasVariables = machine.variables() != null || stored.first("os/nvram") != null;
+    boolean hasVariables = machine.variables() != null || hasVariables(stored);
     try (LiveService live = LiveService.of(library);
         Undo undo = new Undo(people)) {
       NewDisks disks = new NewDisks(library, live, hypervisor, request.disks());
@@ -74,8 +74,16 @@ public record Restore(
       }
       undo.keepAll();
       return new Restored(
-          version, identity, definition, places.disks(), server, hypervisor.images());
+          version, identity, definition, places.disks(), server, hypervisor.directories().images());
     }
+  }
+
+  /** libvirt before 9.2 leaves the file out of a definition where it chooses the firmware. */
+  private static boolean hasVariables(Xml domain) {
+    return domain.first("os/nvram") != null
+        || (domain.get("os", "firmware").equals("efi")
+            && !domain.get("os/loader", "stateless").equals("yes")
+            && !domain.get("os/loader", "type").equals("rom"));
   }
 
   private void writeVariables(StoredMachine machine, Path file, Undo undo) throws IOException {

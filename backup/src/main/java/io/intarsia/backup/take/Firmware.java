@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.progress.Progress;
@@ -16,13 +17,18 @@ final class Firmware {
   private Firmware() {}
 
   /** The variables of UEFI, compressed; null for none. Notes what a backup cannot have. */
-  static byte @Nullable [] variables(Xml definition, Progress progress) throws IOException {
+  static byte @Nullable [] variables(Xml definition, Directories directories, Progress progress)
+      throws IOException {
     String vm = definition.text("name");
     if (definition.first("devices/tpm") != null) {
       progress.note(vm + ": the state of its TPM is not stored; keep the guest's recovery keys");
     }
     String source = definition.get("os/nvram/source", "file");
     String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
+    if (path.isEmpty() && definition.get("os", "firmware").equals("efi")) {
+      // libvirt before 9.2 names the file that it chose only while the VM runs.
+      path = directories.variables().resolve(vm + "_VARS.fd").toString();
+    }
     // libvirt makes the file when the VM first starts.
     if (path.isEmpty() || Files.notExists(Path.of(path))) {
       return null;

@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
@@ -131,7 +132,11 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       disks.add(
           new StoredMachine.Disk(disk.target(), disk.source(), plan.tracked().contains(disk)));
     }
+    Directories directories = new Directories(virsh.uri(), System.getenv());
     return new StoredMachine(
-        definition, plan.checkpoint(), disks, Firmware.variables(Xml.parse(definition), progress));
+        definition,
+        plan.checkpoint(),
+        disks,
+        Firmware.variables(Xml.parse(definition), directories, progress));
   }
 }

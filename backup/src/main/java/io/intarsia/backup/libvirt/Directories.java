@@ -1,0 +1,40 @@
+package io.intarsia.backup.libvirt;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * Where a libvirt of this machine keeps its files.
+ *
+ * @param uri of the connection
+ * @param environment of the process, which tells those of a user's own libvirt
+ */
+public record Directories(String uri, Map<String, String> environment) {
+
+  /** Whether it is the daemon of the whole machine, and not that of one user. */
+  public boolean areOfSystem() {
+    return uri.matches("[^?]*/system(\\?.*)?");
+  }
+
+  /** A directory for sockets in which no other user can write. */
+  public Path sockets() {
+    return of("/run", "XDG_RUNTIME_DIR", ".cache");
+  }
+
+  /** That of the variables of firmware. */
+  public Path variables() {
+    return of("/var/lib", "XDG_CONFIG_HOME", ".config").resolve("libvirt/qemu/nvram");
+  }
+
+  /** Where disks usually lie. */
+  public Path images() {
+    return of("/var/lib", "XDG_DATA_HOME", ".local/share").resolve("libvirt/images");
+  }
+
+  private Path of(String system, String variable, String inHome) {
+    String set = areOfSystem() ? system : environment.getOrDefault(variable, "");
+    return set.isEmpty()
+        ? Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")), inHome)
+        : Path.of(set);
+  }
+}

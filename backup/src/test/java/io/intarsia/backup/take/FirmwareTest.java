@@ -1,0 +1,33 @@
+package io.intarsia.backup.take;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The variables of UEFI in a backup. */
+class FirmwareTest {
+  @TempDir Path home;
+
+  @Test
+  void areFoundWhereTheDefinitionDoesNotNameThem() throws IOException {
+    Path nvram = Files.createDirectories(home.resolve(".config/libvirt/qemu/nvram"));
+    Files.writeString(nvram.resolve("web_VARS.fd"), "boot order");
+    byte[] variables =
+        Firmware.variables(
+            Xml.parse("<domain><name>web</name><os firmware='efi'/></domain>"),
+            new Directories("qemu:///session", Map.of("HOME", home.toString())),
+            Progress.none());
+    assertThat(new StoredMachine("", "", List.of(), variables).openVariables())
+        .hasContent("boot order");
+  }
+}
