@@ -6,6 +6,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +15,17 @@ import java.util.List;
 final class BasePieces {
   private static final int KEPT_SEGMENTS = 64;
 
+  /** The list of a large file is needed again for each range that did not change. */
+  private static final int KEPT_OBJECTS = 8;
+
   private final BaseMaps maps;
   private final ObjectSource objects;
   private final RecentlyUsed<Long, Segment> segments = new RecentlyUsed<>(KEPT_SEGMENTS);
 
   BasePieces(BaseMaps maps, ObjectSource objects) {
     this.maps = maps;
-    this.objects = objects;
+    RecentlyUsed<Fingerprint, StoredObject> kept = new RecentlyUsed<>(KEPT_OBJECTS);
+    this.objects = id -> kept.get(id, () -> objects.get(id));
   }
 
   /** How far a step from a place goes that costs at most one segment. */
