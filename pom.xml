@@ -175,7 +175,8 @@
           <version>3.6.1</version>
           <configuration>
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
-            <argLine>-Xmx1g -XX:+UseSerialGC -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
+            <argLine>"@${maven.multiModuleProjectDirectory}/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <!-- Two processes share the test classes of a module: most tests have one thread, and some wait for the disk or for a tool. -->
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
