@@ -21,6 +21,12 @@ public record Directories(String uri, Map<String, String> environment) {
     return of("/run", "XDG_RUNTIME_DIR", ".cache");
   }
 
+  /** That in which each running VM has a directory of its own. */
+  public Path running() {
+    return of("/var/lib", "XDG_CONFIG_HOME", ".config")
+        .resolve(areOfSystem() ? "libvirt/qemu" : "libvirt/qemu/lib");
+  }
+
   /** That of the variables of firmware. */
   public Path variables() {
     return of("/var/lib", "XDG_CONFIG_HOME", ".config").resolve("libvirt/qemu/nvram");

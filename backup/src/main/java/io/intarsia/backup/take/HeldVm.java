@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.library.error.LibraryException;
@@ -78,13 +79,8 @@ record HeldVm(
   }
 
   private static Path directories(String uri) throws LibraryException {
-    if (uri.matches("qemu(\\+unix)?:///system(\\?.*)?")) {
-      return Path.of("/var/lib/libvirt/qemu");
-    }
-    if (uri.matches("qemu(\\+unix)?:///session(\\?.*)?")) {
-      String home = System.getenv().getOrDefault("HOME", "");
-      String settings = System.getenv().getOrDefault("XDG_CONFIG_HOME", home + "/.config");
-      return Path.of(settings, "libvirt/qemu/lib");
+    if (uri.matches("qemu(\\+unix)?:///(system|session)(\\?.*)?")) {
+      return new Directories(uri, System.getenv()).running();
     }
     throw new LibraryException(
         "backups need qemu:///system or qemu:///session, not " + uri + ": run it on the VM's host");

@@ -32,7 +32,26 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       return null;
     }
     try (HeldVm held = HeldVm.take(virsh, vm, state, disks)) {
+      requireNoJob(held);
       return store(held, state);
+    }
+  }
+
+  /** Else the guest would stay frozen while libvirt waits for that job. */
+  private void requireNoJob(HeldVm held) throws IOException {
+    try {
+      if (!virsh.run("domjobinfo", held.uuid()).matches("Job type: +None")) {
+        throw new LibraryException(
+            "the VM has another job, such as a migration or a backup of another tool;"
+                + " 'virsh domjobinfo' shows it");
+      }
+    } catch (LibvirtException e) {
+      throw String.valueOf(e.getMessage()).contains("backup job data missing")
+          ? new LibraryException(
+              "libvirt's daemon died while it began a backup, and cannot end that job; shut the VM"
+                  + " down, restart the daemon, and start the VM",
+              e)
+          : e;
     }
   }
 
