@@ -23,7 +23,7 @@ mount_all() {
   [ -e "$work/live/store" ] || "$program" --store "$work/live/store" init >/dev/null
   "$program" --store "$work/live/store" mount --live "$work/files" >/dev/null &
   server=$!
-  until mountpoint -q "$work/files"; do sleep 0.1; done
+  until mountpoint -q "$work/files"; do kill -0 "$server"; sleep 0.1; done
 }
 
 unmount_all() {

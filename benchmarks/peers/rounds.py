@@ -52,6 +52,9 @@ class Rounds:
         command = self.command(operation, program, out)
         if command is None:
             return
+        if operation in (RESTORE, QCOW2):
+            # Intarsia syncs what it writes, and most others do not.
+            command = ["sh", "-c", '"$@" && sync --file-system "$0"', self.work, *command]
         measure.warm(self.source(operation, program))
         sample = measure.run(command, program.env, self.log)
         self.samples[operation].setdefault(program.name, []).append(sample)
