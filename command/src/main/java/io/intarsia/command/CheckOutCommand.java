@@ -86,6 +86,12 @@ final class CheckOutCommand extends LibraryCommand {
           "--original",
           "Write the image file that was checked in with --keep-file, byte for byte.");
 
+  private final Word<Boolean> noSync =
+      flag(
+          "--no-sync",
+          "Do not wait until FILE is on the disk. After a power failure it may be incomplete: check"
+              + " it out again.");
+
   CheckOutCommand(Intarsia program) {
     super(
         program,
@@ -134,7 +140,7 @@ final class CheckOutCommand extends LibraryCommand {
   }
 
   private void checkOriginal() {
-    if (layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only()) {
+    if (layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only() || noSync.get()) {
       throw program.wrongUsage("--original writes the file as it was, without other options");
     }
     checkOutput();
@@ -143,6 +149,7 @@ final class CheckOutCommand extends LibraryCommand {
   private void checkLayers() {
     if (!backing.isAbsent()
         || !disk.isAbsent()
+        || noSync.get()
         || toStandardOutput()
         || !format.orElse("qcow2").equals("qcow2")) {
       throw program.wrongUsage(
@@ -213,7 +220,8 @@ final class CheckOutCommand extends LibraryCommand {
             format(),
             disk.orNull(),
             true,
-            qcow2());
+            qcow2(),
+            noSync.get());
     CheckOutResult result =
         original.get()
             ? writeOriginal(library, request.file())

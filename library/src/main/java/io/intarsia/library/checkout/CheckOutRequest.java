@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     {@code file.1} ...
  * @param verify whether to check each chunk's fingerprint beside the frames' checksums
  * @param qcow2 of format {@code qcow2} only: null for neither compression nor a backing file
+ * @param skipSync whether a file gets its name before it is on the disk; a power failure may then
+ *     leave it incomplete. Block devices are always synced
  */
 public record CheckOutRequest(
     ImageReference image,
@@ -22,7 +24,19 @@ public record CheckOutRequest(
     String format,
     @Nullable Integer disk,
     boolean verify,
-    @Nullable Qcow2Options qcow2) {
+    @Nullable Qcow2Options qcow2,
+    boolean skipSync) {
+
+  /** A check-out that is durable when it ends. */
+  public CheckOutRequest(
+      ImageReference image,
+      @Nullable Path file,
+      String format,
+      @Nullable Integer disk,
+      boolean verify,
+      @Nullable Qcow2Options qcow2) {
+    this(image, file, format, disk, verify, qcow2, false);
+  }
 
   /** A check-out in the format's plain way. */
   public CheckOutRequest(

@@ -17,14 +17,14 @@ final class ContainerSink implements DiskSink {
 
   /** Begins an image; goes through the disk once to learn where data is. */
   static ContainerSink create(
-      ContainerFormat format, Path target, OutgoingDisk disk, int sectorBytes) throws IOException {
+      ContainerFormat format, NewFile.Target target, OutgoingDisk disk, int sectorBytes) throws IOException {
     format.requireHolds(disk.size());
     DataBlocks data = new DataBlocks(disk.size(), format.blockBytes(disk.size()));
     disk.addTo(data);
     NewFile file = NewFile.create(target);
     try {
       return new ContainerSink(
-          file, format.writer(file.channel(), data, nameForDescriptor(target), sectorBytes));
+          file, format.writer(file.channel(), data, nameForDescriptor(target.path()), sectorBytes));
     } catch (IOException | RuntimeException e) {
       try (file) {
         throw e;

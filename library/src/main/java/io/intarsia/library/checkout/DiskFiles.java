@@ -155,7 +155,7 @@ final class DiskFiles {
     if (ContainerFormat.of(request.format()) == ContainerFormat.VMDK_STREAM) {
       requireWritable(file);
       try (ByteSource view = disk.open()) {
-        return VmdkStream.write(view, file, sectorBytes, begin, progress);
+        return VmdkStream.write(view, target(file), sectorBytes, begin, progress);
       }
     }
     try (DiskSink sink = sink(disk, file, sectorBytes)) {
@@ -184,7 +184,7 @@ final class DiskFiles {
           map == null || mapBelow == null ? null : new MapDifference(map, mapBelow),
           options,
           backing == null || named == null ? null : backingFile(named, backing, stored.number()),
-          file,
+          target(file),
           begin,
           progress);
     }
@@ -194,11 +194,15 @@ final class DiskFiles {
     requireWritable(file);
     ContainerFormat format = ContainerFormat.of(request.format());
     if (format != ContainerFormat.RAW) {
-      return ContainerSink.create(format, file, disk, sectorBytes);
+      return ContainerSink.create(format, target(file), disk, sectorBytes);
     }
     return isDevice(file)
         ? new BlockDeviceSink(file, disk.size())
-        : new RawFileSink(file, disk.size());
+        : new RawFileSink(target(file), disk.size());
+  }
+
+  private NewFile.Target target(Path file) {
+    return new NewFile.Target(file, !request.skipSync());
   }
 
   private static boolean isDevice(Path file) {

@@ -23,9 +23,18 @@ public final class NewFile implements AutoCloseable {
   private final Path target;
   private final Path temporary;
   private final FileChannel channel;
+  private final boolean syncs;
   private boolean kept;
 
-  private NewFile(Path target, Path temporary, FileChannel channel) {
+  /**
+   * Where a file goes.
+   *
+   * @param syncs false for one that the user can make again after a power failure
+   */
+  record Target(Path path, boolean syncs) {}
+
+  private NewFile(Path target, Path temporary, FileChannel channel, boolean syncs) {
+    this.syncs = syncs;
     this.target = target;
     this.temporary = temporary;
     this.channel = channel;
@@ -37,7 +46,11 @@ public final class NewFile implements AutoCloseable {
    * @throws UnwritableException if there can be none in that directory
    */
   public static NewFile create(Path target) throws IOException {
-    Path absolute = target.toAbsolutePath();
+    return create(new Target(target, true));
+  }
+
+  static NewFile create(Target target) throws IOException {
+    Path absolute = target.path().toAbsolutePath();
     Path name = absolute.getFileName();
     Path temporary =
         absolute.resolveSibling(
@@ -50,9 +63,9 @@ public final class NewFile implements AutoCloseable {
                   StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE),
               permissions(absolute));
       temporary.toFile().deleteOnExit();
-      return new NewFile(absolute, temporary, channel);
+      return new NewFile(absolute, temporary, channel, target.syncs());
     } catch (FileSystemException e) {
-      throw UnwritableException.ofCreation(target.toString(), e);
+      throw UnwritableException.ofCreation(target.path().toString(), e);
     }
   }
 
@@ -79,9 +92,11 @@ public final class NewFile implements AutoCloseable {
     return DirectFile.open(temporary, channel);
   }
 
-  /** Gives the file its name, replacing what had it; both are durable then. */
+  /** Gives the file its name, replacing what had it; both are durable then, if it syncs. */
   public void keep() throws IOException {
-    channel.force(true);
+    if (syncs) {
+      channel.force(true);
+    }
     channel.close();
     Files.move(
         temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -92,7 +107,7 @@ public final class NewFile implements AutoCloseable {
   /** A directory that takes new files may still refuse to be opened for reading. */
   private void syncDirectory() throws IOException {
     Path directory = target.getParent();
-    if (directory != null && Files.isReadable(directory)) {
+    if (syncs && directory != null && Files.isReadable(directory)) {
       DirectoryBlobs.syncDirectory(directory);
     }
   }

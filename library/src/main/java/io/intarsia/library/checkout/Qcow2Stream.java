@@ -8,7 +8,6 @@ import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.MapDifference;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -67,7 +66,7 @@ final class Qcow2Stream {
       @Nullable MapDifference difference,
       Qcow2Options options,
       Qcow2StreamWriter.@Nullable Backing backing,
-      Path target,
+      NewFile.Target target,
       LongConsumer begin,
       Progress progress)
       throws IOException {

@@ -2,7 +2,6 @@ package io.intarsia.library.checkout;
 
 import io.intarsia.formats.image.mapped.ImageFileWriter;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +14,7 @@ final class RawFileSink implements DiskSink {
   private final ImageFileWriter plain;
   private @Nullable GatheredBlocks gathered;
 
-  RawFileSink(Path target, long size) throws IOException {
+  RawFileSink(NewFile.Target target, long size) throws IOException {
     this.file = NewFile.create(target);
     try {
       this.plain = new ImageFileWriter(file.channel(), size);

@@ -7,7 +7,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -32,13 +31,13 @@ final class VmdkStream {
 
   /** Writes the image and returns the bytes of data in it. */
   static long write(
-      ByteSource disk, Path target, int sectorBytes, LongConsumer begin, Progress progress)
+      ByteSource disk, NewFile.Target target, int sectorBytes, LongConsumer begin, Progress progress)
       throws IOException {
     ContainerFormat.VMDK_STREAM.requireHolds(disk.size());
     try (NewFile file = NewFile.create(target)) {
       OutputStream out =
           new BufferedOutputStream(Channels.newOutputStream(file.channel()), DiskSteps.STEP_BYTES);
-      String name = ContainerSink.nameForDescriptor(target);
+      String name = ContainerSink.nameForDescriptor(target.path());
       VmdkStreamWriter writer = new VmdkStreamWriter(out, disk.size(), name, sectorBytes);
       begin.accept(DiskSteps.bytes(disk.size(), disk::nextData));
       long written = new VmdkStream(disk, writer, progress).write();

@@ -56,7 +56,7 @@ class RawFileSinkTest {
   private static byte[] writePieces(Path file, byte[] bytes, Random random, long expectedBytes)
       throws IOException {
     byte[] disk = new byte[SIZE];
-    try (RawFileSink sink = new RawFileSink(file, SIZE)) {
+    try (RawFileSink sink = new RawFileSink(new NewFile.Target(file, true), SIZE)) {
       sink.expect(expectedBytes);
       for (Piece piece : pieces(random)) {
         System.arraycopy(bytes, piece.disk, disk, piece.disk, piece.length);
@@ -98,7 +98,7 @@ class RawFileSinkTest {
   void aLargeImageThatWasNotFinishedLeavesNothing() throws IOException {
     byte[] bytes = new byte[3 << 20];
     Arrays.fill(bytes, (byte) 1);
-    try (RawFileSink sink = new RawFileSink(directory.resolve("disk"), SIZE)) {
+    try (RawFileSink sink = new RawFileSink(new NewFile.Target(directory.resolve("disk"), true), SIZE)) {
       sink.expect(Long.MAX_VALUE - 1);
       sink.write(0, bytes, 0, bytes.length, 0);
     }
