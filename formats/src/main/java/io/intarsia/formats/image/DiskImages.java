@@ -42,8 +42,11 @@ public final class DiskImages {
   /** Reading goes down a chain by recursion. */
   private static final int MAX_DEPTH = 100;
 
-  /** What a file in another file counts, since it may take room of its own. */
-  private static final int PACKED_DEPTH = 12;
+  /** Each file in another file may take room of its own. */
+  private static final int MAX_NESTED = 8;
+
+  /** What such a file counts of the depth. */
+  private static final int PACKED_DEPTH = MAX_DEPTH / MAX_NESTED;
 
   private static final int MAX_LEFT_OUT = 10;
 
@@ -80,7 +83,9 @@ public final class DiskImages {
   private DiskImage open(ByteSource file, @Nullable String format, BackingFiles files, int depth)
       throws IOException {
     if (depth > MAX_DEPTH) {
-      throw new MalformedException(file.description(), "its chain of backing files is too long");
+      throw new MalformedException(
+          file.description(),
+          "its chain of backing files is too long, or a circle; up to " + MAX_DEPTH + " are read, fewer in archives");
     }
     Compression compression = Compression.of(file, format);
     if (compression != null) {
@@ -137,6 +142,7 @@ public final class DiskImages {
 
   private DiskImage decompressed(
       ByteSource file, Compression compression, BackingFiles files, int depth) throws IOException {
+    requireRoom(file, depth);
     ByteSource plain;
     long ignored;
     try (PlainStream in = compression.open(file)) {
@@ -154,11 +160,20 @@ public final class DiskImages {
     if (ApplianceImage.isAppliance(members)) {
       return ApplianceImage.openArchive(file, members, opener, options.checksManifests());
     }
+    requireRoom(file, depth);
     Member disk = Archives.disk(file.description(), members);
     ArchiveFiles files = ArchiveFiles.around(file.description(), members, disk);
     files.opened().add(disk.name());
     BackingFiles.Backing inside = new BackingFiles.Backing(disk.open(), files);
     return unpacked(file, inside, () -> leftOut(files), depth);
+  }
+
+  private static void requireRoom(ByteSource packed, int depth) throws UnsupportedException {
+    if (depth + PACKED_DEPTH > MAX_DEPTH) {
+      throw new UnsupportedException(
+          packed.description(),
+          "archives and compressed files may be nested " + MAX_NESTED + " times, fewer below backing files; " + Archives.UNPACK_IT);
+    }
   }
 
   /** What the disk in an archive did not need. */

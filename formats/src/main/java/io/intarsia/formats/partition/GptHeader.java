@@ -70,11 +70,14 @@ record GptHeader(
       throws IOException {
     long count = LittleEndian.u32(header, 80);
     long entrySize = LittleEndian.u32(header, 84);
-    if (count > MAX_ENTRIES
-        || entrySize < MIN_ENTRY_BYTES
+    if (count > MAX_ENTRIES) {
+      throw new MalformedException(
+          where, "has " + count + " entries; up to " + MAX_ENTRIES + " are read");
+    }
+    if (entrySize < MIN_ENTRY_BYTES
         || entrySize > MAX_ENTRY_BYTES
         || (entrySize & (entrySize - 1)) != 0) {
-      throw new MalformedException(where, "has entries of an impossible number or size");
+      throw new MalformedException(where, "has entries of an impossible size");
     }
     long block = LittleEndian.i64(header, 72);
     if (block < 0

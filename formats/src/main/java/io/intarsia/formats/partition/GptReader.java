@@ -31,7 +31,7 @@ final class GptReader {
       header = reader.backup();
     }
     if (header == null) {
-      reader.list.problem("The boot sector announces a GPT, but there is no sound one.");
+      reader.list.problem("The boot sector announces a GPT, but none can be read.");
     } else {
       reader.addEntries(header);
     }

@@ -113,6 +113,13 @@ class DamagedTablesTest {
     assertThat(disk.read().partitions()).extracting(Partition::number).containsExactly(5, 6);
   }
 
+  @Test
+  void aGptOfTooManyEntriesNamesTheLimit() throws IOException {
+    disk.protectiveMbr();
+    assertThat(disk.gptHeader(512, 1, SECTORS - 1, 2, 4097).read().problems())
+        .anyMatch(problem -> problem.contains("has 4097 entries; up to 4096 are read"));
+  }
+
   private TestDisk withGpt() {
     long last = SECTORS - 1;
     disk.protectiveMbr();

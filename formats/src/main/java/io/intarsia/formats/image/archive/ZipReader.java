@@ -78,7 +78,7 @@ public final class ZipReader {
     Directory directory = directory();
     if (directory.size > MAX_DIRECTORY_BYTES) {
       throw new UnsupportedException(
-          file.description(), "a zip archive of too many files; " + Archives.UNPACK_IT);
+          file.description(), "a zip archive whose list of files has more than " + (MAX_DIRECTORY_BYTES >> 20) + " MiB; " + Archives.UNPACK_IT);
     }
     byte[] bytes = file.read(directory.place, (int) directory.size);
     List<Member> members = new ArrayList<>();
@@ -87,8 +87,13 @@ public final class ZipReader {
       int name = LittleEndian.u16(bytes, at + 28);
       int extra = LittleEndian.u16(bytes, at + 30);
       int next = at + ENTRY_BYTES + name + extra + LittleEndian.u16(bytes, at + 32);
-      if (LittleEndian.u32(bytes, at) != ENTRY || next > bytes.length || ++count > MAX_ENTRIES) {
+      if (LittleEndian.u32(bytes, at) != ENTRY || next > bytes.length) {
         throw damaged();
+      }
+      if (++count > MAX_ENTRIES) {
+        throw new UnsupportedException(
+            file.description(),
+            "an archive of more than " + MAX_ENTRIES + " files; " + Archives.UNPACK_IT);
       }
       String path =
           new String(bytes, at + ENTRY_BYTES, name, StandardCharsets.UTF_8).replace('\\', '/');

@@ -57,9 +57,16 @@ record ApplianceArchive(
     return name.toLowerCase(Locale.ROOT).endsWith(suffix);
   }
 
+  /** For a descriptor, a manifest or another file that is kept beside the disks. */
+  static UnsupportedException tooLarge(String where, String name, long bytes) {
+    return new UnsupportedException(
+        where,
+        name + " has " + bytes + " bytes; up to " + (Attachment.MAX_BYTES >> 20) + " MiB are read. Check in the disks alone");
+  }
+
   private static Attachment attachment(String where, Member member) throws IOException {
     if (member.size() > Attachment.MAX_BYTES) {
-      throw new UnsupportedException(where, member.name() + " of " + member.size() + " bytes");
+      throw tooLarge(where, member.name(), member.size());
     }
     String name = member.name().substring(member.name().lastIndexOf('/') + 1);
     try (ByteSource source = member.open()) {

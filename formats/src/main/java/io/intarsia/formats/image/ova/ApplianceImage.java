@@ -85,7 +85,7 @@ public final class ApplianceImage implements DiskImage {
       ByteSource file, BackingFiles files, BackingOpener opener) throws IOException {
     String where = file.description();
     if (file.size() > Attachment.MAX_BYTES) {
-      throw new MalformedException(where, "it is too long for an OVF descriptor");
+      throw ApplianceArchive.tooLarge(where, "the OVF descriptor", file.size());
     }
     byte[] bytes = file.read(0, (int) file.size());
     OvfDescriptor parsed = OvfDescriptor.parse(where, bytes);

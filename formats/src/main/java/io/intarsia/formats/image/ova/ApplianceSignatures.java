@@ -1,7 +1,6 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.DescriptorText;
 import java.io.IOException;
 import java.util.Locale;
@@ -14,9 +13,6 @@ public final class ApplianceSignatures {
 
   /** Whether a file is a text that begins like an OVF descriptor. */
   public static boolean isDescriptor(ByteSource file) throws IOException {
-    if (file.size() > Attachment.MAX_BYTES) {
-      return false;
-    }
     int length = (int) Math.min(HEAD_BYTES, file.size());
     String text = DescriptorText.decode(file.read(0, length));
     return text.stripLeading().startsWith("<")

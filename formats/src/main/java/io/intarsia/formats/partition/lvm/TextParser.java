@@ -9,6 +9,8 @@ import java.util.List;
  * text in quotes, or a list in brackets; {@code #} begins a comment.
  */
 final class TextParser {
+  private static final String TOO_MANY = "has more than " + LvmLayout.MAX_TEXT_VALUES + " values or " + LvmLayout.MAX_TEXT_DEPTH + " levels";
+
   private final String where;
   private final String text;
   private int at;
@@ -51,7 +53,7 @@ final class TextParser {
 
   private void entry(Section section, int depth) throws MalformedException {
     if (++values > LvmLayout.MAX_TEXT_VALUES || depth > LvmLayout.MAX_TEXT_DEPTH) {
-      throw wrong("has too many values");
+      throw wrong(TOO_MANY);
     }
     String name = name();
     skipBlanks();
@@ -83,7 +85,7 @@ final class TextParser {
 
   private Section.Value value(int depth) throws MalformedException {
     if (++values > LvmLayout.MAX_TEXT_VALUES || depth > LvmLayout.MAX_TEXT_DEPTH) {
-      throw wrong("has too many values");
+      throw wrong(TOO_MANY);
     }
     char first = next();
     if (first == '"') {

@@ -48,6 +48,30 @@ class ArchivesTest {
     write(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
+  @Test
+  void whatExceedsALimitIsRefusedWithIt() throws IOException {
+    byte[] nested = new byte[512];
+    for (int i = 0; i < 8; i++) {
+      nested = zip(ZipEntry.DEFLATED, "disk.raw", nested);
+    }
+    open(nested).close();
+    byte[] ninth = zip(ZipEntry.DEFLATED, "disk.raw", nested);
+    assertThatThrownBy(() -> open(ninth)).hasMessageContaining("may be nested 8 times");
+
+    byte[] descriptor = ("<ovf:Envelope>" + " ".repeat(1 << 20)).getBytes(StandardCharsets.UTF_8);
+    for (byte[] file : new byte[][] {descriptor, zip(ZipEntry.DEFLATED, "a.ovf", descriptor)}) {
+      assertThatThrownBy(() -> open(file)).hasMessageContaining("up to 1 MiB");
+    }
+
+    ByteArrayOutputStream many = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(many)) {
+      for (int i = 0; i <= 16_384; i++) {
+        zip.putNextEntry(new ZipEntry("file" + i));
+      }
+    }
+    assertThatThrownBy(() -> open(many.toByteArray())).hasMessageContaining("more than 16384 files");
+  }
+
   /** All files, in the order of their names. */
   private byte[] tar(String... options) throws IOException {
     String script =

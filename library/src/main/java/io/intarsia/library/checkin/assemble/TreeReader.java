@@ -155,7 +155,7 @@ final class TreeReader {
     } else if (open.size() < MAX_DEPTH && visited.add(found.inode.number())) {
       enter(found, visitor);
     } else {
-      problems.add(fs.type() + ": a directory has two names or lies too deep");
+      problems.add(fs.type() + ": a directory has two names or lies below " + MAX_DEPTH + " others");
     }
   }
 
