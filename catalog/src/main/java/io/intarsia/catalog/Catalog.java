@@ -97,6 +97,9 @@ public interface Catalog extends AutoCloseable {
   /** The versions derived from a version, removed ones included, in the order they were added. */
   List<Version> children(VersionId parent) throws CatalogException;
 
+  /** Hands out all versions, removed ones included, each after the one it was derived from. */
+  void eachVersion(Consumer<Version> visitor) throws CatalogException;
+
   /** All live images by name (in the order of its bytes). */
   List<LiveEntry> liveImages() throws CatalogException;
 

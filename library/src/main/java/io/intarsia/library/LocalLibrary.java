@@ -37,6 +37,7 @@ import io.intarsia.library.history.Lineage;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.history.NamesakeChange;
 import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.Provenance;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.history.RemoveResult;
@@ -440,7 +441,7 @@ final class LocalLibrary implements Library {
   @Override
   public List<OutdatedImage> outdated() throws IOException {
     return workspaces.call(
-        workspace -> workspace.read(catalog -> Lineage.outdated(workspace.rights(), catalog)));
+        workspace -> workspace.read(catalog -> OutdatedImages.of(workspace.rights(), catalog)));
   }
 
   @Override

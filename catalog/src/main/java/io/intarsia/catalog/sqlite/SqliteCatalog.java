@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A catalog in a file of SQLite, or in memory. An instance has one connection. */
@@ -262,6 +263,15 @@ final class SqliteCatalog implements Catalog {
         "WHERE v.derived_image_id = ? AND v.derived_number = ? ORDER BY v.record_number",
         parent.imageId(),
         parent.number());
+  }
+
+  @Override
+  public synchronized void eachVersion(Consumer<Version> visitor) throws CatalogException {
+    try (Rows rows = Versions.cursor(database, "ORDER BY v.record_number")) {
+      while (rows.next()) {
+        visitor.accept(Versions.read(rows));
+      }
+    }
   }
 
   @Override

@@ -85,7 +85,9 @@ public final class DiskImages {
     if (depth > MAX_DEPTH) {
       throw new MalformedException(
           file.description(),
-          "its chain of backing files is too long, or a circle; up to " + MAX_DEPTH + " are read, fewer in archives");
+          "its chain of backing files is too long, or a circle; up to "
+              + MAX_DEPTH
+              + " are read, fewer in archives");
     }
     Compression compression = Compression.of(file, format);
     if (compression != null) {
@@ -172,7 +174,10 @@ public final class DiskImages {
     if (depth + PACKED_DEPTH > MAX_DEPTH) {
       throw new UnsupportedException(
           packed.description(),
-          "archives and compressed files may be nested " + MAX_NESTED + " times, fewer below backing files; " + Archives.UNPACK_IT);
+          "archives and compressed files may be nested "
+              + MAX_NESTED
+              + " times, fewer below backing files; "
+              + Archives.UNPACK_IT);
     }
   }
 

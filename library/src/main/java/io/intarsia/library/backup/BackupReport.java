@@ -91,7 +91,9 @@ final class BackupReport {
     String user = rights.principal().name();
     if (entries.stream().filter(entry -> entry.reporter().equals(user)).count() >= MAX_OF_USER) {
       throw new LibraryException(
-          "you have reported " + MAX_OF_USER + " VMs, which is the limit; 'intarsia backups --forget VM' drops one that is gone");
+          "you have reported "
+              + MAX_OF_USER
+              + " VMs, which is the limit; 'intarsia backups --forget VM' drops one that is gone");
     }
     return before;
   }

@@ -17,7 +17,8 @@ final class ContainerSink implements DiskSink {
 
   /** Begins an image; goes through the disk once to learn where data is. */
   static ContainerSink create(
-      ContainerFormat format, NewFile.Target target, OutgoingDisk disk, int sectorBytes) throws IOException {
+      ContainerFormat format, NewFile.Target target, OutgoingDisk disk, int sectorBytes)
+      throws IOException {
     format.requireHolds(disk.size());
     DataBlocks data = new DataBlocks(disk.size(), format.blockBytes(disk.size()));
     disk.addTo(data);

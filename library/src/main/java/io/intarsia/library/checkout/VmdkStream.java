@@ -31,7 +31,11 @@ final class VmdkStream {
 
   /** Writes the image and returns the bytes of data in it. */
   static long write(
-      ByteSource disk, NewFile.Target target, int sectorBytes, LongConsumer begin, Progress progress)
+      ByteSource disk,
+      NewFile.Target target,
+      int sectorBytes,
+      LongConsumer begin,
+      Progress progress)
       throws IOException {
     ContainerFormat.VMDK_STREAM.requireHolds(disk.size());
     try (NewFile file = NewFile.create(target)) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,10 @@ public final class DerivedFacts {
   static final String FOLDER = "search/";
   private static final String SUFFIX = ".facts";
 
-  /** With more files of a kind, they become one. */
+  /** With more files of a kind, those of like size become one. */
   private static final int MAX_FILES = 8;
+
+  private static final int BATCH_BYTES = 4 << 20;
 
   private static final int MAX_ATTEMPTS = 10;
 
@@ -37,6 +40,7 @@ public final class DerivedFacts {
   private final boolean writable;
   private final String session;
   private int fileNumber;
+  private long unsavedBytes;
   private final Map<String, List<FactFile>> files = new HashMap<>();
   private final Map<String, SortedMap<Fingerprint, byte[]>> unsaved = new HashMap<>();
 
@@ -125,6 +129,14 @@ public final class DerivedFacts {
   public synchronized void put(Fingerprint id, String kind, byte[] fact) {
     if (fact.length <= FactFile.MAX_FACT_BYTES) {
       unsaved.computeIfAbsent(kind, _ -> new TreeMap<>()).put(id, fact);
+      unsavedBytes += Fingerprint.LENGTH + fact.length;
+    }
+  }
+
+  /** Saves once a few megabytes have come together. */
+  public synchronized void saveIfMany() throws IOException {
+    if (unsavedBytes >= BATCH_BYTES) {
+      save();
     }
   }
 
@@ -146,6 +158,7 @@ public final class DerivedFacts {
       files.clear();
     } finally {
       unsaved.clear();
+      unsavedBytes = 0;
     }
   }
 
@@ -170,11 +183,29 @@ public final class DerivedFacts {
     List<FactFile> all = new ArrayList<>(files(kind));
     all.add(write(kind, sources));
     files.put(kind, all);
-    if (all.size() > MAX_FILES) {
+    if (all.size() > MAX_FILES && !ofLikeSize(all).isEmpty()) {
       files.remove(kind); // another process may have merged them
-      merge(kind, files(kind));
-      files.remove(kind);
+      List<FactFile> merged = ofLikeSize(files(kind));
+      if (!merged.isEmpty()) {
+        merge(kind, merged);
+        files.remove(kind);
+      }
     }
+  }
+
+  /**
+   * The smallest files, up to the last one that is no larger than those before it together. So a
+   * fact is written again only into a file of twice the size, and the others grow as powers of two.
+   */
+  private static List<FactFile> ofLikeSize(List<FactFile> all) {
+    List<FactFile> bySize = all.stream().sorted(Comparator.comparingLong(FactFile::size)).toList();
+    int count = 0;
+    long before = 0;
+    for (int i = 0; i < bySize.size(); i++) {
+      count = bySize.get(i).size() <= before ? i + 1 : count;
+      before += bySize.get(i).size();
+    }
+    return bySize.subList(0, count);
   }
 
   /** Makes one file of several, without facts about what gc has freed. */

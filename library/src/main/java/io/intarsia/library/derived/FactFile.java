@@ -35,11 +35,13 @@ final class FactFile {
   private final BlobStore blobs;
   private final String key;
   private final byte[] table;
+  private final long size;
 
-  private FactFile(BlobStore blobs, String key, byte[] table) {
+  private FactFile(BlobStore blobs, String key, byte[] table, long size) {
     this.blobs = blobs;
     this.key = key;
     this.table = table;
+    this.size = size;
   }
 
   /** Gives the bytes of a fact. */
@@ -71,7 +73,7 @@ final class FactFile {
       if (TwinCrc.of(table, 0, table.length) != LittleEndian.i64(trailer, 8)) {
         throw new DamagedException(key, "the checksum of its table is wrong");
       }
-      return new FactFile(blobs, key, table);
+      return new FactFile(blobs, key, table, blob.size());
     } catch (EOFException | IndexOutOfBoundsException e) {
       throw new DamagedException(key, "it is cut off");
     }
@@ -107,6 +109,11 @@ final class FactFile {
 
   String key() {
     return key;
+  }
+
+  /** In bytes. */
+  long size() {
+    return size;
   }
 
   /** All facts, to be written to another file. */

@@ -211,7 +211,8 @@ public final class ChangeLog {
     if (only != null || created == null || !rights.mayUse(created.owner())) {
       return null;
     }
-    String on = base == null ? null : VersionLists.name(rights, catalog, base.version());
+    String on =
+        base == null ? null : VersionLists.name(rights, new ImagesById(catalog), base.version());
     return new Event(action, created.name(), null, on == null ? null : "on " + on);
   }
 

@@ -45,6 +45,7 @@ public final class Provenance {
       children.put(version.id(), derived);
       derived.forEach(todo::push);
     }
+    ImagesById images = new ImagesById(catalog);
     Map<VersionId, ProvenanceNode> nodes = new HashMap<>();
     for (Version version : order.reversed()) {
       List<ProvenanceNode> derived = new ArrayList<>();
@@ -54,7 +55,7 @@ public final class Provenance {
           derived.add(node);
         }
       }
-      Image image = catalog.image(version.id().imageId());
+      Image image = images.get(version.id().imageId());
       if (image != null && rights.mayRead(image)) {
         nodes.put(version.id(), node(image, version, asked, derived));
       } else if (!derived.isEmpty()) {

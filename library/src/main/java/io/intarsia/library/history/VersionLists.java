@@ -66,12 +66,13 @@ public final class VersionLists {
       throws IOException {
     List<Image> images =
         name == null ? catalog.images() : List.of(VersionFinder.known(rights, catalog, name));
+    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Image image : images) {
       if (rights.mayRead(image)) {
         for (Version version : catalog.versions(image.id(), true)) {
           if (!version.present()) {
-            summaries.add(summary(rights, catalog, image, version, marks));
+            summaries.add(summary(rights, catalog, known, image, version, marks));
           }
         }
       }
@@ -96,9 +97,10 @@ public final class VersionLists {
   public static List<VersionSummary> versions(
       ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
     Image image = VersionFinder.image(rights, catalog, name);
+    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Version version : catalog.versions(image.id(), false)) {
-      summaries.add(summary(rights, catalog, image, version, marks));
+      summaries.add(summary(rights, catalog, known, image, version, marks));
     }
     return summaries;
   }
@@ -107,13 +109,13 @@ public final class VersionLists {
   public static List<VersionSummary> derived(
       ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
     Image base = VersionFinder.image(rights, catalog, name);
+    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Version version : catalog.versions(base.id(), true)) {
       for (Version child : catalog.children(version.id())) {
-        Image image =
-            child.id().imageId() == base.id() ? null : catalog.image(child.id().imageId());
+        Image image = child.id().imageId() == base.id() ? null : known.get(child.id().imageId());
         if (image != null && child.present() && rights.mayRead(image)) {
-          summaries.add(summary(rights, catalog, image, child, marks));
+          summaries.add(summary(rights, catalog, known, image, child, marks));
         }
       }
     }
@@ -123,12 +125,23 @@ public final class VersionLists {
   public static VersionSummary summary(
       ImageRights rights, Catalog catalog, Image image, Version version, DamageMarks marks)
       throws IOException {
+    return summary(rights, catalog, new ImagesById(catalog), image, version, marks);
+  }
+
+  private static VersionSummary summary(
+      ImageRights rights,
+      Catalog catalog,
+      ImagesById known,
+      Image image,
+      Version version,
+      DamageMarks marks)
+      throws IOException {
     return new VersionSummary(
         image.name(),
         (int) version.id().number(),
         HexFormat.of().formatHex(version.manifest()),
         time(version.created()),
-        name(rights, catalog, version.derivedFrom()),
+        name(rights, known, version.derivedFrom()),
         version.message(),
         version.sizes().virtualBytes(),
         version.sizes().dataBytes(),
@@ -151,9 +164,9 @@ public final class VersionLists {
   }
 
   /** {@code NAME@V}, or null for none that the user may know of. */
-  static @Nullable String name(ImageRights rights, Catalog catalog, @Nullable VersionId id)
+  static @Nullable String name(ImageRights rights, ImagesById known, @Nullable VersionId id)
       throws IOException {
-    Image image = id == null ? null : catalog.image(id.imageId());
+    Image image = id == null ? null : known.get(id.imageId());
     return image == null || id == null || !rights.mayRead(image)
         ? null
         : image.name() + "@" + id.number();

@@ -33,8 +33,6 @@ public final class IndexFiles {
   /** Parts are made one until that is as long as this. */
   private static final int LONG_PART = 32 << 20;
 
-  private static final int MAX_PARTS = 8;
-
   /** Versions that were removed may be as many as the others, and these. */
   private static final int REMOVED_VERSIONS = 100;
 
@@ -137,12 +135,13 @@ public final class IndexFiles {
     }
   }
 
-  /** Writes the parts that are new, with short ones before them as one. */
+  /** Writes the parts that are new, as one with those before them that are of like length. */
   private FileIndex save(FileIndex index, int saved) throws IOException {
     List<IndexPart> parts = index.parts();
-    int kept = saved < MAX_PARTS ? saved : 0;
-    while (kept < saved && parts.get(kept).length() >= LONG_PART) {
-      kept++;
+    int kept = saved;
+    long length = parts.stream().skip(saved).mapToLong(IndexPart::length).sum();
+    while (kept > 0 && parts.get(kept - 1).length() < Math.min(LONG_PART, 2 * length)) {
+      length += parts.get(--kept).length();
     }
     List<IndexPart> written = new ArrayList<>(parts.subList(0, kept));
     long before = kept == 0 ? 0 : parts.get(kept - 1).checksum();

@@ -101,9 +101,8 @@ public final class PackageIndex {
 
   private void add(VersionSoftware software, List<VersionFinder.Found> missing) throws IOException {
     Numbering numbering = new Numbering();
-    for (VersionFinder.Found version : missing) {
-      versions.put(manifest(version), numbering.of(software.of(version).packages()));
-    }
+    software.each(
+        missing, (version, all) -> versions.put(manifest(version), numbering.of(all.packages())));
   }
 
   /** Gives packages numbers. */

@@ -69,7 +69,11 @@ record LayerFile(Path file, @Nullable String format) {
       source = next.source();
       if (!(source instanceof FileSource file) || files.size() == MAX_LAYERS) {
         source.close();
-        throw new LibraryException(top.file + ": its chain of backing files is too long; up to " + MAX_LAYERS + " plain files are read");
+        throw new LibraryException(
+            top.file
+                + ": its chain of backing files is too long; up to "
+                + MAX_LAYERS
+                + " plain files are read");
       }
       layer = new LayerFile(file.path(), name.format());
       below = next.files();

@@ -8,6 +8,8 @@ import io.intarsia.packages.reader.SoftwareCodec;
 import io.intarsia.packages.reader.SoftwareReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Says what software a version has. What was found is kept beside the store. */
 public final class VersionSoftware {
@@ -24,6 +26,23 @@ public final class VersionSoftware {
 
   /** All software of a version. */
   public InstalledSoftware of(VersionFinder.Found found) throws IOException {
+    InstalledSoftware all = read(found);
+    facts.save();
+    return all;
+  }
+
+  /** The same of many versions; what is found is saved in batches. */
+  public void each(
+      List<VersionFinder.Found> versions, BiConsumer<VersionFinder.Found, InstalledSoftware> taker)
+      throws IOException {
+    for (VersionFinder.Found version : versions) {
+      taker.accept(version, read(version));
+      facts.saveIfMany();
+    }
+    facts.save();
+  }
+
+  private InstalledSoftware read(VersionFinder.Found found) throws IOException {
     Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
     byte[] known = facts.find(manifest, KIND);
     if (known != null) {
@@ -35,7 +54,6 @@ public final class VersionSoftware {
     if (software.isWhole()) {
       facts.put(manifest, KIND, SoftwareCodec.encode(all));
     }
-    facts.save();
     return all;
   }
 

@@ -5,6 +5,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -28,9 +29,10 @@ final class SharedVersions {
   static SharedVersions read(Catalog catalog, ImageRights rights, SharedNames names)
       throws IOException {
     SharedVersions all = new SharedVersions();
+    ImagesById images = new ImagesById(catalog);
     for (Root root : catalog.roots()) {
       Version version = catalog.version(root.id());
-      Image image = catalog.image(root.id().imageId());
+      Image image = images.get(root.id().imageId());
       if (version != null
           && image != null
           && version.present()

@@ -71,7 +71,8 @@ record PathWalk(
         return null;
       }
       if (++links > MAX_LINKS || todo.size() > MAX_NAMES) {
-        throw new LibraryException("too many symbolic links in the path; up to " + MAX_LINKS + " are followed");
+        throw new LibraryException(
+            "too many symbolic links in the path; up to " + MAX_LINKS + " are followed");
       }
       if (target[0] == '/') {
         way.clear();

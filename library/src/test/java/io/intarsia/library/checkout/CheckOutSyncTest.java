@@ -52,7 +52,13 @@ class CheckOutSyncTest {
       Qcow2Options options = format.equals("qcow2") ? compressed : null;
       library.checkOut(
           new CheckOutRequest(
-              ImageReference.parse("disk"), into.resolve(format), format, null, true, options, skipSync),
+              ImageReference.parse("disk"),
+              into.resolve(format),
+              format,
+              null,
+              true,
+              options,
+              skipSync),
           OutputStream.nullOutputStream(),
           Progress.none());
     }

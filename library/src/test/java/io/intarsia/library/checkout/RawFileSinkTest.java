@@ -98,7 +98,8 @@ class RawFileSinkTest {
   void aLargeImageThatWasNotFinishedLeavesNothing() throws IOException {
     byte[] bytes = new byte[3 << 20];
     Arrays.fill(bytes, (byte) 1);
-    try (RawFileSink sink = new RawFileSink(new NewFile.Target(directory.resolve("disk"), true), SIZE)) {
+    try (RawFileSink sink =
+        new RawFileSink(new NewFile.Target(directory.resolve("disk"), true), SIZE)) {
       sink.expect(Long.MAX_VALUE - 1);
       sink.write(0, bytes, 0, bytes.length, 0);
     }

@@ -17,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,35 @@ class DerivedFactsTest {
       }
       assertThat(facts.find(contents.getFirst(), "other")).isNull();
       assertThat(facts.find(gone, KIND)).isNull();
+    }
+  }
+
+  /** As check-ins save them, one by one. */
+  @Test
+  void aFactIsWrittenAtMostOnceForEachDoubling() throws IOException {
+    int doublings = 8;
+    Path directory = temporary.resolve("store");
+    try (Store store = Store.create(directory, OPTIONS)) {
+      List<Fingerprint> contents = new ArrayList<>();
+      try (Inserter inserter = store.inserter()) {
+        while (contents.size() < 1 << doublings) {
+          contents.add(put(inserter, store));
+        }
+        inserter.seal();
+      }
+      DerivedFacts facts = new DerivedFacts(store, true);
+      Map<Path, Long> written = new HashMap<>();
+      for (Fingerprint content : contents) {
+        facts.put(content, KIND, new byte[1000]);
+        facts.save();
+        files(directory).forEach(file -> written.put(file, file.toFile().length()));
+      }
+      assertThat(written.values().stream().mapToLong(Long::longValue).sum())
+          .isLessThan(contents.size() * 1000L * doublings);
+      assertThat(files(directory)).hasSizeLessThanOrEqualTo(doublings + 1);
+      for (Fingerprint content : contents) {
+        assertThat(facts.find(content, KIND)).hasSize(1000);
+      }
     }
   }
 

@@ -233,14 +233,20 @@ public final class TarReader {
     parts += map.length / 2;
     if (parts > SparseParts.MAX_PARTS) {
       throw new UnsupportedException(
-          file.description(), "sparse files in more than " + SparseParts.MAX_PARTS + " parts; " + Archives.UNPACK_IT);
+          file.description(),
+          "sparse files in more than " + SparseParts.MAX_PARTS + " parts; " + Archives.UNPACK_IT);
     }
     return SparseParts.open(stored, map, size);
   }
 
   private byte[] extension(long place, long size) throws IOException {
     if (size > MAX_EXTENSION_BYTES) {
-      throw new UnsupportedException(file.description(), "a tar header of more than " + (MAX_EXTENSION_BYTES >> 20) + " MiB; " + Archives.UNPACK_IT);
+      throw new UnsupportedException(
+          file.description(),
+          "a tar header of more than "
+              + (MAX_EXTENSION_BYTES >> 20)
+              + " MiB; "
+              + Archives.UNPACK_IT);
     }
     return file.read(place, (int) size);
   }

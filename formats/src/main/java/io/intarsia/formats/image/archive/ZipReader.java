@@ -78,7 +78,11 @@ public final class ZipReader {
     Directory directory = directory();
     if (directory.size > MAX_DIRECTORY_BYTES) {
       throw new UnsupportedException(
-          file.description(), "a zip archive whose list of files has more than " + (MAX_DIRECTORY_BYTES >> 20) + " MiB; " + Archives.UNPACK_IT);
+          file.description(),
+          "a zip archive whose list of files has more than "
+              + (MAX_DIRECTORY_BYTES >> 20)
+              + " MiB; "
+              + Archives.UNPACK_IT);
     }
     byte[] bytes = file.read(directory.place, (int) directory.size);
     List<Member> members = new ArrayList<>();

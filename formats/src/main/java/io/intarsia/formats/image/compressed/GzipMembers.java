@@ -126,7 +126,8 @@ final class GzipMembers extends BulkStream {
       ignored += limit - next;
       next = limit;
       if (ignored > MAX_IGNORED_BYTES) {
-        throw new IOException("more than " + (MAX_IGNORED_BYTES >> 20) + " MiB follow that are no gzip data");
+        throw new IOException(
+            "more than " + (MAX_IGNORED_BYTES >> 20) + " MiB follow that are no gzip data");
       }
     }
     ended = true;

@@ -61,7 +61,12 @@ record ApplianceArchive(
   static UnsupportedException tooLarge(String where, String name, long bytes) {
     return new UnsupportedException(
         where,
-        name + " has " + bytes + " bytes; up to " + (Attachment.MAX_BYTES >> 20) + " MiB are read. Check in the disks alone");
+        name
+            + " has "
+            + bytes
+            + " bytes; up to "
+            + (Attachment.MAX_BYTES >> 20)
+            + " MiB are read. Check in the disks alone");
   }
 
   private static Attachment attachment(String where, Member member) throws IOException {

@@ -64,7 +64,8 @@ record OvfDescriptor(List<Disk> disks) {
       disks.add(disk(where, disk, files));
     }
     if (disks.isEmpty() || disks.size() > MAX_DISKS) {
-      throw new UnsupportedException(where, "an appliance of " + disks.size() + " disks; 1 to " + MAX_DISKS + " are read");
+      throw new UnsupportedException(
+          where, "an appliance of " + disks.size() + " disks; 1 to " + MAX_DISKS + " are read");
     }
     return new OvfDescriptor(disks);
   }

@@ -183,7 +183,9 @@ record Qcow2Header(
     private void checkL1(Qcow2Header header) throws MalformedException {
       long entries = BigEndian.u32(head, Qcow2Layout.L1_ENTRIES_OFFSET);
       long bytes = entries * Qcow2Layout.ENTRY_BYTES;
-      require(bytes <= Qcow2Layout.MAX_L1_BYTES, "the L1 table has more than " + (Qcow2Layout.MAX_L1_BYTES >> 20) + " MiB");
+      require(
+          bytes <= Qcow2Layout.MAX_L1_BYTES,
+          "the L1 table has more than " + (Qcow2Layout.MAX_L1_BYTES >> 20) + " MiB");
       require(
           (header.l1Offset() & (header.clusterSize() - 1)) == 0
               && Ranges.fits(header.l1Offset(), bytes, file.size()),

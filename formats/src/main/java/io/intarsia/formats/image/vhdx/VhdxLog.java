@@ -66,7 +66,11 @@ final class VhdxLog {
     if (header.logBytes() > MAX_LOG_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "a VHDX log of " + header.logBytes() + " bytes that was not replayed; up to " + (MAX_LOG_BYTES >> 20) + " MiB are read");
+          "a VHDX log of "
+              + header.logBytes()
+              + " bytes that was not replayed; up to "
+              + (MAX_LOG_BYTES >> 20)
+              + " MiB are read");
     }
     this.logBytes = (int) header.logBytes();
     if (logBytes == 0

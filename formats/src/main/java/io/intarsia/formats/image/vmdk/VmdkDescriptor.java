@@ -80,7 +80,9 @@ record VmdkDescriptor(
       }
     }
     if (extents.size() > MAX_EXTENTS) {
-      throw new UnsupportedException(where, "a VMDK disk of " + extents.size() + " extents; up to " + MAX_EXTENTS + " are read");
+      throw new UnsupportedException(
+          where,
+          "a VMDK disk of " + extents.size() + " extents; up to " + MAX_EXTENTS + " are read");
     }
     return new VmdkDescriptor(
         contentId, parentContentId, parentName, extents, tracked, sectorBytes);

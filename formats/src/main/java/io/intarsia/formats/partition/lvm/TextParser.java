@@ -9,7 +9,12 @@ import java.util.List;
  * text in quotes, or a list in brackets; {@code #} begins a comment.
  */
 final class TextParser {
-  private static final String TOO_MANY = "has more than " + LvmLayout.MAX_TEXT_VALUES + " values or " + LvmLayout.MAX_TEXT_DEPTH + " levels";
+  private static final String TOO_MANY =
+      "has more than "
+          + LvmLayout.MAX_TEXT_VALUES
+          + " values or "
+          + LvmLayout.MAX_TEXT_DEPTH
+          + " levels";
 
   private final String where;
   private final String text;

@@ -69,7 +69,8 @@ class ArchivesTest {
         zip.putNextEntry(new ZipEntry("file" + i));
       }
     }
-    assertThatThrownBy(() -> open(many.toByteArray())).hasMessageContaining("more than 16384 files");
+    assertThatThrownBy(() -> open(many.toByteArray()))
+        .hasMessageContaining("more than 16384 files");
   }
 
   /** All files, in the order of their names. */

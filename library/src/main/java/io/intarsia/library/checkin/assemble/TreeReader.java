@@ -155,7 +155,8 @@ final class TreeReader {
     } else if (open.size() < MAX_DEPTH && visited.add(found.inode.number())) {
       enter(found, visitor);
     } else {
-      problems.add(fs.type() + ": a directory has two names or lies below " + MAX_DEPTH + " others");
+      problems.add(
+          fs.type() + ": a directory has two names or lies below " + MAX_DEPTH + " others");
     }
   }
 

@@ -167,7 +167,14 @@ public final class Planner {
     if (!options.index()) {
       places.add(new PlacePlan(place, null, null, "not looked into (--no-index)"));
     } else if (places.size() >= PlanLimits.MAX_PLACES) {
-      places.add(new PlacePlan(place, null, null, "one of more than " + PlanLimits.MAX_PLACES + " partitions and volumes; stored as blocks"));
+      places.add(
+          new PlacePlan(
+              place,
+              null,
+              null,
+              "one of more than "
+                  + PlanLimits.MAX_PLACES
+                  + " partitions and volumes; stored as blocks"));
     } else if (map != null) {
       places.add(reader.look(place, VolumeSource.open(space, place.name(), map)));
     }

@@ -1,0 +1,29 @@
+package io.intarsia.library.history;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.CatalogException;
+import io.intarsia.catalog.Image;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The images of a walk over many versions, each read once. The catalog counts an image's versions
+ * whenever it reads the image, so a query for each version would cost their square.
+ */
+public final class ImagesById {
+  private final Catalog catalog;
+  private final Map<Long, @Nullable Image> known = new HashMap<>();
+
+  public ImagesById(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** The image with that id, or null. */
+  public @Nullable Image get(long id) throws CatalogException {
+    if (!known.containsKey(id)) {
+      known.put(id, catalog.image(id));
+    }
+    return known.get(id);
+  }
+}

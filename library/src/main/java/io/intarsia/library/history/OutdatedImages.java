@@ -1,0 +1,102 @@
+package io.intarsia.library.history;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.rights.ImageRights;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the images whose base has a newer default version. It visits each version once. */
+public final class OutdatedImages {
+  /** The images that have a version and that the user may read, by id. */
+  private final Map<Long, Image> images = new LinkedHashMap<>();
+
+  /** Of each version: the old bases among itself and its ancestors. */
+  private final Map<VersionId, @Nullable OldBase> oldBases = new HashMap<>();
+
+  private final Set<Long> withOldVersions = new HashSet<>();
+
+  /**
+   * A list of versions that are older than their image's default, the nearest first. Only the
+   * nearest ancestor of each image counts. Lists share their ends.
+   */
+  private static final class OldBase {
+    private final VersionId version;
+    private final @Nullable OldBase next;
+
+    OldBase(VersionId version, @Nullable OldBase next) {
+      this.version = version;
+      this.next = next;
+    }
+  }
+
+  private OutdatedImages() {}
+
+  /** By name. Where several bases of an image have a newer version, the nearest one counts. */
+  public static List<OutdatedImage> of(ImageRights rights, Catalog catalog) throws IOException {
+    return new OutdatedImages().find(rights, catalog);
+  }
+
+  private List<OutdatedImage> find(ImageRights rights, Catalog catalog) throws IOException {
+    for (Image image : catalog.images()) {
+      if (image.defaultVersion() != null && rights.mayRead(image)) {
+        images.put(image.id(), image);
+      }
+    }
+    catalog.eachVersion(version -> visit(version.id(), version.derivedFrom()));
+    List<OutdatedImage> outdated = new ArrayList<>();
+    for (Image image : images.values()) {
+      long number = defaultOf(image);
+      OldBase old = oldBases.get(new VersionId(image.id(), number));
+      Image base = old == null ? null : images.get(old.version.imageId());
+      if (old != null && base != null) {
+        String name = base.name() + "@";
+        outdated.add(
+            new OutdatedImage(
+                image.name(), (int) number, name + old.version.number(), name + defaultOf(base)));
+      }
+    }
+    return outdated;
+  }
+
+  private void visit(VersionId version, @Nullable VersionId parent) {
+    OldBase bases = parent == null ? null : oldBases.get(parent);
+    if (withOldVersions.contains(version.imageId())) {
+      bases = without(bases, version.imageId());
+    }
+    Image image = images.get(version.imageId());
+    if (image != null && defaultOf(image) > version.number()) {
+      withOldVersions.add(image.id());
+      bases = new OldBase(version, bases);
+    }
+    oldBases.put(version, bases);
+  }
+
+  private static @Nullable OldBase without(@Nullable OldBase bases, long imageId) {
+    List<VersionId> nearer = new ArrayList<>();
+    for (OldBase each = bases; each != null; each = each.next) {
+      if (each.version.imageId() == imageId) {
+        OldBase rest = each.next;
+        for (VersionId version : nearer.reversed()) {
+          rest = new OldBase(version, rest);
+        }
+        return rest;
+      }
+      nearer.add(each.version);
+    }
+    return bases;
+  }
+
+  private static long defaultOf(Image image) {
+    return Objects.requireNonNull(image.defaultVersion());
+  }
+}

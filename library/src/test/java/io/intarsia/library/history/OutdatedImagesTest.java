@@ -1,0 +1,121 @@
+package io.intarsia.library.history;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.ImageDetails;
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.catalog.VersionSizes;
+import io.intarsia.library.fixture.Seeded;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.library.workspace.VersionFinder;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class OutdatedImagesTest {
+  private static final ImageRights RIGHTS = new ImageRights(Principal.ofProcess());
+
+  private final Map<Long, Image> images = new TreeMap<>();
+  private final Map<VersionId, Version> versions = new LinkedHashMap<>();
+  private final List<String> queries = new ArrayList<>();
+
+  @SuppressWarnings("unchecked")
+  private final Catalog catalog =
+      (Catalog)
+          Proxy.newProxyInstance(
+              Catalog.class.getClassLoader(),
+              new Class<?>[] {Catalog.class},
+              (_, method, arguments) -> {
+                queries.add(method.getName());
+                return switch (method.getName()) {
+                  case "images" -> List.copyOf(images.values());
+                  case "image" -> images.get((Long) arguments[0]);
+                  case "version" -> versions.get((VersionId) arguments[0]);
+                  case "eachVersion" -> {
+                    versions.values().forEach((Consumer<Version>) arguments[0]);
+                    yield null;
+                  }
+                  default -> throw new UnsupportedOperationException(method.getName());
+                };
+              });
+
+  private VersionId add(long image, @Nullable VersionId parent, boolean isDefault) {
+    Image old = images.get(image);
+    long number = old == null ? 1 : old.versionCount() + 1;
+    long chosen = old == null || isDefault ? number : requireNonNull(old.defaultVersion());
+    Instant at = Instant.EPOCH;
+    images.put(
+        image,
+        new Image(
+            image, "i" + image, "anna.test", at, chosen, false, number, number, ImageDetails.NONE));
+    VersionId id = new VersionId(image, number);
+    VersionSizes sizes = new VersionSizes(0, 0, 0, 0, 0, 0);
+    versions.put(id, new Version(id, new byte[32], at, null, parent, sizes, "raw", 1, 1, null));
+    return id;
+  }
+
+  /** Images are made from each other, back and forth. The judge walks from each image alone. */
+  @Test
+  void theNearestBaseWithANewerDefaultCounts() throws IOException {
+    Random random = Seeded.random();
+    List<VersionId> all = new ArrayList<>(List.of(add(1, null, true)));
+    while (all.size() < 300) {
+      VersionId parent = all.get(all.size() - 1 - random.nextInt(Math.min(6, all.size())));
+      all.add(add(1 + random.nextInt(20), parent, random.nextInt(3) > 0));
+      List<OutdatedImage> expected = new ArrayList<>();
+      images.values().forEach(image -> walk(image, expected));
+      assertThat(OutdatedImages.of(RIGHTS, catalog)).isEqualTo(expected);
+    }
+  }
+
+  private void walk(Image image, List<OutdatedImage> outdated) {
+    Set<Long> passed = new HashSet<>();
+    long own = requireNonNull(image.defaultVersion());
+    for (VersionId at = new VersionId(image.id(), own);
+        at != null;
+        at = requireNonNull(versions.get(at)).derivedFrom()) {
+      Image base = requireNonNull(images.get(at.imageId()));
+      if (passed.add(base.id()) && requireNonNull(base.defaultVersion()) > at.number()) {
+        String name = base.name() + "@";
+        outdated.add(
+            new OutdatedImage(
+                image.name(), (int) own, name + at.number(), name + base.defaultVersion()));
+        return;
+      }
+    }
+  }
+
+  @Test
+  void aLongHistoryOfABaseIsReadOnce() throws IOException {
+    VersionId base = null;
+    for (int i = 0; i < 100; i++) {
+      base = add(1, base, true);
+    }
+    for (int image = 2; image < 100; image++) {
+      add(image, base, true);
+    }
+    assertThat(OutdatedImages.of(RIGHTS, catalog)).isEmpty();
+    assertThat(queries).containsExactly("images", "eachVersion");
+
+    VersionFinder.Found newest =
+        new VersionFinder.Found(requireNonNull(images.get(1L)), requireNonNull(versions.get(base)));
+    assertThat(Lineage.of(RIGHTS, catalog, newest)).hasSize(99);
+    assertThat(queries).containsOnlyOnce("image");
+  }
+}
