@@ -69,6 +69,21 @@ class SearchIndexTest {
     assertThat(images("search", "--text", "onlythefirst")).containsExactly("first", "third");
   }
 
+  @Test
+  void smallVersionsLeaveTheLargePartOfTheIndexAsItIs() throws IOException {
+    images("search", "first");
+    Path first = cli.store().resolve("search/files-1/000000.files");
+    byte[] large = Files.readAllBytes(first);
+    for (int i = 1; i <= 9; i++) {
+      Path tree = Files.createDirectory(tmp.resolve("small" + i));
+      Files.createFile(tree.resolve("small"));
+      cli.good("checkin", Images.ext(tmp.resolve(i + ".raw"), "-t ext2", tree, "256K"), "s" + i);
+      assertThat(images("search", "small")).hasSize(i);
+    }
+    assertThat(first).hasBinaryContent(large);
+    assertThat(indexFiles()).filteredOn(file -> file.toString().endsWith(".files")).hasSizeLessThan(6);
+  }
+
   /** One character for each byte. */
   private String bytesOfWords() throws IOException {
     StringBuilder bytes = new StringBuilder();
