@@ -25,5 +25,6 @@ def rows(bench):
     def more(command):
         return f"+ {bench.median((command, 'cluster'), 'cpu') - bench.median((command, 'directory'), 'cpu'):.2f} s"
 
-    reference = f"`list` in a directory: {bench.median(('list', 'directory'), 'cpu'):.2f} s; a check-in of 4 KiB takes {more('checkin')}"
-    return {"cluster": (reference, more("list"))}
+    listing, checkin = (bench.median((command, "directory"), "cpu") for command in ("list", "checkin"))
+    reference = f"in a directory: `list` {listing:.2f} s, a check-in of 4 KiB {checkin:.2f} s"
+    return {"cluster": (reference, f"{more('list')}, {more('checkin')}")}

@@ -81,7 +81,9 @@ class SearchIndexTest {
       assertThat(images("search", "small")).hasSize(i);
     }
     assertThat(first).hasBinaryContent(large);
-    assertThat(indexFiles()).filteredOn(file -> file.toString().endsWith(".files")).hasSizeLessThan(6);
+    assertThat(indexFiles())
+        .filteredOn(file -> file.toString().endsWith(".files"))
+        .hasSizeLessThan(6);
   }
 
   /** One character for each byte. */
