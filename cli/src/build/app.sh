@@ -5,8 +5,9 @@
 #   native/                         the native libraries of SQLite and zstd, so that no start unpacks them
 #   jvm.options, start.sh, demo.sh  how it is started
 #   intarsia.aot                    classes parsed and linked, and method profiles, from a rehearsal of real commands with JAVA
+#   cluster.aot                     the same with the clients of S3 and PostgreSQL
 #
-# JAVA_HOME names a JDK. APP may be moved afterwards, but the JVM takes intarsia.aot only from JAVA, and with jars of the same time and size.
+# JAVA_HOME names a JDK. APP may be moved afterwards, but the JVM takes the caches only from JAVA, and with jars of the same time and size.
 set -eu
 app=$1 java=$2
 shift 2

@@ -1,11 +1,11 @@
 #!/bin/sh
-# rehearse.sh APP JAVA: runs real commands in one JVM, which writes APP/intarsia.aot from what it saw. The images are small
-# ones, made of the JDK's own files, which every machine that builds has.
+# rehearse.sh APP JAVA: runs real commands in a JVM, which writes APP/intarsia.aot from what it saw. A second JVM writes APP/cluster.aot.
+# The images are small ones, made of the JDK's own files, which every machine that builds has.
 set -eu
 app=$1 java=$2
 PATH=$PATH:/usr/sbin:/sbin
 stage=$(mktemp -d "$app/rehearsal.XXXXXX")
-trap 'rm -rf "$stage"' EXIT
+trap 'wait; rm -rf "$stage" "$stage.cluster"' EXIT
 disk_bytes=$((96 << 20))
 mebibyte=$((1 << 20))
 first_sector=$((mebibyte / 512))
@@ -92,9 +92,30 @@ completion bash
 --store $stage/sealed --key-file $stage/passphrase list
 END
 mkdir "$stage/extracted"
-# What is compiled here is what compiler.options lets every command compile at once. Only G1 writes objects into the cache beside classes.
 . "$app/start.sh"
-(jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/intarsia.aot" \
-  -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
-  io.intarsia.cli.Rehearsal "$stage/script")
-[ -s "$app/intarsia.aot" ]
+
+# rehearse DIRECTORY CACHE: runs the script of that directory.
+rehearse() {
+  # What is compiled here is what compiler.options lets every command compile at once. Only G1 writes objects into the cache beside classes.
+  (jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" \
+    -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
+    io.intarsia.cli.Rehearsal "$1/script")
+  [ -s "$app/$2" ]
+}
+
+# Each start loads all classes of its cache, so the clients of S3 and PostgreSQL go into a second cache. It is made beside the first one,
+# from the same commands and an 'init' of a cluster. That uses both clients before the stand-in refuses its first row.
+cp -al "$stage" "$stage.cluster"
+rm "$stage.cluster/script"
+sed "s|/${stage##*/}/|/${stage##*/}.cluster/|g" "$stage/script" >"$stage.cluster/script"
+printf -- '--store\t%s\tinit\n' "$stage.cluster/cluster.toml" >>"$stage.cluster/script"
+(
+  unset http_proxy HTTP_PROXY https_proxy HTTPS_PROXY AWS_DEFAULTS_MODE # these would send the S3 client to other hosts
+  mkfifo "$stage.cluster/described"
+  "$JAVA_HOME/bin/java" "$(dirname -- "$0")/EmptyCluster.java" >"$stage.cluster/described" &
+  cat "$stage.cluster/described" >"$stage.cluster/cluster.toml"
+  rehearse "$stage.cluster" cluster.aot
+  kill $!
+) &
+rehearse "$stage" intarsia.aot
+wait $!

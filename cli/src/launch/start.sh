@@ -19,6 +19,11 @@ jvm() {
 # start ARGUMENT...: runs a command. Without the cache of classes a start takes twice the processor time. Serial starts faster than other
 # collectors and takes less memory.
 start() {
-  jvm -XX:+UseSerialGC "-XX:AOTCache=$app/intarsia.aot" \
+  # Every command works with either cache: a wrong guess only costs time.
+  case "$* ${INTARSIA_STORE-} " in
+  *".toml "*) aot=cluster.aot ;;
+  *) aot=intarsia.aot ;;
+  esac
+  jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" \
     "-Dintarsia.demo=$app/demo.sh" "-Dintarsia.launcher=$launcher" io.intarsia.cli.Main "$@"
 }

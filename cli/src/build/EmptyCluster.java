@@ -1,0 +1,162 @@
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.Locale;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Stands in for S3 and PostgreSQL on the loopback address, so that rehearse.sh needs neither. The
+ * bucket accepts every request. The database finds no rows and refuses changes of rows. Prints the
+ * file of this cluster, and ends with the process that started it.
+ */
+final class EmptyCluster {
+  private static final String PASSWORD = "rehearsal";
+  private static final int ITERATIONS = 4096;
+
+  /** Describes rows of one column of text. */
+  private static final String ONE_COLUMN = "\0\1a\0" + "\0".repeat(9) + "\31" + "\0".repeat(8);
+
+  private final DataInputStream in;
+  private final DataOutputStream out;
+
+  private EmptyCluster(Socket client) throws IOException {
+    in = new DataInputStream(client.getInputStream());
+    out = new DataOutputStream(client.getOutputStream());
+  }
+
+  public static void main(String[] args) throws IOException {
+    InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+    HttpServer bucket = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
+    bucket.createContext("/", request -> request.sendResponseHeaders(200, -1));
+    bucket.start();
+    ServerSocket database = new ServerSocket(0, 0, loopback);
+    ProcessHandle.current().parent().orElseThrow().onExit().thenRun(() -> System.exit(0));
+    System.out.printf(
+        Locale.ROOT,
+        """
+        # without a store
+        [s3]
+        endpoint = "http://127.0.0.1:%d"
+        path-style = true
+        bucket = "rehearsal"
+        access-key = "rehearsal"
+        secret-key = "rehearsal"
+        [database]
+        url = "postgresql://rehearsal:%s@127.0.0.1:%d/rehearsal"
+        [local]
+        cache-size = "1GiB"
+        timeout = 10
+        """,
+        bucket.getAddress().getPort(),
+        PASSWORD,
+        database.getLocalPort());
+    System.out.close();
+    while (true) {
+      Socket client = database.accept();
+      Thread.startVirtualThread(() -> serve(client));
+    }
+  }
+
+  private static void serve(Socket client) {
+    try (client) {
+      client.setTcpNoDelay(true);
+      EmptyCluster connection = new EmptyCluster(client);
+      connection.logIn();
+      connection.answer();
+    } catch (IOException | GeneralSecurityException e) {
+      System.err.println("a client left the stand-in of the database: " + e);
+    }
+  }
+
+  /** Declines TLS, and takes any proof of SCRAM-SHA-256 (RFC 5802). */
+  private void logIn() throws IOException, GeneralSecurityException {
+    receive();
+    out.write('N');
+    receive();
+    send('R', "\0\0\0\12SCRAM-SHA-256\0\0");
+    in.readByte();
+    String first = receive().replaceFirst("(?s).*?n,,", "");
+    String challenge = first.substring(first.indexOf("r=")) + "x,s=AAAA,i=" + ITERATIONS;
+    send('R', "\0\0\0\13" + challenge);
+    in.readByte();
+    String said = first + "," + challenge + "," + receive().replaceFirst(",p=.*", "");
+    byte[] salted =
+        SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+            .generateSecret(new PBEKeySpec(PASSWORD.toCharArray(), new byte[3], ITERATIONS, 256))
+            .getEncoded();
+    byte[] signature = sign(sign(salted, "Server Key"), said);
+    send('R', "\0\0\0\14v=" + Base64.getEncoder().encodeToString(signature));
+    send('R', "\0\0\0\0");
+    send('S', "server_version\0" + "17.0\0");
+    send('Z', "I");
+  }
+
+  private static byte[] sign(byte[] key, String text) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(key, "HmacSHA256"));
+    return mac.doFinal(text.getBytes(ISO_8859_1));
+  }
+
+  /** The letters are those of PostgreSQL's manual, chapter "Message Formats". */
+  private void answer() throws IOException {
+    String statement = "";
+    for (int kind = in.read(); kind != 'X' && kind >= 0; kind = in.read()) {
+      String body = receive();
+      switch (kind) {
+        case 'P' -> {
+          statement = body.substring(body.indexOf('\0') + 1);
+          send('1', "");
+        }
+        case 'B' -> send('2', "");
+        case 'D' -> send(asks(statement) ? 'T' : 'n', asks(statement) ? ONE_COLUMN : "");
+        case 'E' -> execute(statement);
+        case 'Q' -> {
+          if (asks(body)) {
+            send('T', ONE_COLUMN);
+          }
+          execute(body);
+          send('Z', "I");
+        }
+        case 'S' -> send('Z', "I");
+        default -> throw new IOException("unknown message " + (char) kind);
+      }
+    }
+  }
+
+  private static boolean asks(String statement) {
+    return statement.matches("(?is)\\s*(select|show).*");
+  }
+
+  private void execute(String statement) throws IOException {
+    if (statement.matches("(?is)\\s*(insert|update|delete|with).*")) {
+      send('E', "C42501\0Mthis is a stand-in\0\0");
+      return;
+    }
+    if (statement.startsWith("show transaction_read_only")) {
+      send('D', "\0\1\0\0\0\3off");
+    }
+    send('C', statement.startsWith("BEGIN") ? "BEGIN\0" : "SELECT 0\0");
+  }
+
+  private String receive() throws IOException {
+    return new String(in.readNBytes(in.readInt() - Integer.BYTES), ISO_8859_1);
+  }
+
+  private void send(char kind, String body) throws IOException {
+    out.write(kind);
+    out.writeInt(Integer.BYTES + body.length());
+    out.write(body.getBytes(ISO_8859_1));
+  }
+}
