@@ -42,6 +42,7 @@ class LiveDirectoryTest {
             })
             .toArray();
     assertThat(cut).isEmpty();
+    assertThat(Tool.run("stat", "-c", "%o", file).text()).isEqualTo("1048576\n");
     Tool.run("sync", file);
     server.process().destroyForcibly().waitFor();
 

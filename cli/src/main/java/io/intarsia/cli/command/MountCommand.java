@@ -228,6 +228,7 @@ final class MountCommand extends LibraryCommand {
     try (LiveDirectory files =
             LiveDirectory.open(library, own("uid"), own("gid"), limits, program::note);
         Mount mount = Mount.of(directory, files.requests(), how, this::report)) {
+      mount.readFarAhead();
       serve(mount::awaitEnd, directory);
     }
   }

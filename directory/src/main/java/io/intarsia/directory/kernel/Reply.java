@@ -17,8 +17,6 @@ final class Reply {
   /** The space that a file takes changes by itself. */
   private static final long ATTRIBUTE_SECONDS = 10;
 
-  private static final int BLOCK_BYTES = 4096;
-
   private final Names names;
   private final OpenFiles files;
 
@@ -56,6 +54,6 @@ final class Reply {
         Status.Time.ofNanos(node.accessed()),
         Status.Time.ofNanos(written == 0 ? node.modified() : written),
         Status.Time.ofNanos(Math.max(written, node.changed())),
-        BLOCK_BYTES);
+        node.isFile() ? Message.MAX_DATA : 0); // cp sizes its writes by this
   }
 }

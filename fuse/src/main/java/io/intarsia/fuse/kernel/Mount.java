@@ -3,6 +3,7 @@ package io.intarsia.fuse.kernel;
 import io.intarsia.fuse.node.Node;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -108,6 +109,16 @@ public final class Mount implements AutoCloseable {
       throw e;
     }
     return device;
+  }
+
+  /** Has the kernel read files ahead in the largest requests, if this process may set that. */
+  public void readFarAhead() {
+    try {
+      Path settings = Path.of("/sys/class/bdi", MountTable.device(directory).orElse("unmounted"));
+      Files.writeString(settings.resolve("read_ahead_kb"), Integer.toString(Message.MAX_DATA >> 10));
+    } catch (IOException e) {
+      return; // only root may, and not in every container
+    }
   }
 
   /** Waits until it is unmounted, by whomever, and no file of it is open. */

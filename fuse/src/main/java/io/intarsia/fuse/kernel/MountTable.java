@@ -4,18 +4,25 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * What the kernel says of mounts. To ask their directories could make a process wait for itself.
  */
 final class MountTable {
   private static final Path TABLE = Path.of("/proc/self/mountinfo");
+  private static final int DEVICE = 2;
   private static final int DIRECTORY = 4;
 
   private MountTable() {}
 
   /** Whether a directory shows something that this program mounted. */
   static boolean has(Path directory) throws IOException {
+    return device(directory).isPresent();
+  }
+
+  /** The device of such a mount, as {@code MAJOR:MINOR}. */
+  static Optional<String> device(Path directory) throws IOException {
     String name =
         directory
             .toString()
@@ -25,7 +32,10 @@ final class MountTable {
             .replace("\n", "\\012");
     return new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8)
         .lines()
-        .anyMatch(line ->
-            line.contains(" - fuse.intarsia ") && line.split(" ", -1)[DIRECTORY].equals(name));
+        .filter(line -> line.contains(" - fuse.intarsia "))
+        .map(line -> line.split(" ", -1))
+        .filter(fields -> fields[DIRECTORY].equals(name))
+        .map(fields -> fields[DEVICE])
+        .findFirst();
   }
 }

@@ -18,8 +18,6 @@ import java.util.NoSuchElementException;
  * <p>Results are not negative, or the negated error number. Used by one thread.
  */
 final class Native implements AutoCloseable {
-  static final int EINTR = 4;
-  static final int EAGAIN = 11;
   static final int ENODEV = 19;
 
   /** The process that served a mount has died. */
