@@ -57,7 +57,7 @@ final class EmptyCluster {
         url = "postgresql://rehearsal:%s@127.0.0.1:%d/rehearsal"
         [local]
         cache-size = "1GiB"
-        timeout = 10
+        timeout = 120
         """,
         bucket.getAddress().getPort(),
         PASSWORD,

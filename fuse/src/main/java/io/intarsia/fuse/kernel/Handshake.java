@@ -41,7 +41,8 @@ final class Handshake {
     int wanted = duties.stream().mapToInt(duty -> duty.flags).reduce(WANTED, (a, b) -> a | b);
     message.putInt(MAJOR);
     message.putInt(MINOR);
-    message.putInt(Message.MAX_DATA); // limits read-ahead; the kernel keeps a lower limit of its own
+    message.putInt(
+        Message.MAX_DATA); // limits read-ahead; the kernel keeps a lower limit of its own
     message.putInt(message.getInt(12) & wanted);
     message.putShort(MAX_BACKGROUND);
     message.putShort(MAX_BACKGROUND * 3 / 4);

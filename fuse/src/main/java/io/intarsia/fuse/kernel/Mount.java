@@ -115,7 +115,8 @@ public final class Mount implements AutoCloseable {
   public void readFarAhead() {
     try {
       Path settings = Path.of("/sys/class/bdi", MountTable.device(directory).orElse("unmounted"));
-      Files.writeString(settings.resolve("read_ahead_kb"), Integer.toString(Message.MAX_DATA >> 10));
+      Files.writeString(
+          settings.resolve("read_ahead_kb"), Integer.toString(Message.MAX_DATA >> 10));
     } catch (IOException e) {
       return; // only root may, and not in every container
     }
