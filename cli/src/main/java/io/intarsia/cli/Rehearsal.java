@@ -17,6 +17,7 @@ public final class Rehearsal {
   /** Takes the file's name. */
   public static void main(String[] args) throws IOException {
     Interruption.install();
+    LargerHeap.allow(new String[] {"-"}); // allows nothing, but each start would load it from a jar
     Streams own = Streams.ofProcess();
     Streams streams =
         new Streams(

@@ -39,7 +39,7 @@ public final class Commands {
     Function<Intarsia, Command> one =
         name.equals("help") || name.equals("completion") ? null : makers.get(name);
     if (one != null) {
-      Libraries.prepare(name.equals("checkin"));
+      Libraries.prepare(name.equals("checkin") || name.equals("commit"));
     }
     CommandLine line = new CommandLine(program.spec());
     program.runBy(line);

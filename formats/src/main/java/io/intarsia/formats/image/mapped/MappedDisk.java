@@ -83,10 +83,7 @@ public final class MappedDisk implements ByteSource {
     return next(offset, false);
   }
 
-  /**
-   * The first offset at or after this one whose byte comes from the disk below, or the size of the
-   * disk.
-   */
+  /** The same for a byte that comes from the disk below. */
   public long nextBelow(long offset) throws IOException {
     return next(offset, true);
   }
@@ -94,7 +91,8 @@ public final class MappedDisk implements ByteSource {
   private long next(long offset, boolean below) throws IOException {
     long pos = offset;
     while (pos < size) {
-      Mapping run = map.at(pos, size - pos);
+      // The steps double, so that the map is not followed far into the run that ends the search.
+      Mapping run = map.at(pos, Math.min(size - pos, Math.max(1 << 16, pos - offset)));
       if (run instanceof Mapping.Absent == below) {
         return pos;
       }
