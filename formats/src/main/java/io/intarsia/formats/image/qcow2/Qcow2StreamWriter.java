@@ -65,6 +65,8 @@ public final class Qcow2StreamWriter {
   private final int clustersPerTable;
   private final byte[] l1;
   private final byte[] l2;
+  private final ByteBuffer run = ByteBuffer.allocate(4 * CLUSTER_BYTES);
+  private long runStart;
   private short[] refcounts = new short[1024];
   private long clusters;
   private long packNext;
@@ -217,6 +219,7 @@ public final class Qcow2StreamWriter {
     }
     put(places, 0, places.length, refcountTable);
     put(header(refcountTable, tableClusters), 0, clusterBytes, 0);
+    writeRun();
   }
 
   private int refcountsPerBlock() {
@@ -273,7 +276,21 @@ public final class Qcow2StreamWriter {
     return backing.name().getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Gathers bytes that follow each other in the file, since a write for each cluster is slow. */
   private void put(byte[] bytes, int offset, int length, long place) throws IOException {
-    FullWrites.write(out, ByteBuffer.wrap(bytes, offset, length), place);
+    for (int done = 0; done < length; ) {
+      if (!run.hasRemaining() || place + done != runStart + run.position()) {
+        writeRun();
+        runStart = place + done;
+      }
+      int count = Math.min(length - done, run.remaining());
+      run.put(bytes, offset + done, count);
+      done += count;
+    }
+  }
+
+  private void writeRun() throws IOException {
+    FullWrites.write(out, run.flip(), runStart);
+    run.clear();
   }
 }

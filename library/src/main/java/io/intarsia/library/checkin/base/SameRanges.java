@@ -4,7 +4,7 @@ import io.intarsia.library.checkin.plan.ImagePlan;
 import java.io.IOException;
 
 /**
- * Where a disk is known to have the bytes of a stored one. The range that was found last is
+ * Where a disk is known to have the bytes of a stored one. The last range of each kind is
  * remembered, since files are asked for in the order of the disk. Used by one thread.
  */
 public final class SameRanges {
@@ -21,6 +21,8 @@ public final class SameRanges {
   private final long end;
   private long from;
   private long to;
+  private long changedFrom;
+  private long changedTo;
 
   /**
    * @param changed finds bytes that may differ
@@ -54,6 +56,9 @@ public final class SameRanges {
 
   /** The first offset at or after this one whose byte is the same, or the size of the disk. */
   public long nextSame(long offset) throws IOException {
+    if (offset >= changedFrom && offset < changedTo) {
+      return changedTo;
+    }
     long pos = offset;
     while (pos < end) {
       long unchanged = same.next(pos);
@@ -62,6 +67,8 @@ public final class SameRanges {
         break;
       }
     }
-    return pos < end ? pos : plan.bytes().size();
+    changedFrom = offset;
+    changedTo = pos < end ? pos : plan.bytes().size();
+    return changedTo;
   }
 }
