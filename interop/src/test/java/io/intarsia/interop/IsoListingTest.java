@@ -52,7 +52,7 @@ class IsoListingTest {
       ln -s text link; ln -s /abs/../x/./y absolute; ln -s / root; ln -s .. up; ln -s ./../a/.. dots
       ln -s "$(printf '%0240d' 7)/../." long-link
       ln text hard-link; mkfifo fifo
-      chmod 4755 text; chmod 1777 EMPTY; chmod 0 size-1; mkdir -m 2750 setgid
+      chmod 4755 text; chmod 1777 EMPTY; mkdir -m 2750 setgid
       deep=deep; i=0; while [ $i -lt 20 ]; do deep=$deep/level-$i; i=$((i + 1)); done
       mkdir -p $deep; printf bottom > $deep/file
       touch -h -d '2001-02-03 04:05:06 UTC' link
@@ -62,6 +62,7 @@ class IsoListingTest {
   private static final String ROOT =
       """
       mknod char c 5 1; mknod block b 300 70000; chown 1000:4000000000 size-2048 setgid
+      chmod 0 size-1
       """;
 
   @TempDir static Path directory = Path.of("");
@@ -134,7 +135,7 @@ class IsoListingTest {
     Path image = make(name, command, plain);
     Map<String, Entry> expected = new TreeMap<>();
     wholeSeconds(Kernel.list(plain))
-        .forEach((path, entry) -> expected.put(path, withMode(entry, "0555")));
+        .forEach((path, entry) -> expected.put(path, asJolietHasIt(entry)));
     Map<String, Entry> listed = listed(image, name);
     expected.put("/", listed.get("/"));
     assertThat(Entry.differences(listed, expected)).isEmpty();
@@ -266,8 +267,8 @@ class IsoListingTest {
         e.type(), e.mode(), e.uid(), e.gid(), e.size(), time, e.target(), e.sha256(), e.device());
   }
 
-  private static Entry withMode(Entry e, String mode) {
+  private static Entry asJolietHasIt(Entry e) {
     return new Entry(
-        e.type(), mode, e.uid(), e.gid(), e.size(), e.mtime(), e.target(), e.sha256(), e.device());
+        e.type(), "0555", 0, 0, e.size(), e.mtime(), e.target(), e.sha256(), e.device());
   }
 }

@@ -18,6 +18,10 @@ import tools.jackson.databind.JsonNode;
 /** Live images: a squashfs in an ISO 9660, on a disk of its own or behind a partition table. */
 class LiveImageTest {
   private static final String NESTED = "/live/filesystem.squashfs";
+
+  /** Only root can unpack them. */
+  private static final String DEVICES = "-p 'console c 600 0 5 5 1' -p 'disk b 660 0 6 8 0'";
+
   private static final int PARTITION_SECTOR = 2048;
 
   @TempDir static Path directory = Path.of("");
@@ -34,8 +38,8 @@ class LiveImageTest {
         mkdir -p cd/live cd/boot
         echo kernel > cd/boot/vmlinuz
         mksquashfs tree cd/live/filesystem.squashfs -noappend -no-progress -quiet -comp xz \
-          -p 'console c 600 0 5 5 1' -p 'disk b 660 0 6 8 0'
-        """);
+        """
+            + (Kernel.mounts() ? DEVICES : ""));
     cli = Cli.create(directory.resolve("store"));
   }
 

@@ -49,6 +49,7 @@ final class Lvm {
    * volume after {@code striped} and ends on the first.
    */
   static Path disk(Path file) {
+    Kernel.required();
     Tool.run("bash", "-euc", SCRIPT, "bash", file);
     return file;
   }

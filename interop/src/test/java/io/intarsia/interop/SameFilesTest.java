@@ -109,8 +109,8 @@ class SameFilesTest {
     switch (kind) {
       case XFS -> {
         Path empty = Files.createDirectories(directory.resolve("empty"));
-        boolean mounts = Kernel.mounts();
-        XfsImages.make(image, "-b size=4096", mounts ? empty : tree, 100L << 20);
+        Kernel.required(); // mkfs.xfs takes no names with spaces
+        XfsImages.make(image, "-b size=4096", empty, 100L << 20);
         copy(image, kind, "");
       }
       case BTRFS, BTRFS_COMPRESSED -> {

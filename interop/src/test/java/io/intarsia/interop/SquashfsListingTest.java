@@ -56,9 +56,10 @@ class SquashfsListingTest {
     return image;
   }
 
-  /** Who unpacks without root changes owners and makes no devices. */
+  /** Without root, unsquashfs changes owners and makes no devices. */
   private static Map<String, Entry> judged(Path image) throws IOException {
-    if (Kernel.mounts() && Kernel.takes(image, "ro,loop")) {
+    Kernel.required();
+    if (Kernel.takes(image, "ro,loop")) {
       return Kernel.list(image, "ro,loop");
     }
     Path unpacked = Files.createTempDirectory(directory, "unpacked").resolve("root");

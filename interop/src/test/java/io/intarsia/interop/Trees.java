@@ -36,7 +36,8 @@ final class Trees {
       ln -s "$(printf '%060d' 7)" link-of-60
       ln -s "$(printf '%0500d' 7)" link-of-500
       ln -s /absolute/nowhere dangling
-      mkdir -m 1777 sticky; mkdir -m 2755 setgid; mkdir -m 0 closed
+      mkdir -m 1777 sticky; mkdir -m 2755 setgid; mkdir -m 500 closed
+      [ "$(id -u)" != 0 ] || chmod 0 closed
       printf setuid > setuid; chmod 4755 setuid
       mkfifo fifo
       deep=deep; i=0

@@ -3,6 +3,7 @@ package io.intarsia.interop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,7 +42,11 @@ final class XfsImages {
   private static String line(Path child) {
     try {
       if (Files.isSymbolicLink(child)) {
-        return " l--777 0 0 " + Files.readSymbolicLink(child) + "\n";
+        return " l--777 %s %s %s\n"
+            .formatted(
+                Files.getAttribute(child, "unix:uid", LinkOption.NOFOLLOW_LINKS),
+                Files.getAttribute(child, "unix:gid", LinkOption.NOFOLLOW_LINKS),
+                Files.readSymbolicLink(child));
       }
       return Files.isDirectory(child)
           ? " " + proto(child)
