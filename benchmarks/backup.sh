@@ -7,7 +7,7 @@ intarsia=${INTARSIA_COMMAND:-$home/intarsia}
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-backup.XXXXXX")
 vm=benchmark-$$
 v() { virsh -q -c qemu:///system "$@"; }
-trap 'v destroy "$vm" || true; v undefine --checkpoints-metadata "$vm" || true; rm -rf "$work"' EXIT
+trap 'v destroy "$vm" 2>/dev/null || true; v undefine --checkpoints-metadata "$vm" || true; rm -rf "$work"' EXIT
 export INTARSIA_STORE="$work/store"
 
 chmod 755 "$work"

@@ -2,6 +2,7 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,6 +102,21 @@ class BackupTest {
     assertHas("db@4", system);
     assertThat(checkpoints("db")).hasSize(1);
     assertNothingLeft("db", system);
+  }
+
+  @Test
+  void aClusterTakesBackups() throws IOException {
+    try (TestCluster cluster = new TestCluster()) {
+      cli = Cli.create(cluster.host(cluster.create(), work.resolve("host")));
+      Path system = disk("system.qcow2");
+      libvirt.define("dns", system);
+      libvirt.virsh("start", "--paused", "dns");
+      libvirt.write("dns", 0, 1, 0, MIB);
+      backUp("dns");
+      libvirt.write("dns", 0, 2, CLUSTER, CLUSTER);
+      assertThat(backUp("dns").at("/disks/0/readBytes").asLong()).isEqualTo(CLUSTER);
+      assertHas("dns@2", system);
+    }
   }
 
   @Test
