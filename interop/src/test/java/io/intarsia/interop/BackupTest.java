@@ -105,6 +105,27 @@ class BackupTest {
   }
 
   @Test
+  void followsAVmThatGetsOtherDisks() throws IOException {
+    Path system = disk("system.qcow2");
+    Path old = work.resolve("old.qcow2");
+    Tool.run("qemu-img", "create", "-q", "-f", "qcow2", "-o", "compat=0.10", old, "16M");
+    libvirt.define("files", system);
+    backUp("files");
+    String uuid = libvirt.virsh("domuuid", "files");
+
+    libvirt.define("files", uuid, system, disk("new.qcow2"), old);
+    JsonNode more = backUp("files");
+    assertThat(more.at("/disks/0/whyInFull").isNull()).isTrue();
+    assertThat(whyInFull(more, 1)).contains("files@1 does not have it");
+    assertThat(whyInFull(more, 2)).contains("version 2");
+    assertNothingLeft("files", system);
+
+    libvirt.define("files", uuid, disk("system.raw"));
+    assertThat(whyInFull(backUp("files"), 0)).contains("raw");
+    assertThat(checkpoints("files")).isEmpty();
+  }
+
+  @Test
   void aClusterTakesBackups() throws IOException {
     try (TestCluster cluster = new TestCluster()) {
       cli = Cli.create(cluster.host(cluster.create(), work.resolve("host")));

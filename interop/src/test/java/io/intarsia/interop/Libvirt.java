@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -83,6 +84,11 @@ final class Libvirt implements AutoCloseable {
 
   /** Defines a VM whose disks vda, vdb... are these files. Their names end with their formats. */
   void define(String name, Path... disks) throws IOException {
+    define(name, UUID.randomUUID().toString(), disks);
+  }
+
+  /** The same with a UUID, which changes a VM that has it. */
+  void define(String name, String uuid, Path... disks) throws IOException {
     StringBuilder devices = new StringBuilder();
     for (int i = 0; i < disks.length; i++) {
       devices.append(
@@ -96,10 +102,10 @@ final class Libvirt implements AutoCloseable {
     Files.writeString(
         file,
         """
-        <domain type='qemu'><name>%s</name><memory unit='MiB'>32</memory>
+        <domain type='qemu'><name>%s</name><uuid>%s</uuid><memory unit='MiB'>32</memory>
         <os><type arch='x86_64' machine='pc'>hvm</type></os><devices>%s</devices></domain>
         """
-            .formatted(name, devices));
+            .formatted(name, uuid, devices));
     virsh("define", file);
   }
 

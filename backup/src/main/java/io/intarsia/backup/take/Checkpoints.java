@@ -4,8 +4,6 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -48,11 +46,17 @@ final class Checkpoints {
   boolean keepOnly(String wanted) throws IOException {
     Set<String> known = new TreeSet<>(virsh.lines("checkpoint-list", held.vm().uuid(), "--name"));
     known.removeIf(name -> !own.matcher(name).matches());
-    Set<String> all = bitmaps();
-    all.addAll(known);
+    if (qcow2.isEmpty() && held.standIn() != null) {
+      for (String name : known) {
+        virsh.run("checkpoint-delete", "--metadata", held.vm().uuid(), name);
+      }
+      return false;
+    }
+    Set<String> all = new TreeSet<>(known);
+    qcow2.forEach(disk -> own.matcher(disk.info()).results().forEach(m -> all.add(m.group())));
     for (String name : all) {
       if (held.standIn() != null || !known.contains(name)) {
-        record(held.uuid(), name, qcow2, held::target);
+        record(held.uuid(), name, disksWith(name), held::target);
       }
       if (!name.equals(wanted) || !known.contains(name)) {
         delete(name, known.contains(name));
@@ -61,18 +65,11 @@ final class Checkpoints {
     return known.contains(wanted);
   }
 
-  private Set<String> bitmaps() throws IOException {
-    Set<String> names = new TreeSet<>();
-    for (VmDisk disk : qcow2) {
-      Path file = disk.file();
-      if (file != null) {
-        Process info =
-            Virsh.start(List.of("qemu-img", "info", "-U", "-f", "qcow2", file.toString()));
-        String text = new String(info.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        own.matcher(text).results().forEach(found -> names.add(found.group()));
-      }
-    }
-    return names;
+  /** libvirt deletes no bitmap of a checkpoint if one of its disks lacks it. It needs one disk. */
+  private List<VmDisk> disksWith(String bitmap) {
+    List<VmDisk> found =
+        qcow2.stream().filter(disk -> disk.file() == null || disk.info().contains(bitmap)).toList();
+    return found.isEmpty() ? qcow2 : found;
   }
 
   /** The document that makes a checkpoint of some disks. */

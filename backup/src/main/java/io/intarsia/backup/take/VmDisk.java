@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,15 +17,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param xml its element in the VM's definition
  * @param file that holds it; null for devices and disks in a network
+ * @param info what {@code qemu-img info} says of a qcow2 file; else empty
  */
-record VmDisk(Xml xml, @Nullable Path file) {
+record VmDisk(Xml xml, @Nullable Path file, String info) {
 
   /** The disks that a definition has, without CD-ROMs and floppies. */
   static List<VmDisk> of(Virsh virsh, Xml definition) throws IOException {
     List<VmDisk> disks = new ArrayList<>();
     for (Xml disk : definition.all("devices/disk")) {
       if (List.of("disk", "lun").contains(disk.get("device")) && disk.first("source") != null) {
-        disks.add(new VmDisk(disk, file(virsh, disk)));
+        Path file = file(virsh, disk);
+        boolean isQcow2 = disk.get("driver", "type").equals("qcow2");
+        disks.add(new VmDisk(disk, file, file != null && isQcow2 ? info(file) : ""));
       }
     }
     return disks;
@@ -41,6 +45,11 @@ record VmDisk(Xml xml, @Nullable Path file) {
       }
     }
     return path.startsWith("/") && Files.isRegularFile(Path.of(path)) ? Path.of(path) : null;
+  }
+
+  private static String info(Path file) throws IOException {
+    Process info = Virsh.start(List.of("qemu-img", "info", "-U", "-f", "qcow2", file.toString()));
+    return new String(info.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
   /** Its name: {@code vda}. */
@@ -69,6 +78,9 @@ record VmDisk(Xml xml, @Nullable Path file) {
     String format = xml.get("driver", "type");
     if (!format.equals("qcow2")) {
       return "it is " + (format.isEmpty() ? "raw" : format) + ", and checkpoints need qcow2";
+    }
+    if (info.contains("compat: 0.10")) {
+      return "it is qcow2 of version 2, and checkpoints need version 3";
     }
     return xml.first("readonly") == null ? null : "it is read-only, and so has no checkpoint";
   }
