@@ -16,7 +16,7 @@ public final class BtrfsReader implements FileSystemReader {
 
   @Override
   public String version() {
-    return "btrfs/2";
+    return "btrfs/3";
   }
 
   @Override

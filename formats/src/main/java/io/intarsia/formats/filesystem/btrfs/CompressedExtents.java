@@ -27,21 +27,24 @@ final class CompressedExtents {
     if (stored == null) {
       return Objects.requireNonNull(inline);
     }
-    return inline != null
-        ? decompress(stored, inline, extent.inlineAt(), extent.inlineLength())
-        : kept.get(stored, () -> onDisk(stored));
+    if (inline == null) {
+      return kept.get(stored, () -> onDisk(stored));
+    }
+    // Newer kernels compress the whole sector, and truncating a file shortens only its extent.
+    byte[] sector = new byte[Math.max(stored.length(), volume.superblock().sectorSize())];
+    return decompress(stored, inline, extent.inlineAt(), extent.inlineLength(), sector);
   }
 
   private byte[] onDisk(CompressedExtent stored) throws IOException {
     byte[] source = new byte[stored.storedLength()];
     volume.read(stored.address(), source, 0, source.length);
-    return decompress(stored, source, 0, source.length);
+    return decompress(stored, source, 0, source.length, new byte[stored.length()]);
   }
 
   /** What was compressed may be shorter than the extent; Linux fills it up with zeros. */
-  private byte[] decompress(CompressedExtent stored, byte[] source, int at, int length)
+  private byte[] decompress(
+      CompressedExtent stored, byte[] source, int at, int length, byte[] target)
       throws IOException {
-    byte[] target = new byte[stored.length()];
     boolean good =
         switch (stored.compression()) {
           case Decoders.ZLIB -> Decoders.zlib(source, at, length, target);

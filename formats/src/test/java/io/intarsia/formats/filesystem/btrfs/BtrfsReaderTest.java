@@ -57,7 +57,7 @@ class BtrfsReaderTest {
   @BeforeAll
   static void isRecognised() throws IOException {
     assertThat(FileSystems.recognise(new MemorySource("image", image)))
-        .hasValueSatisfying(reader -> assertThat(reader.version()).isEqualTo("btrfs/2"));
+        .hasValueSatisfying(reader -> assertThat(reader.version()).isEqualTo("btrfs/3"));
     assertThat(new BtrfsReader().recognises(new MemorySource("short", new byte[70_000]))).isFalse();
   }
 
