@@ -214,7 +214,8 @@ class EditTest {
   @Test
   void aLinkOfTheImageDoesNotChangeTheHost() throws IOException {
     image("links");
-    Path host = Files.createTempFile(Path.of("target"), "host", "").toAbsolutePath();
+    // Not in the source tree: that may lie in /tmp, where commands may write.
+    Path host = Files.createTempFile(Path.of("/run"), "host", "");
     String script = "ln -s " + host + " etc/link; echo changed > etc/link";
     cli.refused("status", "edit", "links", "--", "sh", "-c", script);
     assertThat(host).isEmptyFile();
