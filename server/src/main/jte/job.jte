@@ -15,6 +15,9 @@
 @if(job.image() != null)
 <dt>Image</dt><dd><a href="${Address.of("images", job.image()).toString()}">${job.image()}</a></dd>
 @endif
+@if(job.live() != null)
+<dt>Live image</dt><dd><a href="${Address.of("live", job.live()).toString()}">${job.live()}</a></dd>
+@endif
 </dl>
 @if(!job.job().isFinished())
 <form class="bar" method="post" action="${job.address().toString() + "/cancel"}"><button class="danger">Cancel this job</button></form>

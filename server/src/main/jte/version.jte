@@ -29,6 +29,9 @@
 <div class="bar">
 <a class="button" href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", 0).toString()}" download="${details.summary().image() + "-" + details.summary().version() + ".raw"}">Download disk</a>
 <a class="button quiet" href="${head.of("files").toString()}">Browse files</a>
+@if(head.mayClone())
+<a class="button quiet" href="${Address.of("clone").with("from", reference).toString()}">Start a live image…</a>
+@endif
 @if(before != null)
 <a class="button quiet" href="${Address.of("compare", before.substring(0, before.indexOf('@')), before.substring(before.indexOf('@') + 1), details.summary().image(), details.summary().version()).toString()}">Changes since ${before}</a>
 @endif

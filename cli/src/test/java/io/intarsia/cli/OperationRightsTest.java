@@ -47,6 +47,7 @@ import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
+import io.intarsia.live.LiveStates;
 import io.intarsia.live.TemporaryImage;
 import io.intarsia.remote.account.Account;
 import io.intarsia.remote.account.AccountService;
@@ -64,6 +65,7 @@ import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -633,22 +635,27 @@ class OperationRightsTest {
         OWNER,
         Barrier.ABSENCE,
         "LiveImages.takeOver(String)",
-        user -> {
-          try {
-            user.live.takeOver("machine");
-          } catch (LibraryException e) {
-            if (!String.valueOf(e.getMessage()).contains("on this host already")) {
-              throw e;
-            }
-          }
-          return null;
-        });
+        user -> takeOver(() -> user.live.takeOver("machine")));
+    of(
+        OWNER,
+        Barrier.ABSENCE,
+        "LiveImages.takeOver(String,String)",
+        user -> takeOver(() -> user.images().takeOver("machine", machineMark())));
     of(
         OWNER,
         Barrier.ABSENCE,
         "LiveImages.discard(String)",
         user -> {
           user.live.discard("machine");
+          makeMachine();
+          return null;
+        });
+    of(
+        OWNER,
+        Barrier.ABSENCE,
+        "LiveImages.discard(String,String)",
+        user -> {
+          user.images().discard("machine", machineMark());
           makeMachine();
           return null;
         });
@@ -824,6 +831,22 @@ class OperationRightsTest {
       }
     }
     return name;
+  }
+
+  /** A store of one host refuses a take-over, after it has asked for the rights. */
+  private static @Nullable Object takeOver(Closeable attempt) throws IOException {
+    try {
+      attempt.close();
+    } catch (LibraryException e) {
+      if (!String.valueOf(e.getMessage()).contains("on this host already")) {
+        throw e;
+      }
+    }
+    return null;
+  }
+
+  private String machineMark() throws IOException {
+    return new LiveStates(administrator).find("machine").mark();
   }
 
   /** The live image of the owner. */

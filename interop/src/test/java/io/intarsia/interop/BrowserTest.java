@@ -2,7 +2,7 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.server.page.PageAddresses;
+import io.intarsia.server.PageAddresses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,7 @@ class BrowserTest {
           "{other}", "base",
           "{to}", "2",
           "{user}", "anna",
+          "{live}", "vm",
           "{path...}", "etc/motd");
 
   @TempDir static Path directory;
@@ -46,6 +47,7 @@ class BrowserTest {
     cli.good("checkin", directory.resolve("first"), "base");
     cli.good("checkin", directory.resolve("first"), "web", "--derived-from", "base@1");
     cli.good("checkin", directory.resolve("second"), "base");
+    cli.good("clone", "base", "vm");
     server = new Served("serve", cli.store(), "--listen", "127.0.0.1:0");
     browser = new Browser(server.said("url"));
     browser.open(server.said("login"));

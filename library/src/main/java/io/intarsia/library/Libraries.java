@@ -5,6 +5,7 @@ import io.intarsia.bytes.HostFileSystem;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NamesakeChange;
+import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.service.ServiceFiles;
@@ -172,6 +173,15 @@ public final class Libraries {
    */
   public static Boots boots(Library library) {
     return ((LocalLibrary) library).boots();
+  }
+
+  /**
+   * The hosts, nodes and servers that share the store of a library.
+   *
+   * @param library was made by this class
+   */
+  public static StoreHosts hosts(Library library) {
+    return ((LocalLibrary) library).hosts();
   }
 
   /** Why there is no store to open. */

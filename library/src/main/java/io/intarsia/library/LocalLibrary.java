@@ -45,6 +45,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecords;
+import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.live.StoredLiveRecords;
 import io.intarsia.library.maintenance.CatalogRebuild;
 import io.intarsia.library.maintenance.CollectGarbage;
@@ -144,6 +145,10 @@ final class LocalLibrary implements Library {
 
   Boots boots() {
     return new Boots(workspaces, openDisks);
+  }
+
+  StoreHosts hosts() {
+    return new StoreHosts(workspaces);
   }
 
   Principal principal() {

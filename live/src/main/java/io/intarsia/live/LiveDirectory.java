@@ -92,10 +92,8 @@ final class LiveDirectory {
     } catch (NoSuchFileException e) {
       return;
     }
-    for (long id : ids) {
-      if (records.isDiscarded(id)) {
-        delete(id);
-      }
+    for (long id : records.discarded(ids)) {
+      delete(id);
     }
   }
 

@@ -11,7 +11,6 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayeredDisk;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class LiveImages implements LiveService {
   private final Library library;
   private final LiveDirectory directory;
+  private final LiveStates states;
 
   /** By id. One that was closed may still be here. */
   private final Map<Long, OpenImage> open = new HashMap<>();
@@ -46,6 +46,7 @@ public final class LiveImages implements LiveService {
   public LiveImages(Library library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
+    this.states = new LiveStates(library);
   }
 
   @Override
@@ -61,47 +62,14 @@ public final class LiveImages implements LiveService {
   private List<LiveImage> describe(List<LiveRecord> records) throws IOException {
     List<LiveImage> images = new ArrayList<>();
     for (LiveRecord live : records) {
-      images.add(describe(live));
+      images.add(states.describe(live));
     }
     return images;
   }
 
   @Override
   public LiveImage find(String name) throws IOException {
-    return describe(records().find(name));
-  }
-
-  private LiveImage describe(LiveRecord live) throws IOException {
-    LiveRecord.Base base = live.base();
-    LiveRecord.Home home = live.home();
-    return new LiveImage(
-        live.name(),
-        base == null ? null : base.name(),
-        sizeOf(live),
-        directory.exists(live) ? LayeredDisk.writtenBytes(directory.layers(live)) : 0,
-        usedBy(live),
-        home == null ? null : home.host(),
-        home != null && home.state() == LiveRecord.State.GONE);
-  }
-
-  /** It may have grown since the record was written. */
-  private long sizeOf(LiveRecord live) throws IOException {
-    try {
-      return live.isHere()
-          ? LayeredDisk.size(directory.layers(live), live.firstLayer())
-          : live.virtualBytes();
-    } catch (NoSuchFileException e) {
-      return live.virtualBytes(); // somebody deleted what was written to it, or a commit ends
-    }
-  }
-
-  private @Nullable String usedBy(LiveRecord live) throws IOException {
-    LiveRecord.Home home = live.home();
-    if (home != null && home.state() == LiveRecord.State.OPEN) {
-      return "a process there";
-    }
-    Owner owner = LiveLock.owner(directory.of(live));
-    return owner == null ? null : owner.toString();
+    return states.describe(records().find(name));
   }
 
   private LiveRecords records() {
@@ -143,6 +111,18 @@ public final class LiveImages implements LiveService {
   public void takeOver(String name) throws IOException {
     directory.deleteDiscarded(records());
     records().takeOver(name, directory::create);
+  }
+
+  /**
+   * The same, if the live image is still as somebody saw it.
+   *
+   * @param seen its {@linkplain LiveState#mark mark} then
+   */
+  public void takeOver(String name, String seen) throws IOException {
+    LiveState now = states.find(name);
+    now.require(seen);
+    directory.deleteDiscarded(records());
+    records().takeOver(now.record(), directory::create);
   }
 
   /**
@@ -273,8 +253,20 @@ public final class LiveImages implements LiveService {
 
   @Override
   public void discard(String name) throws IOException {
+    discard(name, null);
+  }
+
+  /**
+   * The same, if the live image is still as somebody saw it.
+   *
+   * @param seen its {@linkplain LiveState#mark mark} then; null for any state
+   */
+  public void discard(String name, @Nullable String seen) throws IOException {
     LiveRecord live = Elsewhere.toDiscard(records(), name);
     try (LiveLock _ = directory.exists(live) ? LiveLock.take(directory.of(live), name) : null) {
+      if (seen != null) {
+        states.of(live).require(seen); // under the lock: no VM writes from here on
+      }
       records().discard(live);
       directory.deleteDiscarded(records());
     }

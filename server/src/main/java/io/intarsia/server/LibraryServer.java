@@ -165,7 +165,7 @@ public final class LibraryServer implements AutoCloseable {
                 new ApiHandler(new ApiServices(entrance, jobs, uploads)),
                 new LoginPage(entrance, logins),
                 new GlanceHandler(library, entrance),
-                new PageHandler(entrance, jobs, uploads))));
+                new PageHandler(Pages.ALL, library, entrance, jobs, uploads))));
     metrics.setHandler(started.requests);
     server.setHandler(metrics);
     server.setErrorHandler(LibraryServer::refuse);

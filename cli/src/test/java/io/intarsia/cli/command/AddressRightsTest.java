@@ -229,7 +229,7 @@ class AddressRightsTest {
   private Set<String> addresses() throws Exception {
     Set<String> addresses = new TreeSet<>(Set.of("GET /health", "GET /metrics"));
     addAll(addresses, "/api/", all("io.intarsia.server.api.Routes"));
-    addAll(addresses, "/", all("io.intarsia.server.page.Pages"));
+    addAll(addresses, "/", all("io.intarsia.server.Pages"));
     Method glance =
         Class.forName("io.intarsia.server.glance.GlanceRoute")
             .getDeclaredMethod("all", Library.class);

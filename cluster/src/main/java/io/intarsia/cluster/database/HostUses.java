@@ -2,11 +2,13 @@ package io.intarsia.cluster.database;
 
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
+import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -157,5 +159,10 @@ public final class HostUses implements StoreHost {
         return found;
       }
     });
+  }
+
+  @Override
+  public List<StoreNode> nodes() throws IOException {
+    return new NodeRows(database).seen();
   }
 }

@@ -1,10 +1,14 @@
 package io.intarsia.cluster.database;
 
+import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -101,35 +105,52 @@ public final class NodeRows {
 
   /** All of them, by kind and address; none if the store is older than nodes. */
   public List<Row> list() throws IOException {
+    return read().stream().map(Seen::row).toList();
+  }
+
+  /** The same for people, with the time since each row was renewed. */
+  List<StoreNode> seen() throws IOException {
+    return read().stream().map(Seen::node).toList();
+  }
+
+  private record Seen(Row row, Duration silence) {
+    StoreNode node() {
+      return new StoreNode(
+          Long.toHexString(row.id), row.kind, row.address, row.state, row.cacheBytes, silence);
+    }
+  }
+
+  private List<Seen> read() throws IOException {
     try {
-      return read();
+      return database.call(NodeRows::select);
     } catch (NoSuchFileException e) {
       return List.of();
     }
   }
 
-  private List<Row> read() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select id, kind, address, case when until < now() then 'gone' when unreachable"
-                      + " then 'unreachable' else 'active' end, version, cache_bytes from"
-                      + " intarsia_node order by kind, address, id");
-          ResultSet rows = statement.executeQuery()) {
-        List<Row> nodes = new ArrayList<>();
-        while (rows.next()) {
-          nodes.add(
-              new Row(
-                  rows.getLong(1),
-                  rows.getString(2),
-                  rows.getString(3),
-                  rows.getString(4),
-                  rows.getString(5),
-                  rows.getLong(6)));
-        }
-        return nodes;
+  private static List<Seen> select(Connection connection) throws SQLException {
+    try (PreparedStatement statement =
+            connection.prepareStatement(
+                "select id, kind, address, case when until < now() then 'gone' when unreachable"
+                    + " then 'unreachable' else 'active' end, version, cache_bytes, greatest(0,"
+                    + " extract(epoch from now() - until + "
+                    + Leases.VALID
+                    + "))::bigint from intarsia_node order by kind, address, id");
+        ResultSet rows = statement.executeQuery()) {
+      List<Seen> nodes = new ArrayList<>();
+      while (rows.next()) {
+        Row row =
+            new Row(
+                rows.getLong(1),
+                rows.getString(2),
+                rows.getString(3),
+                rows.getString(4),
+                rows.getString(5),
+                rows.getLong(6));
+        nodes.add(new Seen(row, Duration.ofSeconds(rows.getLong(7))));
       }
-    });
+      return nodes;
+    }
   }
 
   /**

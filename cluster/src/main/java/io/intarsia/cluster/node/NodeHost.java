@@ -2,7 +2,9 @@ package io.intarsia.cluster.node;
 
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.StoreHost;
+import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 
 /** A node as the host of what it has open. Without the database it knows nothing of others. */
@@ -25,5 +27,10 @@ record NodeHost(StoreHost host, Reach reach) implements StoreHost {
   @Override
   public Set<String> present() throws IOException {
     return reach.read(host::present, Set::of);
+  }
+
+  @Override
+  public List<StoreNode> nodes() throws IOException {
+    return reach.read(host::nodes, List::of);
   }
 }

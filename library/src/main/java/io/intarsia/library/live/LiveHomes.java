@@ -60,7 +60,8 @@ final class LiveHomes {
       return null;
     }
     String name = firstName(made);
-    return new Home(host.name(), state(live, host), live.name().equals(name) ? null : name);
+    return new Home(
+        host.name(), state(live, host), live.name().equals(name) ? null : name, host.id());
   }
 
   private CatalogChange change(long record) throws IOException {

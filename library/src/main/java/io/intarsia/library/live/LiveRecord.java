@@ -59,8 +59,14 @@ public record LiveRecord(
    *
    * @param host its name
    * @param formerName as {@link LiveRecord#formerName}
+   * @param id of the host, since several may have one name; empty if it is not known
    */
-  public record Home(String host, State state, @Nullable String formerName) {}
+  public record Home(String host, State state, @Nullable String formerName, String id) {
+    /** A host that is known by its name alone. */
+    public Home(String host, State state, @Nullable String formerName) {
+      this(host, state, formerName, "");
+    }
+  }
 
   /**
    * A stored disk. It is kept, whatever becomes of its version.

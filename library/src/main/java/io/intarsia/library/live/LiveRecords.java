@@ -3,6 +3,7 @@ package io.intarsia.library.live;
 import io.intarsia.library.reference.ImageReference;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,11 @@ public interface LiveRecords {
    */
   void takeOver(String name, Preparation preparation) throws IOException;
 
+  /** The same with a live image that was found before, and not with a later one of its name. */
+  default void takeOver(LiveRecord live, Preparation preparation) throws IOException {
+    takeOver(live.name(), preparation);
+  }
+
   /** Tells other hosts that a live image is open here, until that is closed. */
   Closeable use(LiveRecord live) throws IOException;
 
@@ -81,6 +87,17 @@ public interface LiveRecords {
 
   /** Whether a live image was discarded. Its id is never used again. */
   boolean isDiscarded(long id) throws IOException;
+
+  /** Those of many ids that are {@linkplain #isDiscarded discarded}. */
+  default List<Long> discarded(List<Long> ids) throws IOException {
+    List<Long> discarded = new ArrayList<>();
+    for (long id : ids) {
+      if (isDiscarded(id)) {
+        discarded.add(id);
+      }
+    }
+    return discarded;
+  }
 
   /** Removes a live image. What it stood on is left to gc. */
   void discard(LiveRecord live) throws IOException;

@@ -29,6 +29,8 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Live images in the records of a store. */
@@ -185,7 +187,12 @@ public final class StoredLiveRecords implements LiveRecords {
 
   @Override
   public void takeOver(String name, Preparation preparation) throws IOException {
-    LiveRecord live = find(name);
+    takeOver(find(name), preparation);
+  }
+
+  @Override
+  public void takeOver(LiveRecord live, Preparation preparation) throws IOException {
+    String name = live.name();
     change((workspace, catalog) -> {
       LiveEntry entry = requirePresent(workspace.rights(), catalog, live);
       if (!LiveNames.of(workspace.rights(), catalog).shown(entry).equals(name)) {
@@ -250,10 +257,19 @@ public final class StoredLiveRecords implements LiveRecords {
 
   @Override
   public boolean isDiscarded(long id) throws IOException {
-    return workspaces.call(workspace ->
-        workspace.read(catalog ->
-            id <= catalog.lastRecord()
-                && catalog.liveImages().stream().noneMatch(live -> live.id() == id)));
+    return !discarded(List.of(id)).isEmpty();
+  }
+
+  @Override
+  public List<Long> discarded(List<Long> ids) throws IOException {
+    return workspaces.call(workspace -> workspace.read(catalog -> discarded(catalog, ids)));
+  }
+
+  private static List<Long> discarded(Catalog catalog, List<Long> ids) throws IOException {
+    long last = catalog.lastRecord(); // first: one that is made meanwhile is not discarded
+    Set<Long> present =
+        catalog.liveImages().stream().map(LiveEntry::id).collect(Collectors.toSet());
+    return ids.stream().filter(id -> id <= last && !present.contains(id)).toList();
   }
 
   @Override

@@ -16,8 +16,12 @@ public final class CommandWork {
 
   /** The work of a command that needs no more than its name. */
   public static JobWork of(String command) {
-    return (library, progress) ->
-        document(new Given(library, null, progress), List.of(command, "--"));
+    return of(List.of(command, "--"));
+  }
+
+  /** The work of a command with its words. */
+  public static JobWork of(List<String> words) {
+    return (library, progress) -> document(new Given(library, null, progress), words);
   }
 
   /** Runs a command. */

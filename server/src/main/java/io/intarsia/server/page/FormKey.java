@@ -4,11 +4,11 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Names what a form asks for, so that a second click asks for nothing new. */
-final class FormKey {
+public final class FormKey {
   private FormKey() {}
 
   /** A new one, for a form that is being shown. */
-  static String random() {
+  public static String random() {
     return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
   }
 }

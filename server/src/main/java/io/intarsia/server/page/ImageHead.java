@@ -98,6 +98,11 @@ public record ImageHead(
     return has(AccessRight.ADMIN);
   }
 
+  /** Whether the user may make live images. */
+  public boolean mayClone() {
+    return new ImageRights(user).mayUse(user.name());
+  }
+
   private boolean has(AccessRight right) {
     return new ImageRights(user).has(right, image.name(), image.owner(), image.details());
   }

@@ -7,9 +7,11 @@ public final class Navigation {
   private static final List<Link> ALL =
       List.of(
           new Link("Images", "images", false),
+          new Link("Live", "live", false),
           new Link("Upload", "upload", false),
           new Link("Compare", "compare", false),
           new Link("Jobs", "jobs", false),
+          new Link("Nodes", "nodes", true),
           new Link("Store", "store", true),
           new Link("Users", "users", true));
 

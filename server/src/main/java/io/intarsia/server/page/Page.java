@@ -8,19 +8,19 @@ import java.io.IOException;
  *
  * @param method of HTTP; {@code POST} for all that changes something
  */
-record Page(String method, PathPattern path, Action action) {
+public record Page(String method, PathPattern path, Action action) {
 
   /** What happens at an address. It ends with one of the answers of {@link Visit}. */
   @FunctionalInterface
-  interface Action {
+  public interface Action {
     void run(Visit visit) throws IOException;
   }
 
-  static Page get(String path, Action action) {
+  public static Page get(String path, Action action) {
     return new Page("GET", PathPattern.of(path), action);
   }
 
-  static Page post(String path, Action action) {
+  public static Page post(String path, Action action) {
     return new Page("POST", PathPattern.of(path), action);
   }
 }

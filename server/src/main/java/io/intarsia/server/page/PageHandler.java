@@ -1,5 +1,7 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.PathPattern;
@@ -16,14 +18,22 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Answers with the web pages of {@link Pages}, and says of all other addresses that they are none.
+ * Answers with the web pages that it was given, and says of all other addresses that they are none.
  */
 public final class PageHandler extends Handler.Abstract {
+  private final List<Page> pages;
+  private final DatabaseWatch database;
   private final Entrance entrance;
   private final Jobs jobs;
   private final Uploads uploads;
 
-  public PageHandler(Entrance entrance, Jobs jobs, Uploads uploads) {
+  /**
+   * @param library of an administrator
+   */
+  public PageHandler(
+      List<Page> pages, Library library, Entrance entrance, Jobs jobs, Uploads uploads) {
+    this.pages = pages;
+    this.database = new DatabaseWatch(Libraries.hosts(library));
     this.entrance = entrance;
     this.jobs = jobs;
     this.uploads = uploads;
@@ -65,9 +75,10 @@ public final class PageHandler extends Handler.Abstract {
   private void run(Request request, Response response) throws IOException {
     List<String> parts = PathPattern.parts(request);
     String method = RequestMethod.of(request);
-    for (Page page : Pages.ALL) {
+    for (Page page : pages) {
       Map<String, String> taken = method.equals(page.method()) ? page.path().match(parts) : null;
       if (taken != null) {
+        database.requireAnswer();
         entrance.enter(
             request,
             false,

@@ -17,7 +17,8 @@ public record Part<T>(
     List<T> items, int from, int total, @Nullable String before, @Nullable String next) {
 
   /** The part that a visitor asks for with {@code ?from=N}. */
-  static <T> Part<T> of(Visit visit, List<T> all, int most) throws MalformedMessageException {
+  public static <T> Part<T> of(Visit visit, List<T> all, int most)
+      throws MalformedMessageException {
     int from = Math.min(visit.number("from"), Math.max(0, all.size() - 1));
     int to = Math.min(all.size(), from + most);
     return new Part<>(

@@ -3,8 +3,8 @@ package io.intarsia.server.page;
 import java.util.List;
 
 /** Pages about the whole library and its users. */
-final class ServerPages {
-  static final List<Page> ALL =
+public final class ServerPages {
+  public static final List<Page> ALL =
       List.of(
           Page.get("compare", ComparePage::choose),
           Page.get("compare/{image}/{version}/{other}/{to}", ComparePage::show),

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.formats.filesystem.FileType;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -39,6 +40,17 @@ public final class Shown {
     } catch (DateTimeException e) {
       return "@" + seconds;
     }
+  }
+
+  /** Such as {@code 3 min 12 s}. */
+  public static String duration(Duration time) {
+    long seconds = time.toSeconds();
+    if (seconds < 60) {
+      return seconds + " s";
+    }
+    return seconds < 3600
+        ? seconds / 60 + " min " + seconds % 60 + " s"
+        : seconds / 3600 + " h " + seconds / 60 % 60 + " min";
   }
 
   /**

@@ -52,6 +52,11 @@ public record ShownJob(Job job, Duration took) {
     return job.kind().equals("checkin") && !job.object().isEmpty() ? job.object() : null;
   }
 
+  /** The live image that it works on, or null. */
+  public @Nullable String live() {
+    return job.kind().equals("commit") ? job.object() : null;
+  }
+
   /** The part of the present step that is done, from 0 to 100; null if nobody knows. */
   public @Nullable Integer percent() {
     return job.totalBytes() <= 0
@@ -73,12 +78,6 @@ public record ShownJob(Job job, Duration took) {
 
   /** Such as {@code 3 min 12 s}. */
   public String time() {
-    long seconds = took.toSeconds();
-    if (seconds < 60) {
-      return seconds + " s";
-    }
-    return seconds < 3600
-        ? seconds / 60 + " min " + seconds % 60 + " s"
-        : seconds / 3600 + " h " + seconds / 60 % 60 + " min";
+    return Shown.duration(took);
   }
 }

@@ -22,7 +22,7 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /** One request for a page: what it names, the library as the user has it, and the answer. */
-final class Visit {
+public final class Visit {
   private static final int MOST_FIELDS = 200;
   private static final int MOST_FORM_BYTES = 1 << 16;
 
@@ -62,16 +62,16 @@ final class Visit {
     return response;
   }
 
-  Library library() {
+  public Library library() {
     return library;
   }
 
-  Principal user() {
+  public Principal user() {
     return user;
   }
 
   /** Long work, which goes on without the visit. */
-  Jobs jobs() {
+  public Jobs jobs() {
     return jobs;
   }
 
@@ -81,7 +81,7 @@ final class Visit {
   }
 
   /** A named part of the address. */
-  String part(String name) {
+  public String part(String name) {
     return parts.getOrDefault(name, "");
   }
 
@@ -106,7 +106,7 @@ final class Visit {
   }
 
   /** A value in the query, without space around it; "" if it is not there. */
-  String value(String name) throws MalformedMessageException {
+  public String value(String name) throws MalformedMessageException {
     String value = query(name);
     return value == null ? "" : value.strip();
   }
@@ -134,7 +134,7 @@ final class Visit {
   }
 
   /** A value of the form that was sent, without space around it; "" if it is not there. */
-  String form(String name) throws MalformedMessageException {
+  public String form(String name) throws MalformedMessageException {
     try {
       String value = FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES).getValue(name);
       return value == null ? "" : value.strip();
@@ -149,7 +149,7 @@ final class Visit {
    * @param template its name in {@code src/main/jte}; it has a parameter {@code frame}
    * @param values its other parameters
    */
-  void show(String title, String template, Map<String, ?> values) throws IOException {
+  public void show(String title, String template, Map<String, ?> values) throws IOException {
     Map<String, Object> all = new HashMap<>(values);
     String path = request.getHttpURI().getPath();
     all.put("frame", new Frame(title, user, path, OwnAddress.of(request, ""), value("q")));
@@ -157,7 +157,7 @@ final class Visit {
   }
 
   /** Answers with another address to go to, as after each change. */
-  void redirect(Address to) {
+  public void redirect(Address to) {
     redirect(response, to);
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.store.session;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 
 /** This host among those that share a store. Thread-safe. */
@@ -21,4 +22,9 @@ public interface StoreHost {
 
   /** The ids of the hosts that gave a sign lately, and what they use; this one included. */
   Set<String> present() throws IOException;
+
+  /** The nodes and servers on the store, by kind and address. */
+  default List<StoreNode> nodes() throws IOException {
+    return List.of();
+  }
 }

@@ -1,4 +1,4 @@
-package io.intarsia.server.page;
+package io.intarsia.server;
 
 import java.util.List;
 

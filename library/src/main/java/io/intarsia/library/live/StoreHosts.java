@@ -1,0 +1,35 @@
+package io.intarsia.library.live;
+
+import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.session.StoreHost;
+import io.intarsia.store.session.StoreNode;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The hosts that share a store. Thread-safe. */
+public final class StoreHosts {
+  private final Workspaces workspaces;
+
+  public StoreHosts(Workspaces workspaces) {
+    this.workspaces = workspaces;
+  }
+
+  /** The name of this host; null where no other host has the store. */
+  public @Nullable String here() {
+    StoreHost host = workspaces.location().host();
+    return host == null ? null : host.name();
+  }
+
+  /**
+   * The nodes and servers, by kind and address; none where no other host has the store. This asks
+   * the database and no node.
+   *
+   * @throws io.intarsia.library.error.NotAllowedException if the user may not know of all images
+   */
+  public List<StoreNode> nodes() throws IOException {
+    workspaces.rights().requireOverview();
+    StoreHost host = workspaces.location().host();
+    return host == null ? List.of() : host.nodes();
+  }
+}

@@ -1,0 +1,77 @@
+package io.intarsia.live;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.live.overlay.LayeredDisk;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what the records of live images do not say. That reads files of each, so a long list
+ * asks only about those that it shows. Thread-safe.
+ */
+public final class LiveStates {
+  private final Library library;
+  private final LiveDirectory directory;
+
+  /**
+   * @param library outlives this
+   */
+  public LiveStates(Library library) {
+    this.library = library;
+    this.directory = new LiveDirectory(library.directory());
+  }
+
+  /**
+   * The live image of that name.
+   *
+   * @throws io.intarsia.library.error.NotFoundException if the user has none
+   */
+  public LiveState find(String name) throws IOException {
+    return of(library.liveRecords().find(name));
+  }
+
+  /** One that the records of the library have listed. */
+  public LiveState of(LiveRecord live) throws IOException {
+    return new LiveState(live, describe(live));
+  }
+
+  /** Whether a process on any host has it open. This looks at its lock alone. */
+  public boolean isOpen(LiveRecord live) throws IOException {
+    return usedBy(live) != null;
+  }
+
+  LiveImage describe(LiveRecord live) throws IOException {
+    LiveRecord.Base base = live.base();
+    LiveRecord.Home home = live.home();
+    return new LiveImage(
+        live.name(),
+        base == null ? null : base.name(),
+        sizeOf(live),
+        directory.exists(live) ? LayeredDisk.writtenBytes(directory.layers(live)) : 0,
+        usedBy(live),
+        home == null ? null : home.host(),
+        home != null && home.state() == LiveRecord.State.GONE);
+  }
+
+  /** It may have grown since the record was written. */
+  private long sizeOf(LiveRecord live) throws IOException {
+    try {
+      return live.isHere()
+          ? LayeredDisk.size(directory.layers(live), live.firstLayer())
+          : live.virtualBytes();
+    } catch (NoSuchFileException e) {
+      return live.virtualBytes(); // somebody deleted what was written to it, or a commit ends
+    }
+  }
+
+  private @Nullable String usedBy(LiveRecord live) throws IOException {
+    LiveRecord.Home home = live.home();
+    if (home != null && home.state() == LiveRecord.State.OPEN) {
+      return "a process there";
+    }
+    Owner owner = LiveLock.owner(directory.of(live));
+    return owner == null ? null : owner.toString();
+  }
+}

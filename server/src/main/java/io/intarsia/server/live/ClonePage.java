@@ -1,0 +1,62 @@
+package io.intarsia.server.live;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.view.VersionDetails;
+import io.intarsia.remote.protocol.MalformedMessageException;
+import io.intarsia.server.api.CommandWork;
+import io.intarsia.server.page.Address;
+import io.intarsia.server.page.FormKey;
+import io.intarsia.server.page.SentForms;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The form that starts a live image, of a version or of zeros. */
+final class ClonePage {
+  private ClonePage() {}
+
+  static void show(Visit visit) throws IOException {
+    new ImageRights(visit.user()).requireLiveImages();
+    String from = visit.value("from");
+    VersionDetails version =
+        from.isEmpty() ? null : visit.library().show(ImageReference.parse(from));
+    Map<String, Object> values = new HashMap<>();
+    values.put("version", version);
+    values.put("here", Libraries.hosts(visit.library()).here());
+    values.put("key", FormKey.random());
+    visit.show("Start a live image", "live/clone.jte", values);
+  }
+
+  static void clone(Visit visit) throws IOException {
+    String name = visit.form("name");
+    List<String> words = words(visit, name);
+    SentForms.once(
+        visit,
+        words,
+        () -> {
+          CommandWork.of(words).run(visit.library(), Progress.none());
+          return Address.of("live", name);
+        });
+  }
+
+  private static List<String> words(Visit visit, String name) throws IOException {
+    List<String> words = new ArrayList<>(List.of("clone"));
+    for (String option : List.of("size", "disk")) {
+      if (!visit.form(option).isEmpty()) {
+        words.add("--" + option + "=" + visit.form(option));
+      }
+    }
+    String from = visit.form("from");
+    if (from.isEmpty() && visit.form("size").isEmpty()) {
+      throw new MalformedMessageException("name a version, or the size of an empty disk");
+    }
+    words.addAll(from.isEmpty() ? List.of("--empty", "--", name) : List.of("--", from, name));
+    return words;
+  }
+}

@@ -1,0 +1,48 @@
+package io.intarsia.server.live;
+
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.server.page.Address;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The live images on one host.
+ *
+ * @param home of the first of them
+ * @param names of all, at least one
+ */
+public record HostedImages(LiveRecord.Home home, List<String> names) {
+  private static final int NAMED = 5;
+
+  /** By the ids of their hosts. */
+  static Map<String, HostedImages> of(List<LiveRecord> all) {
+    Map<String, HostedImages> hosts = new LinkedHashMap<>();
+    for (LiveRecord live : all) {
+      LiveRecord.Home home = live.home();
+      if (home != null) {
+        hosts
+            .computeIfAbsent(home.id(), _ -> new HostedImages(home, new ArrayList<>()))
+            .names()
+            .add(live.name());
+      }
+    }
+    return hosts;
+  }
+
+  /** As many as a row names. */
+  public List<String> first() {
+    return names.subList(0, Math.min(NAMED, names.size()));
+  }
+
+  /** The list of all of them. */
+  public Address address() {
+    return Address.of("live").with("host", home.id());
+  }
+
+  /** Whether the host gave no sign lately. */
+  public boolean isGone() {
+    return home.state() == LiveRecord.State.GONE;
+  }
+}

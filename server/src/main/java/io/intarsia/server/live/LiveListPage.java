@@ -1,0 +1,46 @@
+package io.intarsia.server.live;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.live.LiveStates;
+import io.intarsia.server.page.Part;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The live images of a user: what runs where, on which version, and how much was written. */
+final class LiveListPage {
+  private static final int MOST = 100;
+
+  private LiveListPage() {}
+
+  static void show(Visit visit) throws IOException {
+    LiveStates states = new LiveStates(visit.library());
+    LiveFilter filter = LiveFilter.of(visit);
+    List<LiveRecord> all = visit.library().liveRecords().list();
+    Part<LiveRecord> part = Part.of(visit, filter.choose(all, states), MOST);
+    List<ShownLive> rows = new ArrayList<>();
+    for (LiveRecord live : part.items()) {
+      rows.add(new ShownLive(states.of(live)));
+    }
+    visit.show(
+        "Live images",
+        "live/list.jte",
+        Map.of(
+            "part",
+            part,
+            "rows",
+            rows,
+            "total",
+            all.size(),
+            "filter",
+            filter,
+            "hasHosts",
+            Libraries.hosts(visit.library()).here() != null,
+            "mayClone",
+            new ImageRights(visit.user()).mayUse(visit.user().name())));
+  }
+}

@@ -1,0 +1,114 @@
+package io.intarsia.server.live;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.live.LiveRecord;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.live.LiveState;
+import io.intarsia.live.LiveStates;
+import io.intarsia.server.api.CommandWork;
+import io.intarsia.server.job.Job;
+import io.intarsia.server.job.JobWork;
+import io.intarsia.server.page.Address;
+import io.intarsia.server.page.FormKey;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The page of one live image, and its commit. */
+final class LivePage {
+  private static final String COMMIT = "commit";
+
+  private LivePage() {}
+
+  static void show(Visit visit) throws IOException {
+    ShownLive live = ShownLive.of(visit);
+    visit.show(
+        live.name(),
+        "live/image.jte",
+        Map.of("live", live, "usualImage", usualImage(visit, live), "key", FormKey.random()));
+  }
+
+  /** The image that gets the version unless the user names another; "" if the user has to. */
+  private static String usualImage(Visit visit, ShownLive live) throws IOException {
+    LiveRecord.Base base = live.readableBase();
+    if (live.record().formerName() != null) {
+      return live.name();
+    }
+    if (base == null) {
+      return "";
+    }
+    try {
+      ImageSummary image = visit.library().image(base.image());
+      ImageRights rights = new ImageRights(visit.user());
+      return rights.mayAdd(image.name(), image.owner(), image.details()) ? image.name() : "";
+    } catch (NotFoundException e) {
+      return ""; // all of its versions were removed
+    }
+  }
+
+  /** Has a job run the command. */
+  static void commit(Visit visit) throws IOException {
+    String name = visit.part("live");
+    String seen = visit.form("seen");
+    requireSameAndHere(visit.library(), name, seen);
+    JobWork command = CommandWork.of(words(visit, name));
+    JobWork work =
+        (library, progress) -> {
+          requireSameAndHere(library, name, seen); // the job may have waited for its turn
+          String document = command.run(library, progress);
+          noteBase(library, name, progress);
+          return document;
+        };
+    String key = visit.form("key");
+    Job job = visit.jobs().start(visit.user(), COMMIT, name, key.isEmpty() ? null : key, work);
+    visit.redirect(Address.of("jobs", job.id()));
+  }
+
+  /** Says nothing of a live image that was discarded meanwhile. */
+  private static void noteBase(Library library, String name, Progress progress) throws IOException {
+    for (LiveRecord live : library.liveRecords().list()) {
+      LiveRecord.Base base = live.base();
+      if (live.name().equals(name) && base != null) {
+        progress.note("'" + name + "' stands on " + base.name());
+      }
+    }
+  }
+
+  /** A VM may have written since the user saw it: that belongs into the version. */
+  private static void requireSameAndHere(Library library, String name, String seen)
+      throws IOException {
+    LiveState now = new LiveStates(library).find(name);
+    if (!now.isSameImage(seen)) {
+      now.require(seen);
+    }
+    if (!now.record().isHere()) {
+      throw new LibraryException(
+          "host %s has what was written to '%s': run 'intarsia commit %s' there"
+              .formatted(now.image().host(), name, name));
+    }
+  }
+
+  private static List<String> words(Visit visit, String name) throws IOException {
+    List<String> words = new ArrayList<>(List.of(COMMIT));
+    if (!visit.form("message").isEmpty()) {
+      words.add("--message=" + visit.form("message"));
+    }
+    if (!visit.form("keep-default").isEmpty()) {
+      words.add("--keep-default");
+    }
+    words.addAll(List.of("--", name));
+    String image = visit.form("image");
+    if (!image.isEmpty()) {
+      ImageReference.checkName(image);
+      words.add(image);
+    }
+    return words;
+  }
+}

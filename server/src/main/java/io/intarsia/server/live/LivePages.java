@@ -1,0 +1,22 @@
+package io.intarsia.server.live;
+
+import io.intarsia.server.page.Page;
+import java.util.List;
+
+/** Pages about what runs: live images and nodes. */
+public final class LivePages {
+  public static final List<Page> ALL =
+      List.of(
+          Page.get("live", LiveListPage::show),
+          Page.get("live/{live}", LivePage::show),
+          Page.post("live/{live}/commit", LivePage::commit),
+          Page.get("live/{live}/discard", LiveQuestions::askDiscard),
+          Page.post("live/{live}/discard", LiveQuestions::discard),
+          Page.get("live/{live}/takeover", LiveQuestions::askTakeOver),
+          Page.post("live/{live}/takeover", LiveQuestions::takeOver),
+          Page.get("clone", ClonePage::show),
+          Page.post("clone", ClonePage::clone),
+          Page.get("nodes", NodesPage::show));
+
+  private LivePages() {}
+}

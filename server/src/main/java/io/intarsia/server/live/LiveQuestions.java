@@ -1,0 +1,65 @@
+package io.intarsia.server.live;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.live.LiveImages;
+import io.intarsia.server.page.Address;
+import io.intarsia.server.page.FormKey;
+import io.intarsia.server.page.SentForms;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Discard and take over: each asks first, and says what is lost. The form has the mark of the state
+ * that it showed, and nothing is done to another state.
+ */
+final class LiveQuestions {
+  private LiveQuestions() {}
+
+  static void askDiscard(Visit visit) throws IOException {
+    ShownLive live = ShownLive.of(visit);
+    visit.show(
+        "Discard " + live.name() + "?",
+        "live/discard.jte",
+        Map.of("live", live, "key", FormKey.random()));
+  }
+
+  static void discard(Visit visit) throws IOException {
+    String name = visit.part("live");
+    String seen = visit.form("seen");
+    SentForms.once(
+        visit,
+        List.of(name, seen),
+        () -> {
+          try (LiveImages images = new LiveImages(visit.library())) {
+            images.discard(name, seen);
+          }
+          return Address.of("live");
+        });
+  }
+
+  static void askTakeOver(Visit visit) throws IOException {
+    ShownLive live = ShownLive.of(visit);
+    String here = Objects.requireNonNullElse(Libraries.hosts(visit.library()).here(), "");
+    visit.show(
+        "Take over " + live.name() + "?",
+        "live/takeover.jte",
+        Map.of("live", live, "here", here, "key", FormKey.random()));
+  }
+
+  static void takeOver(Visit visit) throws IOException {
+    String name = visit.part("live");
+    String seen = visit.form("seen");
+    SentForms.once(
+        visit,
+        List.of(name, seen),
+        () -> {
+          try (LiveImages images = new LiveImages(visit.library())) {
+            images.takeOver(name, seen);
+          }
+          return Address.of("live", name);
+        });
+  }
+}

@@ -1,0 +1,66 @@
+package io.intarsia.server.page;
+
+import io.intarsia.library.live.StoreHosts;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.http.RefusedException;
+import java.io.IOException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps pages from waiting for the database of a cluster as long as commands do. Each page needs
+ * it, if only to know the user. Thread-safe.
+ */
+final class DatabaseWatch {
+  private static final long PATIENCE_SECONDS = 2;
+
+  private final StoreHosts hosts;
+
+  /** All pages wait for the same question, so that an outage takes one connection. */
+  private @Nullable FutureTask<?> question;
+
+  /**
+   * @param hosts as an administrator has them
+   */
+  DatabaseWatch(StoreHosts hosts) {
+    this.hosts = hosts;
+  }
+
+  /**
+   * Asked before a page is made. A store in a directory has no database.
+   *
+   * @throws RefusedException if the database does not answer soon
+   */
+  void requireAnswer() throws IOException {
+    if (hosts.here() == null) {
+      return;
+    }
+    try {
+      ask().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      // without the cause: it names hosts, and the user is not known yet
+      throw new RefusedException(
+          new Failure(
+              Failure.Kind.BUSY,
+              "the database of the cluster does not answer, so nothing was done; running VMs go"
+                  + " on. Try again when it is back. On a node, 'intarsia nodes' shows what that"
+                  + " knew last"));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the server is stopping", e);
+    }
+  }
+
+  private synchronized FutureTask<?> ask() {
+    FutureTask<?> asked = question;
+    if (asked == null || asked.isDone()) {
+      asked = new FutureTask<>(hosts::nodes);
+      question = asked;
+      Thread.ofVirtual().name("database-watch").start(asked);
+    }
+    return asked;
+  }
+}

@@ -1,0 +1,62 @@
+@import io.intarsia.server.live.HostedImages
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.Part
+@import io.intarsia.server.page.Shown
+@import io.intarsia.store.session.StoreNode
+@import java.util.List
+@import java.util.Map
+@param Frame frame
+@param Part<StoreNode> nodes
+@param long silent
+@param Map<String, HostedImages> hosted
+@param List<HostedImages> others
+@template.layout(frame = frame, content = @`
+@if(silent > 0)
+<p class="problem">${Shown.count(silent)} of ${Shown.count(nodes.total())} ${silent == 1 ? "does" : "do"} not answer. One that is gone has given no sign for 30 seconds; one that is unreachable gives other nodes no answer. <a href="${Address.of("live").with("state", "gone").toString()}">Live images on hosts that are gone</a> can be taken over.</p>
+@elseif(nodes.total() > 0)
+<p>All nodes and servers answer.</p>
+@endif
+@if(nodes.total() > 0)
+<table class="cards running">
+<thead><tr><th scope="col">Address</th><th scope="col">State</th><th scope="col">Kind</th><th scope="col">Last seen</th><th scope="col" class="number">Cached</th><th scope="col">Live images</th></tr></thead>
+<tbody>
+@for(StoreNode node : nodes.items())
+<tr>
+<th scope="row" class="name">${Shown.name(node.address())}</th>
+<td class="nowrap"><span class="${node.isActive() ? "badge" : "badge problem"}">${node.state()}</span></td>
+<td>${Shown.name(node.kind())}</td>
+<td class="nowrap" data-label="seen">${Shown.duration(node.silence())} ago</td>
+@if(node.isNode())
+<td class="number" data-label="cached">${Shown.size(node.cacheBytes())}</td>
+<td class="wide">@if(hosted.containsKey(node.id()))@template.live.hosted(images = hosted.get(node.id()))@else<span class="muted">no live images</span>@endif</td>
+@else
+<td></td><td></td>
+@endif
+</tr>
+@endfor
+</tbody>
+</table>
+@template.pager(part = nodes)
+@endif
+@if(!others.isEmpty())
+<h2>Hosts without a node</h2>
+<table class="cards running">
+<thead><tr><th scope="col">Host</th><th scope="col">State</th><th scope="col">Live images</th></tr></thead>
+<tbody>
+@for(HostedImages host : others)
+<tr>
+<th scope="row" class="name">${Shown.name(host.home().host())}</th>
+<td class="nowrap"><span class="${host.isGone() ? "badge problem" : "badge"}">${host.isGone() ? "gone" : "active"}</span></td>
+<td class="wide">@template.live.hosted(images = host)</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@endif
+<h2>With the command line</h2>
+<p>On a host that has the file of the cluster, this lists the nodes:</p>
+<pre class="command">intarsia --store cluster.toml nodes</pre>
+<p>This starts one:</p>
+<pre class="command">intarsia --store cluster.toml node --listen HOST:PORT</pre>
+`)

@@ -1,0 +1,9 @@
+@import io.intarsia.server.live.ShownLive
+@param ShownLive live
+@if(live.image().gone())
+<span class="badge problem">host gone</span>
+@elseif(live.isOpen())
+<span class="badge strong">open</span>
+@else
+<span class="badge">closed</span>
+@endif
