@@ -2,8 +2,12 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +68,71 @@ class InventoryTest {
         .isEqualTo("/=1+1, \"quoted\"\n/two\nlines\n");
     assertThat(query("SELECT path_bytes FROM files WHERE path_bytes <> ''"))
         .isEqualTo("L2xhdGlu6Q==\n");
+  }
+
+  /** Brings the tables up to date; they must equal new ones. Returns what was added and removed. */
+  private String update(String... options) throws IOException {
+    Path tables = directory.resolve("tables");
+    Path fresh = Files.createTempDirectory(directory, "fresh");
+    JsonNode done = inventory(tables, options);
+    JsonNode all = inventory(fresh, options);
+    Tool.run("diff", "-r", "-x", ".inventory", "-x", "mine*", tables, fresh);
+    for (String rows : List.of("versions", "packages", "files")) {
+      assertThat(done.get(rows)).isEqualTo(all.get(rows));
+    }
+    return "+" + done.get("added") + " -" + done.get("removed");
+  }
+
+  private JsonNode inventory(Path into, String... options) {
+    return cli.json(Stream.concat(Stream.of("inventory", into), Stream.of(options)).toArray());
+  }
+
+  @Test
+  void theNextRunWritesOnlyWhatChanged() throws IOException {
+    assertThat(update()).isEqualTo("+2 -0");
+    Tool.script(directory, "stat -c '%i %y' tables/files.csv tables/files/a@1* >before");
+    assertThat(update()).isEqualTo("+0 -0");
+    Tool.script(directory, "stat -c '%i %y' tables/files.csv tables/files/a@1* | cmp - before");
+    cli.good("checkin", directory.resolve("b.raw"), "a");
+    assertThat(update()).isEqualTo("+1 -0");
+    cli.good("default", "a@1");
+    assertThat(update()).isEqualTo("+0 -0");
+    cli.good("rename", "b", "c");
+    cli.good("checkin", directory.resolve("a.raw"), "b");
+    assertThat(update()).isEqualTo("+2 -1");
+    assertThat(update("--default-only")).isEqualTo("+0 -1");
+    cli.good("remove", "c@1");
+    assertThat(update("--parts-only")).isEqualTo("+1 -1");
+    assertThat(directory.resolve("tables/files.csv")).doesNotExist();
+    assertThat(update("--spreadsheet")).isEqualTo("+3 -3");
+  }
+
+  @Test
+  void whatAnInterruptionLeftIsMendedAndOtherFilesStay() throws IOException {
+    update();
+    Tool.script(
+        directory.resolve("tables"),
+        """
+        truncate -s 200 files/a@1* files.csv
+        printf 'b@1-half a line' >>.inventory
+        touch .intarsia-1.tmp files/.intarsia-2.tmp mine.csv files/mine@1.csv
+        """);
+    assertThat(update()).isEqualTo("+1 -0");
+    Tool.script(directory.resolve("tables"), "rm mine.csv files/mine@1.csv");
+  }
+
+  @Test
+  void aDamagedVersionStopsNoOther() {
+    Tool.script(
+        directory,
+        "find store/packs -type f >old; mkdir c; echo c >c/c; mke2fs -q -t ext4 -d c c.raw 4m");
+    cli.good("checkin", directory.resolve("c.raw"), "a-lost");
+    Tool.script(directory, "find store/packs -type f | grep -vFf old | xargs rm");
+    Cli.Outcome outcome = cli.run("inventory", directory.resolve("tables"));
+    assertThat(outcome.status()).isEqualTo(3);
+    assertThat(outcome.err()).contains("a-lost@1 is left out");
+    assertThat(query("SELECT image FROM versions UNION ALL SELECT DISTINCT image FROM files"))
+        .isEqualTo("a\nb\na\nb\n");
   }
 
   @Test

@@ -2,10 +2,10 @@ package io.intarsia.command.terminal;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -19,28 +19,30 @@ public final class CsvTable implements AutoCloseable {
   private static final Pattern FORMULA =
       Pattern.compile("^(?=[\\t\\r\\n])|(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]*+[-=+@])");
 
-  private final Path file;
-  private final Path unfinished;
+  private final WholeFile file;
   private final BufferedWriter out;
   private final int columns;
+  private final int headingBytes;
   private final boolean isForSpreadsheets;
   private long rows = -1; // the heading is none
 
   /**
-   * Begins a file with the names of the columns.
+   * Begins a file with the names of the columns, which need no quotes.
    *
    * @param isForSpreadsheets whether it begins with a byte order mark, by which Excel knows UTF-8,
    *     and has an apostrophe before each text that would be computed
    */
   public CsvTable(Path file, boolean isForSpreadsheets, String... columns) throws IOException {
     this.isForSpreadsheets = isForSpreadsheets;
-    this.file = file;
+    this.file = new WholeFile(file);
     this.columns = columns.length;
-    unfinished =
-        Files.createTempFile(file.toAbsolutePath().getParent(), "." + file.getFileName(), "");
-    out = Files.newBufferedWriter(unfinished, StandardCharsets.UTF_8);
+    out = new BufferedWriter(Channels.newWriter(this.file.channel(), StandardCharsets.UTF_8));
     out.write(isForSpreadsheets ? "\uFEFF" : "");
     row((Object[]) columns);
+    headingBytes =
+        ((isForSpreadsheets ? "\uFEFF" : "") + String.join(",", columns) + "\r\n")
+            .getBytes(StandardCharsets.UTF_8)
+            .length;
   }
 
   /** Adds a row of texts, numbers and truths; null is an empty cell. */
@@ -84,20 +86,27 @@ public final class CsvTable implements AutoCloseable {
         : Base64.getEncoder().encodeToString(name);
   }
 
+  /** Adds the rows of a file that was begun in the same way as this one. */
+  public void append(Path table, long tableRows) throws IOException {
+    out.flush();
+    try (FileChannel from = FileChannel.open(table)) {
+      for (long at = headingBytes; at < from.size(); ) {
+        at += from.transferTo(at, from.size() - at, file.channel());
+      }
+    }
+    rows += tableRows;
+  }
+
   /** Ends the table; returns how many rows it has. */
   public long finish() throws IOException {
-    out.close();
-    Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+    out.flush();
+    file.finish();
     return rows;
   }
 
   /** Deletes the file if it was not finished. */
   @Override
   public void close() throws IOException {
-    try {
-      out.close();
-    } finally {
-      Files.deleteIfExists(unfinished);
-    }
+    file.close();
   }
 }

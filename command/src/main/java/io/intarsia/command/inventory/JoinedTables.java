@@ -1,0 +1,89 @@
+package io.intarsia.command.inventory;
+
+import io.intarsia.command.terminal.CsvTable;
+import io.intarsia.library.history.VersionSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Writes the tables that have the rows of all versions in one file. They are made of the parts. */
+final class JoinedTables {
+  private final Path inventory;
+  private final Journal journal;
+  private final boolean isForSpreadsheets;
+  private final Map<Part, WrittenPart> parts;
+
+  /**
+   * @param parts in the order of the rows
+   */
+  JoinedTables(
+      Path inventory, Journal journal, boolean isForSpreadsheets, Map<Part, WrittenPart> parts) {
+    this.inventory = inventory;
+    this.journal = journal;
+    this.isForSpreadsheets = isForSpreadsheets;
+    this.parts = parts;
+  }
+
+  /** Writes the table of versions. It has all that changes, such as which one is the default. */
+  void writeVersions() throws IOException {
+    try (CsvTable table = begin(Table.VERSIONS)) {
+      for (Map.Entry<Part, WrittenPart> part : parts.entrySet()) {
+        VersionSummary version = part.getKey().version();
+        List<String> system = part.getValue().system();
+        table.row(
+            version.image(),
+            version.version(),
+            version.isDefault(),
+            version.id(),
+            version.created(),
+            version.virtualBytes(),
+            system.get(0),
+            system.get(1),
+            system.get(2),
+            system.get(3));
+      }
+      table.finish();
+    }
+  }
+
+  /** Copies the parts of a table into one file, unless that has them already. */
+  void join(Table table) throws IOException {
+    StringBuilder all = new StringBuilder().append(isForSpreadsheets);
+    parts.forEach((part, written) -> all.append(part.name()).append(written.values()));
+    String digest = Part.digest(all.toString());
+    if (List.of(digest, stamp(table)).equals(journal.get(table.name()))) {
+      return;
+    }
+    try (CsvTable joined = begin(table)) {
+      for (Map.Entry<Part, WrittenPart> part : parts.entrySet()) {
+        joined.append(part.getKey().file(table, inventory), part.getValue().rows(table));
+      }
+      joined.finish();
+    }
+    journal.put(table.name(), List.of(digest, stamp(table)));
+  }
+
+  /** Deletes the file that an earlier run joined, which would grow stale. Another file stays. */
+  void drop(Table table, Consumer<String> notes) throws IOException {
+    Path file = table.joined(inventory);
+    List<String> known = journal.get(table.name());
+    if (known != null && known.getLast().equals(stamp(table))) {
+      Files.delete(file);
+    } else if (Files.exists(file)) {
+      notes.accept(file + " is not kept up to date with --parts-only: delete it if it is a table");
+    }
+  }
+
+  private CsvTable begin(Table table) throws IOException {
+    return table.begin(table.joined(inventory), isForSpreadsheets);
+  }
+
+  /** Changes when somebody writes to the file. */
+  private String stamp(Table table) throws IOException {
+    Path file = table.joined(inventory);
+    return Files.exists(file) ? Files.size(file) + " " + Files.getLastModifiedTime(file) : "";
+  }
+}

@@ -1,0 +1,83 @@
+package io.intarsia.command.inventory;
+
+import io.intarsia.command.terminal.WholeFile;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which files of an inventory were finished, so that the next run need not read them. Each
+ * line has a name, URL-encoded values and a digest. A file without a sound line is written again.
+ */
+final class Journal {
+  private final Path file;
+  private final Map<String, String> lines = new HashMap<>();
+
+  /**
+   * Opens the journal of a directory that this process has locked.
+   *
+   * @param kept names of the files that are still needed; lines about others are dropped
+   */
+  Journal(Path inventory, Set<String> kept) throws IOException {
+    file = inventory.resolve(".inventory");
+    for (String line : read()) {
+      int digest = line.lastIndexOf(' ');
+      if (digest > 0 && line.equals(sealed(line.substring(0, digest)))) {
+        lines.put(line.substring(0, line.indexOf(' ')), line);
+      }
+    }
+    lines.keySet().retainAll(kept);
+    try (WholeFile shorter = new WholeFile(file)) {
+      String text = lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
+      Channels.newOutputStream(shorter.channel()).write(text.getBytes(StandardCharsets.US_ASCII));
+      shorter.finish();
+    }
+  }
+
+  private List<String> read() throws IOException {
+    try {
+      return Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  private static String sealed(String line) {
+    return line + " " + Part.digest(line);
+  }
+
+  /** What was last noted of a file, or null. */
+  @Nullable List<String> get(String name) {
+    String line = lines.get(name);
+    if (line == null) {
+      return null;
+    }
+    String[] words = line.split(" ", -1);
+    return Arrays.stream(words, 1, words.length - 1)
+        .map(word -> URLDecoder.decode(word, StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  /** Notes values of a file that was finished. */
+  void put(String name, List<String> values) throws IOException {
+    StringBuilder text = new StringBuilder(name);
+    values.forEach(
+        value -> text.append(' ').append(URLEncoder.encode(value, StandardCharsets.UTF_8)));
+    String line = sealed(text.toString());
+    Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+    lines.put(name, line);
+  }
+}

@@ -1,0 +1,46 @@
+package io.intarsia.command.inventory;
+
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.chunk.Fingerprint;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/**
+ * The rows of one version, in one file for each of two tables.
+ *
+ * @param name of these files. It has a digest of all that their rows depend on, so a file is never
+ *     taken for that of another version with the same name and number
+ */
+record Part(VersionSummary version, String name) {
+  /** Grows when the same version gets other rows. */
+  static final int FORMAT = 1;
+
+  private static final Pattern NAME = Pattern.compile("[\\w.-]+@[0-9]+-[0-9a-f]{16}\\.csv");
+
+  static Part of(VersionSummary version, boolean isForSpreadsheets) {
+    String name = version.image() + "@" + version.version();
+    String facts = name + " " + version.id() + " " + isForSpreadsheets + " " + FORMAT;
+    return new Part(version, name + "-" + digest(facts) + ".csv");
+  }
+
+  /** Whether a file is named as parts are. */
+  static boolean isName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
+  /** 16 hexadecimal digits that stand for a text. */
+  static String digest(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return Fingerprint.ofChunk(bytes, 0, bytes.length).toHex().substring(0, 16);
+  }
+
+  ImageReference reference() {
+    return new ImageReference(version.image(), version.version());
+  }
+
+  Path file(Table table, Path inventory) {
+    return table.parts(inventory).resolve(name);
+  }
+}
