@@ -1,71 +1,70 @@
-@import io.intarsia.formats.filesystem.FileType
-@import io.intarsia.library.history.ImageSummary
-@import io.intarsia.library.reference.NameBytes
-@import io.intarsia.library.search.SearchHit
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.Part
 @import io.intarsia.server.page.SearchFound
 @import io.intarsia.server.page.Shown
+@import io.intarsia.server.search.Kind
+@import io.intarsia.server.search.SearchText
+@import java.util.List
 @param Frame frame
-@param String words
-@param String in
-@param Part<ImageSummary> images
-@param SearchFound found
+@param SearchText text
+@param Kind only
+@param String row
+@param List<SearchFound> found
 @template.layout(frame = frame, content = @`
-@if(words.isEmpty())
-<p>Write a part of the name of an image, a label, a file or a package into the field above.</p>
+@if(!text.hint().isEmpty())
+<p class="notice">${text.hint()}</p>
+@endif
+@if(found.isEmpty())
+<p>Type into the field above:</p>
+<dl class="facts">
+<dt>A name</dt><dd><code>nginx</code> finds images, packages, files, and words in files</dd>
+<dt>A package</dt><dd><code>openssl&lt;3.0.15</code>, <code>openssl 3.0.11</code></dd>
+<dt>A path</dt><dd><code>/etc/hosts</code>, <code>/etc/*.conf</code></dd>
+<dt>A SHA-256</dt><dd>of a file or a disk, or a line of <code>sha256sum</code></dd>
+</dl>
 @else
-<nav class="tabs" aria-label="Where to search">
-<a href="${Address.of("search").with("q", words).toString()}" aria-current="${in.equals("images") ? "page" : null}">Images <span class="count">${Shown.count(images.total())}</span></a>
-<a href="${Address.of("search").with("q", words).with("in", "files").toString()}" aria-current="${in.equals("files") ? "page" : null}">Files</a>
-<a href="${Address.of("search").with("q", words).with("in", "packages").toString()}" aria-current="${in.equals("packages") ? "page" : null}">Packages</a>
-<a href="${Address.of("search").with("q", words).with("in", "words").toString()}" aria-current="${in.equals("words") ? "page" : null}">Words in files</a>
+<nav class="tabs" aria-label="What to find">
+<a href="${Address.of("search").with("q", text.typed()).toString()}" aria-current="${only == null ? "page" : null}">Best</a>
+@for(Kind kind : Kind.values())
+@if(kind == only || text.kinds().contains(kind))
+<a href="${SearchFound.address(text, kind).toString()}" aria-current="${kind == only ? "page" : null}">${kind.title()}@for(SearchFound each : found)@if(each.kind() == kind && row.isEmpty() && each.answer() != null && each.answer().isSearched()) <span class="count">${Shown.count(each.total())}</span>@endif@endfor</a>
+@endif
+@endfor
 </nav>
-@if(in.equals("images"))
-@if(images.items().isEmpty())
-<p>No image has these words in its name, description or labels. Look for <a href="${Address.of("search").with("q", words).with("in", "files").toString()}">files</a> or <a href="${Address.of("search").with("q", words).with("in", "packages").toString()}">packages</a> of that name.</p>
+@for(SearchFound each : found)
+@if(each.answer() == null)
+<p class="notice" role="status">${each.kind().title()} are still being searched. The page looks again by itself.</p>
 @else
-@template.imagetable(images = images.items())
-@template.pager(part = images)
+@if(each.total() > 0)
+<section class="hits">
+@if(only == null)
+<h2>${each.kind().title()}</h2>
+@elseif(!row.isEmpty())
+<h2>${Shown.name(row)} <span class="muted">${Shown.count(each.total())} found</span></h2>
 @endif
-@elseif(found == null)
-@template.later(what = "All images are being searched.")
-@elseif(!found.problem().isEmpty())
-<p class="notice">${found.problem()}</p>
-@elseif(found.files().isEmpty() && found.packages().isEmpty())
-<p>Nothing was found in the default versions of the images that you may read.</p>
-@elseif(in.equals("packages"))
-<table class="cards">
-<thead><tr><th scope="col">Package</th><th scope="col">Version</th><th scope="col">Image</th><th scope="col">Manager</th></tr></thead>
-<tbody>
-@for(SearchFound.PackageHit hit : found.packages())
-<tr>
-<th scope="row" class="name">${Shown.name(hit.each().name())}</th>
-<td class="name">${Shown.name(hit.each().version())}</td>
-<td data-label="in"><a href="${Address.version(hit.version().toString()).toString()}">${hit.version().toString()}</a></td>
-<td>${hit.each().manager()}</td>
-</tr>
-@endfor
-</tbody>
-</table>
-@else
-<table class="cards">
-<thead><tr><th scope="col">File</th><th scope="col">Image</th><th scope="col" class="number">Size</th><th scope="col">Changed</th></tr></thead>
-<tbody>
-@for(SearchHit hit : found.files())
-<tr>
-<td class="name"><a href="${SearchFound.address(hit).toString()}">${Shown.name(NameBytes.decode(hit.file().path()))}</a></td>
-<td data-label="in"><a href="${Address.of("images", hit.image(), hit.version()).toString()}">${hit.image()}@${hit.version()}</a></td>
-<td class="number">@if(hit.file().type() == FileType.FILE)${Shown.size(hit.file().size())}@endif</td>
-<td class="nowrap">${Shown.time(hit.file().mtimeSeconds())}</td>
-</tr>
-@endfor
-</tbody>
-</table>
+@template.search-hits(found = each)
+@if(only != null)
+@template.pager(part = each.part())
+@if(each.total() > each.part().total())
+<p class="muted">These pages have the best ${Shown.count(each.part().total())}. Type more to find the others.</p>
 @endif
-@if(found != null && !found.isWhole())
-<p class="muted">These are the first ones. Say more of the name to find others.</p>
+@elseif(each.total() > each.part().total())
+<p><a href="${each.all().toString()}">All ${Shown.count(each.total())} ${each.kind() == Kind.WORDS ? "files with these words" : each.kind().key()}</a></p>
+@endif
+</section>
+@endif
+@if(!each.answer().note().isEmpty())
+<p class="muted name">${Shown.name(each.answer().note())}</p>
+@endif
+@endif
+@endfor
+@if(!SearchFound.nothing(found).isEmpty())
+<p>${SearchFound.nothing(found)}</p>
+@endif
+@if(text.sha256() != null)
+<p class="muted">This SHA-256 is looked for in all versions that you may read, and as a word in default versions. That of a disk is known once <code>intarsia digest</code> has computed it.</p>
+@elseif(only != Kind.IMAGES)
+<p class="muted">This search covers the default versions of the images that you may read. <code>intarsia search</code> covers all versions.</p>
 @endif
 @endif
 `)

@@ -220,6 +220,12 @@ class OperationRightsTest {
           return hits;
         });
     lists(
+        "Library.searchPaths(SearchQuery,PathRanking,int)",
+        user -> user.library.searchPaths(word(), _ -> 0, 1000));
+    lists(
+        "Library.searchVersions(String)",
+        user -> user.library.searchVersions(administrator.show(SECRET).summary().id()));
+    lists(
         "Library.withUnreadText(SearchQuery)",
         user -> {
           newVersion();
@@ -985,6 +991,22 @@ class OperationRightsTest {
     String store = "--store=unix:" + home.resolve("socket");
     assertThat(Run.good(home, store, "search", "--text", "secret").err())
         .contains("not all read yet: the server is about to do that");
+  }
+
+  @Test
+  void anInventoryLosesWhatTheUserMayNotRead() throws IOException {
+    Path tables = newDirectory();
+    String[] inventory = {"--store=unix:" + home.resolve("socket"), "inventory", tables.toString()};
+    caller = READER.principal();
+    Run.good(home, inventory);
+    assertThat(tables.resolve("files.csv")).content().contains("secret,1,", "open,1,");
+    caller = STRANGER.principal();
+    Run.good(home, inventory);
+    try (Stream<Path> files = Files.walk(tables)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .allSatisfy(file -> assertThat(file).content().doesNotContain("secret"));
+    }
+    assertThat(tables.resolve("files.csv")).content().contains("open,1,");
   }
 
   /** The image 'open' was made from 'secret'. */

@@ -41,6 +41,8 @@ import io.intarsia.library.scan.ScanResult;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.PackageVisitor;
+import io.intarsia.library.search.PathRanking;
+import io.intarsia.library.search.RankedPaths;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.SearchVisitor;
 import io.intarsia.library.search.TextIndexed;
@@ -288,6 +290,28 @@ public interface Library extends AutoCloseable {
   }
 
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
+
+  /**
+   * Finds what {@link #search} finds, but each path once, however many versions have it. Without an
+   * index of words, a query for words finds nothing, and all versions count as unread.
+   *
+   * @param query names no owner
+   * @param most how many of the best paths are wanted; all are counted
+   */
+  default RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most)
+      throws IOException {
+    throw new UnsupportedOperationException("this library ranks no paths");
+  }
+
+  /**
+   * The versions that have a SHA-256 as their id, or as that of a disk or of their image file. That
+   * of a disk is known once {@link #digest} has computed it.
+   *
+   * @param sha256 64 hexadecimal digits
+   */
+  default List<ImageReference> searchVersions(String sha256) throws IOException {
+    throw new UnsupportedOperationException("this library finds versions only by their names");
+  }
 
   /** The versions that a query for words is about whose text was not all read yet. */
   default List<ImageReference> withUnreadText(SearchQuery query) throws IOException {

@@ -80,6 +80,9 @@ import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.PackageSearch;
 import io.intarsia.library.search.PackageVisitor;
 import io.intarsia.library.search.PathPattern;
+import io.intarsia.library.search.PathRanking;
+import io.intarsia.library.search.PathSearch;
+import io.intarsia.library.search.RankedPaths;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.SearchVisitor;
 import io.intarsia.library.search.TextIndexed;
@@ -385,6 +388,17 @@ final class LocalLibrary implements Library {
   @Override
   public void search(SearchQuery query, SearchVisitor visitor) throws IOException {
     workspaces.run(workspace -> new FileSearch(workspace, query, visitor).run());
+  }
+
+  @Override
+  public RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most)
+      throws IOException {
+    return workspaces.call(workspace -> new PathSearch(workspace, query, ranking, most).run());
+  }
+
+  @Override
+  public List<ImageReference> searchVersions(String sha256) throws IOException {
+    return workspaces.call(workspace -> VersionFinder.withSha256(workspace, sha256));
   }
 
   @Override

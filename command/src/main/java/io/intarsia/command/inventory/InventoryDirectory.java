@@ -63,7 +63,8 @@ final class InventoryDirectory implements AutoCloseable {
       deleted.addAll(
           delete(
               table.parts(path),
-              name -> WholeFile.isUnfinished(name) || (!parts.contains(name) && Part.isName(name))));
+              name ->
+                  WholeFile.isUnfinished(name) || (!parts.contains(name) && Part.isName(name))));
     }
     return (int) deleted.stream().filter(Part::isName).count();
   }

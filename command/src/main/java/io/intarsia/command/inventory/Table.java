@@ -8,8 +8,7 @@ import java.util.Locale;
 /** The tables of an inventory. A change of their columns needs a new {@link Part#FORMAT}. */
 enum Table {
   VERSIONS("is_default id created virtual_bytes system release architecture hostname"),
-  PACKAGES(
-      "manager name package_version architecture source source_version section licence path"),
+  PACKAGES("manager name package_version architecture source source_version section licence path"),
   FILES("partition path type mode uid gid size mtime sha256 target path_bytes target_bytes");
 
   private final String columns;

@@ -90,13 +90,17 @@ public final class FileSearch {
   /** The versions that a query for words is about whose text was not all read yet. */
   public static List<ImageReference> withUnreadText(Workspace workspace, SearchQuery query)
       throws IOException {
+    return withUnreadText(
+        workspace, new SearchedVersions(workspace, query.image(), query.allVersions()).meant());
+  }
+
+  static List<ImageReference> withUnreadText(
+      Workspace workspace, List<VersionFinder.Found> versions) throws IOException {
     Set<Fingerprint> read = TextIndex.installed().versions(workspace.store()).whole();
-    return new SearchedVersions(workspace, query.image(), query.allVersions())
-        .meant().stream()
-            .filter(each -> !read.contains(Fingerprint.read(each.version().manifest(), 0)))
-            .map(
-                each -> new ImageReference(each.image().name(), (int) each.version().id().number()))
-            .toList();
+    return versions.stream()
+        .filter(each -> !read.contains(Fingerprint.read(each.version().manifest(), 0)))
+        .map(each -> new ImageReference(each.image().name(), (int) each.version().id().number()))
+        .toList();
   }
 
   private FingerprintSet contents(String text) throws IOException {

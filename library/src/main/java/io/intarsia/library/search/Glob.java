@@ -9,14 +9,14 @@ import java.util.Locale;
  * [!a-z]} sets, a backslash before what is meant as it is. A star also matches slashes. Time is
  * bounded by the product of both lengths.
  */
-final class Glob {
+public final class Glob {
   private final byte[] pattern;
   private final boolean ignoreCase;
 
   /**
    * @param ignoreCase whether letters also match those of the other case, as far as names are UTF-8
    */
-  Glob(byte[] pattern, boolean ignoreCase) {
+  public Glob(byte[] pattern, boolean ignoreCase) {
     this.pattern = ignoreCase ? folded(pattern) : pattern;
     this.ignoreCase = ignoreCase;
   }
@@ -78,7 +78,8 @@ final class Glob {
     return b != '*' && b != '?' && b != '[' && b != ']' && b != '\\';
   }
 
-  boolean matches(byte[] name) {
+  /** Whether all of a name or path matches. */
+  public boolean matches(byte[] name) {
     byte[] text = ignoreCase ? folded(name) : name;
     int p = 0;
     int t = 0;

@@ -160,6 +160,14 @@ public final class VersionFinder {
     return version(workspace, catalog, reference);
   }
 
+  /** The versions with that id, or with a disk or image file of that SHA-256, oldest first. */
+  public static List<ImageReference> withSha256(Workspace workspace, String sha256)
+      throws IOException {
+    return workspace.read(catalog -> VersionIds.find(workspace, catalog, sha256)).stream()
+        .map(each -> new ImageReference(each.image().name(), (int) each.version().id().number()))
+        .toList();
+  }
+
   private static boolean isId(ImageRights rights, Catalog catalog, ImageReference reference)
       throws IOException {
     if (!VersionIds.mayBeId(reference)) {

@@ -6,6 +6,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
@@ -13,19 +14,21 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds versions by the beginning of their id or of the SHA-256 of a disk. An id from before a
- * {@code reindex} is still one of its version. The SHA-256 of a disk is known once it was asked
- * for.
+ * Finds versions by the beginning of their id or of the SHA-256 of a disk or image file. An id from
+ * before a {@code reindex} is still one of its version. The SHA-256 of a disk is known once it was
+ * asked for.
  */
 final class VersionIds {
   private static final Pattern DIGITS = Pattern.compile("[0-9a-fA-F]{8,64}");
@@ -130,21 +133,30 @@ final class VersionIds {
 
   private void searchDisks(List<VersionFinder.Found> all) throws IOException {
     for (VersionFinder.Found version : all) {
-      for (Fingerprint disk : disks(version.version())) {
-        byte[] sha256 = catalog.digest(disk.toBytes());
-        if (sha256 != null) {
-          test(sha256, version);
-        }
+      for (Fingerprint sha256 : digests(version.version())) {
+        test(sha256.toBytes(), version);
       }
     }
   }
 
-  private List<Fingerprint> disks(Version version) throws IOException {
+  /** Those that are known of the disks and the image file; a raw file has that of its disk. */
+  private Set<Fingerprint> digests(Version version) throws IOException {
+    Set<Fingerprint> digests = new HashSet<>();
     try {
-      return ImageManifest.get(workspace.objects(), Fingerprint.read(version.manifest(), 0))
-          .disks();
+      ImageManifest image =
+          ImageManifest.get(workspace.objects(), Fingerprint.read(version.manifest(), 0));
+      for (Fingerprint disk : image.disks()) {
+        byte[] sha256 = catalog.digest(disk.toBytes());
+        if (sha256 != null) {
+          digests.add(Fingerprint.ofSha256(sha256));
+        }
+      }
+      if (image.file() != null) {
+        digests.add(FileRecipe.get(workspace.objects(), image.file()).sha256());
+      }
     } catch (StoreException e) {
-      return List.of(); // 'verify' speaks of it
+      return digests; // 'verify' speaks of it
     }
+    return digests;
   }
 }

@@ -42,17 +42,4 @@ final class ImagesPage {
     String value = image.details().labels().get(key);
     return value != null && (equals < 0 || value.equals(label.substring(equals + 1)));
   }
-
-  /** Whether each word is in the name, a label or the description. */
-  static boolean hasWords(ImageSummary image, String words) {
-    StringBuilder text = new StringBuilder(image.name());
-    image
-        .details()
-        .labels()
-        .forEach((key, value) -> text.append('\n').append(key).append('=').append(value));
-    text.append('\n').append(image.details().description());
-    String all = text.toString().toLowerCase(Locale.ROOT);
-    return List.of(words.toLowerCase(Locale.ROOT).strip().split("\\s+")).stream()
-        .allMatch(all::contains);
-  }
 }

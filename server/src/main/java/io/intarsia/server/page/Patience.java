@@ -5,8 +5,12 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,11 +19,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work for a page that may take long. The page waits a second for it. If that is too short, the
+ * Work for a page that may take long. The page waits a short time for it. If that is too short, the
  * work goes on, and the next request gets its result.
  */
 final class Patience {
-  private static final long SECOND_MILLIS = 1000;
   private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
   private static final int MOST_OF_ONE_USER = 4;
   private static final Map<Key, Work> UNDER_WAY = new LinkedHashMap<>();
@@ -29,36 +32,73 @@ final class Patience {
   /** Whose work it is, and what. */
   record Key(Path store, Principal user, Object what) {}
 
-  private record Work(CompletableFuture<Object> result, long begun) {
+  private record Work(List<CompletableFuture<Object>> results, long begun) {
+    boolean isDone() {
+      return results.stream().allMatch(CompletableFuture::isDone);
+    }
+
     boolean isOld() {
-      return result.isDone() && System.nanoTime() - begun > KEPT_NANOS;
+      return isDone() && System.nanoTime() - begun > KEPT_NANOS;
     }
   }
 
   /**
-   * Does the work, or asks for its result.
+   * Does the work, or asks for its result; waits a second.
    *
    * @param what names it, among all work of the user
    * @return null if it takes longer
    */
   static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
       throws IOException {
-    Object done = await(new Key(visit.library().directory(), visit.user(), what), work);
-    if (done == null) {
-      visit.response().getHeaders().put("Refresh", "2");
-    }
-    return type.cast(done);
+    return awaitEach(visit, type, what, List.of(work), secondFromNow()).getFirst().orElse(null);
   }
 
-  /** The same without a page. */
+  /**
+   * Does several pieces of work side by side, or asks for their results. A slow piece holds back no
+   * other, and those that are done are not done again while it goes on.
+   *
+   * @param endNanos how long to wait, as {@link System#nanoTime} counts
+   * @return one for each piece; empty if it takes longer
+   */
+  static <T> List<Optional<T>> awaitEach(
+      Visit visit, Class<T> type, Object what, List<Callable<T>> pieces, long endNanos)
+      throws IOException {
+    List<Optional<Object>> done =
+        awaitEach(new Key(visit.library().directory(), visit.user(), what), pieces, endNanos);
+    if (done.contains(Optional.empty())) {
+      visit.response().getHeaders().put("Refresh", "2");
+    }
+    return done.stream().map(each -> each.map(type::cast)).toList();
+  }
+
+  /** One piece, without a page. */
   static @Nullable Object await(Key key, Callable<?> work) throws IOException {
-    CompletableFuture<Object> result = begin(key, work);
-    try {
-      Object done = result.get(SECOND_MILLIS, TimeUnit.MILLISECONDS);
+    return awaitEach(key, List.of(work), secondFromNow()).getFirst().orElse(null);
+  }
+
+  /** Several pieces, without a page. */
+  static List<Optional<Object>> awaitEach(
+      Key key, List<? extends Callable<?>> pieces, long endNanos) throws IOException {
+    List<Optional<Object>> done = new ArrayList<>();
+    for (CompletableFuture<Object> result : begin(key, pieces).results()) {
+      done.add(result(key, result, endNanos));
+    }
+    if (!done.contains(Optional.empty())) {
       forget(key);
-      return done;
+    }
+    return done;
+  }
+
+  private static long secondFromNow() {
+    return System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+  }
+
+  private static Optional<Object> result(Key key, CompletableFuture<Object> result, long endNanos)
+      throws IOException {
+    try {
+      return Optional.ofNullable(result.get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
-      return null;
+      return Optional.empty();
     } catch (ExecutionException e) {
       forget(key);
       if (e.getCause() instanceof IOException failure) {
@@ -71,26 +111,41 @@ final class Patience {
     }
   }
 
-  private static synchronized CompletableFuture<Object> begin(Key key, Callable<?> work)
+  private static synchronized Work begin(Key key, List<? extends Callable<?>> pieces)
       throws RefusedException {
     UNDER_WAY.values().removeIf(Work::isOld);
-    Work known = UNDER_WAY.get(key);
-    if (known != null) {
-      return known.result();
+    Work work = UNDER_WAY.get(key);
+    if (work == null) {
+      makeRoom(key.user());
+      work = new Work(pieces.stream().map(Patience::start).toList(), System.nanoTime());
+      UNDER_WAY.put(key, work);
     }
-    long others =
-        UNDER_WAY.keySet().stream().filter(other -> other.user().equals(key.user())).count();
-    if (others >= MOST_OF_ONE_USER) {
-      throw new RefusedException(
-          new Failure(Failure.Kind.BUSY, "the server still works on what you asked before: wait"));
+    return work;
+  }
+
+  /** A result that was never fetched gives way to new work. */
+  private static void makeRoom(Principal user) throws RefusedException {
+    List<Key> own = UNDER_WAY.keySet().stream().filter(key -> key.user().equals(user)).toList();
+    if (own.size() < MOST_OF_ONE_USER) {
+      return;
     }
+    for (Key key : own) {
+      if (Objects.requireNonNull(UNDER_WAY.get(key)).isDone()) {
+        UNDER_WAY.remove(key);
+        return;
+      }
+    }
+    throw new RefusedException(
+        new Failure(Failure.Kind.BUSY, "the server still works on what you asked before: wait"));
+  }
+
+  private static CompletableFuture<Object> start(Callable<?> piece) {
     CompletableFuture<Object> result = new CompletableFuture<>();
-    UNDER_WAY.put(key, new Work(result, System.nanoTime()));
     Thread.ofVirtual()
         .name("page")
         .start(() -> {
           try {
-            result.complete(work.call());
+            result.complete(piece.call());
           } catch (Exception | Error e) {
             result.completeExceptionally(e);
           }

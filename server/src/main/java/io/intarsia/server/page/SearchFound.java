@@ -1,29 +1,68 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.search.SearchHit;
-import io.intarsia.packages.InstalledPackage;
+import io.intarsia.server.search.Answer;
+import io.intarsia.server.search.Kind;
+import io.intarsia.server.search.SearchText;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a search in all images found.
+ * What the page shows of one kind of hits.
  *
- * @param files for a search for files or words
- * @param packages for a search for packages
- * @param isWhole whether that is all
- * @param problem why the search was not possible, or ""
+ * @param answer null while the search goes on
+ * @param part the hits on this page
  */
 public record SearchFound(
-    List<SearchHit> files, List<PackageHit> packages, boolean isWhole, String problem) {
+    SearchText text, Kind kind, @Nullable Answer answer, Part<? extends Answer.Hit> part) {
 
-  /** A package in a version. */
-  public record PackageHit(ImageReference version, InstalledPackage each) {}
+  /** The hits on this page, which are all of the type. */
+  public <T extends Answer.Hit> List<T> hits(Class<T> type) {
+    return part.items().stream().map(type::cast).toList();
+  }
+
+  /** How many hits there are on all pages. */
+  public int total() {
+    return answer == null ? 0 : answer.total();
+  }
+
+  /** Whether the search is over and has found nothing. */
+  public boolean isNothing() {
+    return answer != null && answer.isSearched() && answer.total() == 0;
+  }
+
+  /** The page with all hits of this kind. */
+  public Address all() {
+    return address(text, kind);
+  }
+
+  /** The page with all hits of a kind. */
+  public static Address address(SearchText text, Kind kind) {
+    return Address.of("search").with("q", text.typed()).with("in", kind.key());
+  }
 
   /** The page of a file. */
   public static Address address(SearchHit hit) {
     return Address.of("images", hit.image(), hit.version(), "files")
         .path(NameBytes.decode(hit.file().path()))
         .with("part", hit.partition());
+  }
+
+  /** Says that a hit is in other versions too. A SHA-256 is looked for in all versions. */
+  public String others(int versions) {
+    String unit = kind == Kind.FILES && text.sha256() != null ? "version" : "image";
+    return Shown.count(versions - 1) + " more " + unit + (versions == 2 ? "" : "s");
+  }
+
+  /** Names the kinds of which nothing was found, in a sentence; "" if there are none. */
+  public static String nothing(List<SearchFound> all) {
+    List<String> kinds =
+        all.stream().filter(SearchFound::isNothing).map(each -> each.kind.one()).toList();
+    if (kinds.isEmpty()) {
+      return "";
+    }
+    String before = String.join(", no ", kinds.subList(0, kinds.size() - 1));
+    return "No " + (before.isEmpty() ? "" : before + " and no ") + kinds.getLast() + " was found.";
   }
 }

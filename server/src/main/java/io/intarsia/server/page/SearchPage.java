@@ -1,103 +1,77 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.reference.NameBytes;
-import io.intarsia.library.search.FileConditions;
-import io.intarsia.library.search.PackageCondition;
-import io.intarsia.library.search.PackageQuery;
-import io.intarsia.library.search.SearchHit;
-import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.server.search.Answer;
+import io.intarsia.server.search.Kind;
+import io.intarsia.server.search.Search;
+import io.intarsia.server.search.SearchText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The search in all images: for images at once, for files, packages and words as far as it gets.
- */
+/** The search in all images: the best hits of each kind, or all hits of one kind. */
 final class SearchPage {
-  private static final int MOST = 200;
-  private static final int MOST_IMAGES = 100;
+  private static final int BEST = 5;
+  private static final int MOST_ON_A_PAGE = 100;
+  private static final int MOST = 10_000;
+
+  /** Leaves time to send the page within half a second. */
+  private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
 
   private SearchPage() {}
 
-  /** Ends a search that has found enough. */
-  private static final class EnoughException extends IOException {
-    private static final long serialVersionUID = 1L;
-  }
-
   static void show(Visit visit) throws IOException {
-    String words = visit.value("q");
-    String in = visit.value("in").isEmpty() ? "images" : visit.value("in");
+    SearchText text = new SearchText(visit.value("q"));
+    Kind only = only(visit);
+    String row = only == null ? "" : Objects.requireNonNullElse(visit.query("of"), "");
     Map<String, Object> values = new HashMap<>();
-    values.put("words", words);
-    values.put("in", in);
-    values.put(
-        "images",
-        Part.of(
-            visit,
-            visit.library().list().stream()
-                .filter(image -> !words.isEmpty() && ImagesPage.hasWords(image, words))
-                .toList(),
-            MOST_IMAGES));
+    values.put("text", text);
+    values.put("only", only);
+    values.put("row", row);
     values.put(
         "found",
-        in.equals("images") || words.isEmpty()
-            ? new SearchFound(List.of(), List.of(), true, "")
-            : Patience.await(
-                visit,
-                SearchFound.class,
-                "search " + in + " " + words,
-                () -> find(visit, in, words)));
-    visit.show(words.isEmpty() ? "Search" : "Search for " + words, "search.jte", values);
+        text.typed().isEmpty() || text.isTooLong() ? List.of() : find(visit, text, only, row));
+    visit.show(
+        text.typed().isEmpty() ? "Search" : "Search for " + text.typed(), "search.jte", values);
   }
 
-  private static SearchFound find(Visit visit, String in, String words) throws IOException {
-    List<SearchHit> files = new ArrayList<>();
-    List<SearchFound.PackageHit> packages = new ArrayList<>();
-    try {
-      if (in.equals("packages")) {
-        boolean isPart = words.matches("[^*?\\[\\]<>=!:]+");
-        PackageCondition wanted = PackageCondition.parse(isPart ? "*" + words + "*" : words);
-        visit
-            .library()
-            .searchPackages(
-                new PackageQuery(List.of(wanted), null, false),
-                (version, each) -> {
-                  packages.add(new SearchFound.PackageHit(version, each));
-                  requireRoom(packages);
-                });
-      } else {
-        visit
-            .library()
-            .search(
-                query(in, words),
-                hit -> {
-                  files.add(hit);
-                  requireRoom(files);
-                });
-      }
-    } catch (EnoughException e) {
-      return new SearchFound(files, packages, false, "");
-    } catch (LibraryException e) {
-      return new SearchFound(files, packages, true, String.valueOf(e.getMessage()));
-    }
-    return new SearchFound(files, packages, true, "");
+  /** Addresses of later pages of images need not name their kind. */
+  private static @Nullable Kind only(Visit visit) throws IOException {
+    Kind named = Kind.of(visit.value("in"));
+    return named == null && visit.query("from") != null ? Kind.IMAGES : named;
   }
 
-  private static void requireRoom(List<?> found) throws EnoughException {
-    if (found.size() >= MOST) {
-      throw new EnoughException();
+  private static List<SearchFound> find(
+      Visit visit, SearchText text, @Nullable Kind only, String row) throws IOException {
+    long endNanos = System.nanoTime() + WAIT_NANOS;
+    List<ImageSummary> images = visit.library().list();
+    Search search = new Search(visit.library(), images, text, row, only == null ? BEST : MOST);
+    List<Kind> kinds = only == null ? text.kinds() : List.of(only);
+    List<Kind> slow = kinds.stream().filter(kind -> kind != Kind.IMAGES).toList();
+    // with the readable images in the key, no answer outlasts the right to read it
+    Object key = List.of(text, kinds, row, search.most(), ids(images));
+    List<Callable<Answer>> pieces =
+        slow.stream().<Callable<Answer>>map(kind -> () -> search.find(kind)).toList();
+    Answer named = kinds.contains(Kind.IMAGES) ? search.find(Kind.IMAGES) : null;
+    List<Optional<Answer>> answers =
+        slow.isEmpty() ? List.of() : Patience.awaitEach(visit, Answer.class, key, pieces, endNanos);
+    List<SearchFound> found = new ArrayList<>();
+    for (Kind kind : kinds) {
+      Answer answer = kind == Kind.IMAGES ? named : answers.get(slow.indexOf(kind)).orElse(null);
+      List<? extends Answer.Hit> hits = answer == null ? List.of() : answer.best();
+      found.add(new SearchFound(text, kind, answer, Part.of(visit, hits, MOST_ON_A_PAGE)));
     }
+    return found;
   }
 
-  private static SearchQuery query(String in, String words) {
-    if (in.equals("words")) {
-      return new SearchQuery(null, null, null, false, false, FileConditions.NONE, words);
-    }
-    boolean isPart = words.matches("[^*?\\[\\]]+");
-    String glob = isPart && !words.startsWith("/") ? "*" + words + "*" : words;
-    return new SearchQuery(NameBytes.encode(glob), null, null, false, true);
+  private static List<Long> ids(List<ImageSummary> images) {
+    return images.stream().map(ImageSummary::id).toList();
   }
 }

@@ -167,6 +167,8 @@ class HostileImageTest {
             "/?label=%3Cscript%3E",
             "/search?q=%22%3E%3Cscript%3E",
             "/search?q=%3C&in=files",
+            "/search?q=*",
+            "/search?q=*&in=files",
             "/images/odd",
             "/images/odd/settings",
             "/images/odd/access",

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class PatienceTest {
@@ -29,6 +34,23 @@ class PatienceTest {
     assertThat(Patience.await(key("bert", "search"), () -> "other")).isEqualTo("other");
     assertThat(Patience.await(key("anna", "search"), () -> "again")).isEqualTo("found");
     assertThat(Patience.await(key("anna", "search"), () -> "again")).isEqualTo("again");
+  }
+
+  @Test
+  void aSlowPieceHoldsBackNoOtherAndNoneIsDoneTwice() throws Exception {
+    CountDownLatch end = new CountDownLatch(1);
+    AtomicInteger runs = new AtomicInteger();
+    List<Callable<Object>> pieces =
+        List.of(() -> end.await(1, TimeUnit.HOURS), runs::incrementAndGet);
+    List<Optional<Object>> done;
+    do {
+      done = Patience.awaitEach(key("carl", "kinds"), pieces, System.nanoTime() + 1_000_000);
+    } while (done.getLast().isEmpty());
+    assertThat(done.getFirst()).isEmpty();
+    end.countDown();
+    long later = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
+    assertThat(Patience.awaitEach(key("carl", "kinds"), pieces, later))
+        .containsExactly(Optional.of(true), Optional.of(1));
   }
 
   @Test

@@ -1,0 +1,11 @@
+package io.intarsia.library.search;
+
+/** Says how well a path answers a search. */
+@FunctionalInterface
+public interface PathRanking {
+  /** The rank of a path that is no answer at all. */
+  int NONE = -1;
+
+  /** From 0 for the best, or {@link #NONE}. */
+  int rank(byte[] path);
+}

@@ -1,0 +1,116 @@
+package io.intarsia.library.search;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.index.FileIndex;
+import io.intarsia.library.index.IndexFiles;
+import io.intarsia.library.index.IndexedVersion;
+import io.intarsia.library.view.FileLister;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.chunk.FingerprintSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the paths that a query means, and keeps the best of them. */
+public final class PathSearch {
+  private static final Comparator<Candidate> BEST_FIRST =
+      Comparator.comparingInt(Candidate::rank)
+          .thenComparingInt(each -> -each.versions)
+          .thenComparingInt(each -> each.path.length)
+          .thenComparing(Candidate::path, Arrays::compareUnsigned);
+
+  private final Workspace workspace;
+  private final SearchQuery query;
+  private final PathRanking ranking;
+  private final int most;
+  private final List<Root> roots = new ArrayList<>();
+  private final TreeSet<Candidate> best = new TreeSet<>(BEST_FIRST);
+  private int total;
+
+  private record Root(VersionFinder.Found version, String partition) {}
+
+  private record Candidate(int rank, int versions, byte[] path, int root, int entry) {}
+
+  /**
+   * @param most how many paths to keep
+   */
+  public PathSearch(Workspace workspace, SearchQuery query, PathRanking ranking, int most) {
+    this.workspace = workspace;
+    this.query = query;
+    this.ranking = ranking;
+    this.most = most;
+  }
+
+  /** Searches, once. */
+  public RankedPaths run() throws IOException {
+    if (query.conditions().owner() != null) {
+      throw new LibraryException("paths are not ranked by their owner: leave the owner out");
+    }
+    SearchedVersions versions = new SearchedVersions(workspace, query.image(), query.allVersions());
+    List<VersionFinder.Found> meant = versions.meant();
+    FingerprintSet contents = null;
+    int unread = 0;
+    if (query.text() != null) {
+      contents = TextIndex.installed().find(workspace.store(), query.text());
+      if (contents == null) {
+        return new RankedPaths(List.of(), 0, meant.size(), meant.size());
+      }
+      unread = FileSearch.withUnreadText(workspace, meant).size();
+    }
+    FileIndex index = IndexFiles.of(workspace, versions.all());
+    walk(index, meant, contents);
+    return new RankedPaths(described(index), total, meant.size(), unread);
+  }
+
+  private void walk(
+      FileIndex index, List<VersionFinder.Found> versions, @Nullable FingerprintSet contents) {
+    Glob glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
+    Matches matches = new Matches(index, new Matches.Condition(query, glob, contents, -1));
+    JointWalk walk = new JointWalk(index, matches, glob);
+    for (int i = 0; i < versions.size(); i++) {
+      VersionFinder.Found found = versions.get(i);
+      IndexedVersion version = index.version(Fingerprint.read(found.version().manifest(), 0));
+      if (version != null) {
+        for (IndexedVersion.Root root : version.roots()) {
+          walk.addRoot(i, roots.size(), root.directory());
+          roots.add(new Root(found, root.partition()));
+        }
+      }
+    }
+    walk.run(this::consider);
+  }
+
+  private void consider(byte[] path, JointWalk.Holders holders) {
+    int rank = ranking.rank(path);
+    if (rank != PathRanking.NONE) {
+      total++;
+      best.add(
+          new Candidate(rank, holders.count(), path, holders.firstRoot(), holders.firstEntry()));
+      if (best.size() > most) {
+        best.pollLast();
+      }
+    }
+  }
+
+  private List<RankedPaths.Found> described(FileIndex index) throws IOException {
+    FileLister lister = new FileLister(workspace.objects());
+    List<RankedPaths.Found> found = new ArrayList<>();
+    for (Candidate each : best) {
+      Root root = roots.get(each.root);
+      SearchHit hit =
+          new SearchHit(
+              root.version.image().name(),
+              (int) root.version.version().id().number(),
+              root.partition,
+              lister.describe(each.path, index.entry(each.entry)));
+      found.add(new RankedPaths.Found(hit, each.versions));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,45 @@
+package io.intarsia.server.search;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What a search finds. */
+public enum Kind {
+  VERSIONS("Versions", "version"),
+  IMAGES("Images", "image"),
+  PACKAGES("Packages", "package"),
+  FILES("Files", "file"),
+  WORDS("Words in files", "file with these words");
+
+  private final String title;
+  private final String one;
+
+  Kind(String title, String one) {
+    this.title = title;
+    this.one = one;
+  }
+
+  /** The kind with that key, or null. */
+  public static @Nullable Kind of(String key) {
+    for (Kind kind : values()) {
+      if (kind.key().equals(key)) {
+        return kind;
+      }
+    }
+    return null;
+  }
+
+  /** Its name in addresses. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public String title() {
+    return title;
+  }
+
+  /** What one hit is. */
+  public String one() {
+    return one;
+  }
+}

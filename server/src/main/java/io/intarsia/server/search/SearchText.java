@@ -1,0 +1,94 @@
+package io.intarsia.server.search;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** What was typed into the search field, without space around it. */
+public record SearchText(String typed) {
+  /** The rank of a name that does not contain the text. */
+  static final int ELSEWHERE = 3;
+
+  private static final int MOST_CHARACTERS = 1000;
+
+  /** Alone, behind {@code sha256:} or in a line of {@code sha256sum}, but not in a path. */
+  private static final Pattern SHA256 =
+      Pattern.compile("(?:^\\\\?|[\\s:=\"'])(\\p{XDigit}{64})(?=$|[\\s\"',])");
+
+  private static final Pattern BEGUN_SHA256 = Pattern.compile("(?i)sha-?256:\\s*\\p{XDigit}*");
+  private static final Pattern OPEN_SET = Pattern.compile("\\[[^\\]]+$");
+
+  /** The SHA-256 in the text, in small letters, or null. */
+  public @Nullable String sha256() {
+    Matcher found = SHA256.matcher(typed);
+    return found.find() ? found.group(1).toLowerCase(Locale.ROOT) : null;
+  }
+
+  /** The kinds that the text may mean, the likeliest first. */
+  public List<Kind> kinds() {
+    if (isTooLong()) {
+      return List.of();
+    }
+    if (sha256() != null) {
+      return List.of(Kind.VERSIONS, Kind.FILES, Kind.IMAGES, Kind.WORDS);
+    }
+    if (typed.matches("[^\\s<>=/]+\\s*[<>]+=?\\s*v?\\d.*")) {
+      return List.of(Kind.PACKAGES);
+    }
+    return typed.startsWith("/")
+        ? List.of(Kind.FILES, Kind.IMAGES, Kind.WORDS)
+        : List.of(Kind.IMAGES, Kind.PACKAGES, Kind.FILES, Kind.WORDS);
+  }
+
+  /** Whether it is not searched for. */
+  public boolean isTooLong() {
+    return typed.length() > MOST_CHARACTERS;
+  }
+
+  /** What seems to be mistyped, or "". */
+  public String hint() {
+    if (isTooLong()) {
+      return "This text is too long to search for: use at most 1,000 characters.";
+    }
+    if (sha256() == null && BEGUN_SHA256.matcher(typed).matches()) {
+      return "A SHA-256 has 64 hexadecimal digits: paste all of them.";
+    }
+    return OPEN_SET.matcher(typed).find()
+        ? "This [ has no ], so it counts as a letter. A pattern looks like lib[cm].so*."
+        : "";
+  }
+
+  /** Whether the text has wildcards. */
+  boolean isPattern() {
+    return isPattern(typed);
+  }
+
+  static boolean isPattern(String text) {
+    int set = text.indexOf('[');
+    return text.contains("*") || text.contains("?") || (set >= 0 && text.indexOf(']', set) > 0);
+  }
+
+  /** The words, in small letters; one at least. */
+  static List<String> words(String text) {
+    return List.of(small(text).strip().split("\\s+"));
+  }
+
+  /** A pattern that matches only this text. */
+  static String literal(String text) {
+    return text.replaceAll("[*?\\[\\]\\\\]", "\\\\$0");
+  }
+
+  static String small(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+
+  /** 0 if a name is the text, 1 if it begins so, 2 if it contains it, else {@link #ELSEWHERE}. */
+  static int rank(String name, String text) {
+    if (name.startsWith(text)) {
+      return name.length() == text.length() ? 0 : 1;
+    }
+    return name.contains(text) ? 2 : ELSEWHERE;
+  }
+}

@@ -1,0 +1,142 @@
+package io.intarsia.server.search;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.search.PackageCondition;
+import io.intarsia.library.search.PackageQuery;
+import io.intarsia.packages.InstalledPackage;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The packages that a text means, in default versions: by name or source, and by version. */
+final class WantedPackages {
+  private static final Pattern NAME_AND_VERSION =
+      Pattern.compile("([^\\s<>=]+)(?:\\s+|@)(v?\\d[^\\s<>=]*)");
+
+  private final PackageCondition named;
+  private final List<String> words;
+  private final TypedVersion version;
+
+  /** One version of a package, and the images that have it. */
+  private static final class Row {
+    private final InstalledPackage each;
+    private final int rank;
+    private final List<ImageReference> images = new ArrayList<>();
+
+    Row(InstalledPackage each, int rank) {
+      this.each = each;
+      this.rank = rank;
+    }
+
+    /** An image may have a package for two processors, or in two places. */
+    void add(ImageReference image) {
+      if (images.isEmpty() || !images.getLast().equals(image)) {
+        images.add(image);
+      }
+    }
+  }
+
+  /**
+   * Before a relation stands a whole name; else a part of it is enough.
+   *
+   * @throws LibraryException if a relation lacks its name or version
+   */
+  WantedPackages(SearchText text) throws LibraryException {
+    Matcher both = NAME_AND_VERSION.matcher(text.typed());
+    PackageCondition said =
+        PackageCondition.parse(
+            both.matches() ? both.group(1) + "=" + both.group(2) : strict(text.typed()));
+    boolean isPattern = SearchText.isPattern(said.name());
+    boolean isPart = !isPattern && (both.matches() || said.bounds().isEmpty());
+    this.words = isPattern ? List.of() : SearchText.words(said.name());
+    String name = isPart ? "*" + SearchText.literal(words.getFirst()) + "*" : said.name();
+    this.named = new PackageCondition(said.manager(), inAnyCase(name), List.of());
+    this.version = new TypedVersion(said.bounds());
+  }
+
+  /** Turns {@code a >= 3 << 4} into {@code a>=3,<4}. */
+  private static String strict(String typed) {
+    return typed
+        .replaceAll("([<>])\\1", "$1")
+        .replaceAll("\\s*([<>=,])\\s*", "$1")
+        .replaceAll("(?<=[<>=])([^<>=!,\\s]++)\\s*(?=[<>=!])", "$1,");
+  }
+
+  private static String inAnyCase(String glob) {
+    return glob.contains("[") || glob.contains("\\")
+        ? glob
+        : Pattern.compile("[a-zA-Z]")
+            .matcher(glob)
+            .replaceAll(letter -> {
+              char small = Character.toLowerCase(letter.group().charAt(0));
+              return "[" + small + Character.toUpperCase(small) + "]";
+            });
+  }
+
+  static String key(InstalledPackage each) {
+    return each.manager() + ":" + each.name() + "=" + each.version();
+  }
+
+  /** Each version of a package once. */
+  Answer find(Library library, int most) throws IOException {
+    return Answer.of(
+        rows(library).values().stream()
+            .sorted(
+                Comparator.<Row>comparingInt(row -> row.rank)
+                    .thenComparingInt(row -> -row.images.size())
+                    .thenComparing(row -> row.each.name())
+                    .thenComparing(row -> key(row.each)))
+            .map(row -> new Answer.PackageHit(row.each, row.images.getFirst(), row.images.size()))
+            .toList(),
+        most);
+  }
+
+  /** The package with that key, once for each image that has it. */
+  Answer findEach(Library library, String key, int most) throws IOException {
+    Row row = rows(library).get(key);
+    return Answer.of(
+        row == null
+            ? List.of()
+            : row.images.stream().map(image -> new Answer.PackageHit(row.each, image, 1)).toList(),
+        most);
+  }
+
+  private Map<String, Row> rows(Library library) throws IOException {
+    Map<String, Row> rows = new HashMap<>();
+    // the index hands out one object for a package, however many images have it
+    IdentityHashMap<InstalledPackage, Optional<Row>> seen = new IdentityHashMap<>();
+    library.searchPackages(
+        new PackageQuery(List.of(named), null, false),
+        (image, each) ->
+            seen.computeIfAbsent(each, _ -> row(rows, each)).ifPresent(row -> row.add(image)));
+    return rows;
+  }
+
+  private Optional<Row> row(Map<String, Row> rows, InstalledPackage each) {
+    String name = SearchText.small(each.name());
+    int rank = words.stream().mapToInt(word -> SearchText.rank(name, word)).sum();
+    String sourceVersion = Objects.requireNonNullElse(each.sourceVersion(), each.version());
+    boolean isMeant =
+        isMeant(each.manager(), each.name(), each.version())
+            || (each.source() != null && isMeant(each.manager(), each.source(), sourceVersion));
+    return isMeant
+        ? Optional.of(rows.computeIfAbsent(key(each), _ -> new Row(each, rank)))
+        : Optional.empty();
+  }
+
+  private boolean isMeant(String manager, String name, String installed) {
+    return named.matches(new InstalledPackage(manager, name, installed))
+        && words.stream().allMatch(SearchText.small(name)::contains)
+        && version.matches(manager, installed);
+  }
+}

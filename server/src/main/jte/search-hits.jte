@@ -1,0 +1,48 @@
+@import io.intarsia.formats.filesystem.FileType
+@import io.intarsia.library.reference.NameBytes
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.SearchFound
+@import io.intarsia.server.page.Shown
+@import io.intarsia.server.search.Answer
+@import io.intarsia.server.search.Kind
+@param SearchFound found
+@if(found.kind() == Kind.IMAGES)
+@template.imagetable(images = found.hits(Answer.ImageHit.class).stream().map(Answer.ImageHit::image).toList())
+@elseif(found.kind() == Kind.VERSIONS)
+<table class="cards">
+<thead><tr><th scope="col">Its id, a disk or its image file has this SHA-256</th></tr></thead>
+<tbody>
+@for(Answer.VersionHit hit : found.hits(Answer.VersionHit.class))
+<tr><th scope="row" class="name"><a href="${Address.version(hit.version().toString()).toString()}">${hit.version().toString()}</a></th></tr>
+@endfor
+</tbody>
+</table>
+@elseif(found.kind() == Kind.PACKAGES)
+<table class="cards">
+<thead><tr><th scope="col">Package</th><th scope="col">Image</th><th scope="col">Version</th><th scope="col">Manager</th></tr></thead>
+<tbody>
+@for(Answer.PackageHit hit : found.hits(Answer.PackageHit.class))
+<tr>
+<th scope="row" class="name">${Shown.name(hit.each().name())}@if(hit.each().source() != null && !hit.each().source().equals(hit.each().name())) <span class="muted">from ${Shown.name(hit.each().source())}</span>@endif</th>
+<td class="name wide" data-label="in"><a href="${Address.version(hit.first().toString()).toString()}">${hit.first().toString()}</a>@if(hit.versions() > 1) and <a class="nowrap" href="${found.all().with("of", hit.key()).toString()}">${found.others(hit.versions())}</a>@endif</td>
+<td class="name">${Shown.name(hit.each().version())}</td>
+<td>${hit.each().manager()}</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@else
+<table class="cards">
+<thead><tr><th scope="col">File</th><th scope="col">Image</th><th scope="col" class="number">Size</th><th scope="col">Changed</th></tr></thead>
+<tbody>
+@for(Answer.FileHit hit : found.hits(Answer.FileHit.class))
+<tr>
+<th scope="row" class="name"><a href="${SearchFound.address(hit.first()).toString()}">${Shown.name(NameBytes.decode(hit.first().file().path()))}@if(hit.first().file().type() == FileType.DIRECTORY)/@endif</a></th>
+<td class="name wide" data-label="in"><a href="${Address.of("images", hit.first().image(), hit.first().version()).toString()}">${hit.first().image()}@${hit.first().version()}</a>@if(hit.versions() > 1) and <a class="nowrap" href="${found.all().with("of", hit.key()).toString()}">${found.others(hit.versions())}</a>@endif</td>
+<td class="number">@if(hit.first().file().type() == FileType.FILE)${Shown.size(hit.first().file().size())}@endif</td>
+<td class="nowrap">${Shown.time(hit.first().file().mtimeSeconds())}</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@endif
