@@ -60,6 +60,8 @@
     <jetty.version>12.1.15</jetty.version>
     <jte.version>3.2.5</jte.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
+    <subethasmtp.version>7.2.2</subethasmtp.version>
     <prometheus.version>1.10.0</prometheus.version>
     <selenium.version>4.53.0</selenium.version>
     <aws.version>2.59.7</aws.version>
@@ -118,6 +120,8 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
+      <dependency><groupId>com.github.davidmoten</groupId><artifactId>subethasmtp</artifactId><version>${subethasmtp.version}</version><exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>

@@ -17,7 +17,7 @@
 <main id="content">
 <h1>This did not work</h1>
 <p class="problem">${failure.message()}</p>
-<p><a href="${Address.of().toString()}">All images</a></p>
+<p><a href="${Address.of("images").toString()}">All images</a></p>
 </main>
 </body>
 </html>

@@ -14,7 +14,7 @@
 @if(!image.damagedVersions().isEmpty()) <span class="badge problem">damaged</span>@endif
 @if(image.details().description() != null)<div class="muted clip">${image.details().description()}</div>@endif
 </th>
-<td class="labels">@for(Map.Entry<String, String> label : image.details().labels().entrySet())<a class="badge" href="${Address.of().with("label", label.getKey() + "=" + label.getValue()).toString()}">${Shown.name(label.getKey())}@if(!label.getValue().isEmpty())=${Shown.name(label.getValue())}@endif</a> @endfor</td>
+<td class="labels">@for(Map.Entry<String, String> label : image.details().labels().entrySet())<a class="badge" href="${Address.of("images").with("label", label.getKey() + "=" + label.getValue()).toString()}">${Shown.name(label.getKey())}@if(!label.getValue().isEmpty())=${Shown.name(label.getValue())}@endif</a> @endfor</td>
 <td data-label="version"><a href="${Address.of("images", image.name(), image.defaultVersion()).toString()}">${image.defaultVersion()}</a></td>
 <td class="number">${Shown.size(image.virtualBytes())}</td>
 <td class="nowrap"><time datetime="${image.created()}">${Shown.time(image.created())}</time></td>

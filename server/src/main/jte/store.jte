@@ -13,25 +13,27 @@
 @param List<Care> care
 @param String key
 @template.layout(frame = frame, content = @`
-@if(!store.damaged().isEmpty())
+@if(!store.damaged().isEmpty() || store.damagedPacks() > 0)
 <div class="problem" role="alert">
-<p>These versions lost something:
-@for(String version : store.damaged())
-<a href="${Address.of("images", version.substring(0, version.indexOf('@')), version.substring(version.indexOf('@') + 1)).toString()}">${version}</a>
-@endfor
-</p>
+@if(store.damaged().isEmpty())
+<p>Damaged packs: ${store.damagedPacks()}. No version has lost data.</p>
+@else
+<p><a href="${Address.of().with("kind", "damage").toString()}">Versions that have lost data</a>: ${store.damaged().size()}.</p>
+@endif
 <p><code>intarsia verify</code> says what, and <code>intarsia repair</code> gets back what can be had.</p>
 </div>
 @endif
 <div class="tiles">
 <div class="panel"><b>${SizeText.of(store.stats().storedBytes())}</b> stored for ${store.stats().images()} images with ${store.stats().versions()} versions</div>
 <div class="panel"><b>${store.savedPercent()} %</b> saved of ${SizeText.of(store.stats().virtualBytes())} of disks</div>
-<div class="panel"><b>${SizeText.of(store.freeBytes())}</b> free of ${SizeText.of(store.diskBytes())}</div>
+@if(store.room() != null)
+<div class="panel"><b>${SizeText.of(store.room().freeBytes())}</b> free of ${SizeText.of(store.room().totalBytes())}</div>
+@endif
 <div class="panel">
-@if(store.full() == null)
-<b>${SizeText.of(store.growth().bytesPerDay())}</b> more each day: room for years
+@if(store.room() == null || store.room().full() == null)
+<b>${SizeText.of(store.growth().bytesPerDay())}</b> more each day${store.room() == null ? "" : ": room for years"}
 @else
-<b>${store.full().toString()}</b> the disk is full if ${SizeText.of(store.growth().bytesPerDay())} more come each day
+<b>${store.room().full().toString()}</b> the disk is full if ${SizeText.of(store.growth().bytesPerDay())} more come each day
 @endif
 </div>
 </div>
@@ -41,9 +43,6 @@
 @template.weeks(growth = store.growth())
 <h2>Largest images</h2>
 @template.bars(bars = store.largest(), label = "What images take in the store")
-@if(!store.isAll())
-<p class="muted">There are many images: not all were looked at.</p>
-@endif
 <h2>Care</h2>
 <table class="cards">
 <thead><tr><th>Work</th><th>Last done</th><th><span class="hidden">Do it now</span></th></tr></thead>
@@ -71,5 +70,5 @@
 <h2>Failed jobs</h2>
 @template.job-table(jobs = failed)
 @endif
-<p><a href="${Address.of("jobs").toString()}">All jobs</a></p>
+<p><a href="${Address.of("jobs").toString()}">All jobs</a> · <a href="${Address.of("findings").toString()}">Findings of scans</a> · <a href="${Address.of("notifications").toString()}">Notifications</a></p>
 `)

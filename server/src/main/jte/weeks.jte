@@ -1,5 +1,5 @@
 @import io.intarsia.bytes.SizeText
-@import io.intarsia.server.page.Growth
+@import io.intarsia.server.attention.Growth
 @param Growth growth
 <svg class="weeks" viewBox="0 0 410 124" width="410" role="img" aria-label="Added in each of the last ${growth.weeks().size()} weeks; in the last one ${SizeText.of(growth.weeks().getLast())}">
 @for(int i = 0; i < growth.weeks().size(); i++)

@@ -11,6 +11,9 @@ import io.intarsia.live.LiveImages;
 import java.awt.image.BufferedImage;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -223,6 +226,12 @@ class JsonDocumentsTest {
           .report(new BackupAttempt("b", new UUID(0, 2) + "", "host", "b", null, "full"));
     }
     run("backups", 1, "backups");
+    try (Socket unheard = new Socket()) {
+      unheard.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      String webhook = "http://127.0.0.1:" + unheard.getLocalPort();
+      run("notify", 1, "notify", "--webhook", webhook, "--test");
+    }
+    run("notify", 0, "notify", "--webhook", "off");
     run("backups --forget", 0, "backups", "--forget", "b");
   }
 

@@ -37,6 +37,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ContentScanner;
+import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.search.FileConditions;
 import io.intarsia.library.search.PackageCondition;
 import io.intarsia.library.search.PackageQuery;
@@ -384,6 +385,10 @@ class OperationRightsTest {
         WRITER,
         "BackupRecords.report(BackupAttempt)",
         user -> user.library.backups().report(attempt));
+    of(
+        STRANGER,
+        "Library.reportScan(String,List)",
+        user -> user.library.reportScan("", List.of(ScanOutcome.of(SECRET, true, List.of()))));
     lists(
         "BackupRecords.list()",
         user -> {

@@ -95,6 +95,7 @@ class BrowserTest {
   @Test
   void theKeyboardLeadsFromAnImageToItsFiles() {
     browser.open("/");
+    browser.follow("Images", "sorted by");
     browser.follow("base", "Versions");
     browser.follow("Files", "etc/");
     browser.follow("etc/", "motd");

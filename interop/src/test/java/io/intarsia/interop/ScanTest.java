@@ -3,6 +3,8 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,6 +54,16 @@ class ScanTest {
     assertThat(scan("grep -l '" + MARK + "'")).hasSize(3).isEqualTo(expected);
     assertThat(cli.run("scan", "disk", "--with", "grep -l rare", "--exit-code", "7").status())
         .isEqualTo(7);
+  }
+
+  @Test
+  void theStoreKeepsWhatWasFound() throws IOException {
+    scan("grep -l rare");
+    try (Library library = Libraries.open(cli.store())) {
+      assertThat(Libraries.findings(library).list())
+          .map(found -> found.image() + " " + found.scanner() + " " + found.count())
+          .containsExactly("disk grep 3");
+    }
   }
 
   @Test

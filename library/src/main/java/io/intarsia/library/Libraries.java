@@ -6,8 +6,11 @@ import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NamesakeChange;
 import io.intarsia.library.live.StoreHosts;
+import io.intarsia.library.overview.Overview;
+import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.scan.StoredFindings;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.StoreCatalog;
 import io.intarsia.library.workspace.Threads;
@@ -182,6 +185,33 @@ public final class Libraries {
    */
   public static StoreHosts hosts(Library library) {
     return ((LocalLibrary) library).hosts();
+  }
+
+  /**
+   * What scans have found.
+   *
+   * @param library was made by this class
+   */
+  public static StoredFindings findings(Library library) {
+    return ((LocalLibrary) library).findings();
+  }
+
+  /**
+   * The images of a library, and their damage.
+   *
+   * @param library was made by this class
+   */
+  public static Overview overview(Library library) throws IOException {
+    return ((LocalLibrary) library).overview();
+  }
+
+  /**
+   * What takes the room of a library's store.
+   *
+   * @param library was made by this class, for an administrator
+   */
+  public static StoreUse use(Library library) throws IOException {
+    return ((LocalLibrary) library).use();
   }
 
   /** Why there is no store to open. */

@@ -37,6 +37,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.RepairResult;
 import io.intarsia.library.scan.ContentScanner;
+import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.scan.ScanResult;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.PackageQuery;
@@ -349,6 +350,14 @@ public interface Library extends AutoCloseable {
       throws IOException {
     throw new UnsupportedOperationException("this library hands its files to no scanner");
   }
+
+  /**
+   * Keeps what a scan has found in default versions, for the start page of a server. Outcomes of
+   * images that the user may not add versions to are left out.
+   *
+   * @param command of the scanner; empty where advisories were compared
+   */
+  default void reportScan(String command, List<ScanOutcome> outcomes) throws IOException {}
 
   /** The tree that holds the version: from its oldest ancestor down. */
   ProvenanceNode provenance(ImageReference image) throws IOException;

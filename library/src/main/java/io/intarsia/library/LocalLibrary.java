@@ -58,6 +58,8 @@ import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.library.overview.Overview;
+import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.patch.PatchVersions;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.progress.Position;
@@ -72,8 +74,10 @@ import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.ContentScanner;
 import io.intarsia.library.scan.ScanContents;
+import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.library.scan.ScanResult;
 import io.intarsia.library.scan.ScanVisitor;
+import io.intarsia.library.scan.StoredFindings;
 import io.intarsia.library.search.FileSearch;
 import io.intarsia.library.search.IndexText;
 import io.intarsia.library.search.PackageQuery;
@@ -152,6 +156,18 @@ final class LocalLibrary implements Library {
 
   StoreHosts hosts() {
     return new StoreHosts(workspaces);
+  }
+
+  StoredFindings findings() {
+    return new StoredFindings(workspaces);
+  }
+
+  Overview overview() throws IOException {
+    return workspaces.call(Overview::of);
+  }
+
+  StoreUse use() throws IOException {
+    return workspaces.call(StoreUse::of);
   }
 
   Principal principal() {
@@ -418,6 +434,11 @@ final class LocalLibrary implements Library {
       workspace.requireWritable();
       return new IndexText(workspace, progress).run(maxBytes);
     });
+  }
+
+  @Override
+  public void reportScan(String command, List<ScanOutcome> outcomes) throws IOException {
+    findings().report(command, outcomes);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.api.ApiHandler;
 import io.intarsia.server.api.ApiServices;
@@ -18,6 +19,8 @@ import io.intarsia.server.job.Jobs;
 import io.intarsia.server.job.Scheduler;
 import io.intarsia.server.monitor.Metrics;
 import io.intarsia.server.monitor.MonitorHandler;
+import io.intarsia.server.notify.Notifications;
+import io.intarsia.server.notify.Notifier;
 import io.intarsia.server.page.LoginPage;
 import io.intarsia.server.page.PageHandler;
 import io.intarsia.server.remote.CallHandler;
@@ -84,6 +87,7 @@ public final class LibraryServer implements AutoCloseable {
   private @Nullable CallHandler calls;
   private @Nullable Jobs jobs;
   private @Nullable Scheduler scheduler;
+  private @Nullable Notifier notifier;
 
   private LibraryServer(@Nullable Path socket) {
     this.socket = socket;
@@ -174,6 +178,9 @@ public final class LibraryServer implements AutoCloseable {
     try {
       server.start();
       settings.schedules().forEach(scheduler::follow);
+      started.notifier =
+          new Notifier(
+              new Notifications(library, new OutwardConnections(System.getenv())), jobs, log);
       if (socket != null) {
         Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
       }
@@ -248,6 +255,9 @@ public final class LibraryServer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
+      if (notifier != null) {
+        notifier.close();
+      }
       if (calls != null) {
         calls.close();
       }

@@ -4,13 +4,16 @@ import io.intarsia.server.live.LivePages;
 import io.intarsia.server.page.ImagePages;
 import io.intarsia.server.page.Page;
 import io.intarsia.server.page.ServerPages;
+import io.intarsia.server.start.StartPages;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** All web pages: what is at which address. */
 final class Pages {
   static final List<Page> ALL =
-      Stream.of(ImagePages.ALL, ServerPages.ALL, LivePages.ALL).flatMap(List::stream).toList();
+      Stream.of(StartPages.ALL, ImagePages.ALL, ServerPages.ALL, LivePages.ALL)
+          .flatMap(List::stream)
+          .toList();
 
   private Pages() {}
 }

@@ -8,6 +8,8 @@ import io.intarsia.remote.user.StoredAccounts;
 import io.intarsia.remote.user.StoredSessions;
 import io.intarsia.remote.user.StoredTokens;
 import io.intarsia.server.job.JobRecord;
+import io.intarsia.server.notify.Delivery;
+import io.intarsia.server.notify.NotifySettings;
 import io.intarsia.server.upload.StoredUpload;
 import java.io.InputStream;
 import java.lang.annotation.Annotation;
@@ -29,7 +31,9 @@ import org.junit.jupiter.api.Test;
 class SentNamesTest {
   private static final List<Class<?>> STORED =
       List.of(
+          Delivery.class,
           JobRecord.class,
+          NotifySettings.class,
           StoredAccounts.class,
           StoredSessions.class,
           StoredTokens.class,

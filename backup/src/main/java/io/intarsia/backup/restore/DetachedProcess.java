@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.library.error.LibraryException;
 import java.io.File;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class DetachedProcess implements DiskService {
         "process " + process.pid(),
         task.socket(),
         "kill " + process.pid(),
-        ShellWords.of(words) + " &");
+        ShellQuoting.of(words) + " &");
   }
 
   private static void stop(Process process, Path socket) throws IOException {

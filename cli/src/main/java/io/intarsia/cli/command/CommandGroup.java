@@ -14,7 +14,7 @@ enum CommandGroup {
   BACKUP("Back up VMs", "backup backups restore"),
   CHANGE("Change images", "edit put rebase outdated"),
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),
-  SHARE("Servers and users", "push pull login logout serve node nodes user token access"),
+  SHARE("Servers and users", "push pull login logout serve notify node nodes user token access"),
   STORE(
       "Look after the store",
       "init config stats gc verify repair heal rebuild reindex optimize key"),

@@ -4,11 +4,13 @@ import io.intarsia.command.SearchCommand;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanVisitor;
 import io.intarsia.library.search.SearchHit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,23 @@ final class FindingReport implements ScanVisitor {
         .computeIfAbsent(
             new Same(hit.image(), hit.partition(), path, finding), _ -> new ArrayList<>())
         .add(hit.version());
+  }
+
+  /** The findings of each version that was scanned. */
+  ScanTally tally(List<ImageReference> scanned, boolean isWhole) {
+    Map<ImageReference, List<String>> found = new HashMap<>();
+    files.forEach((file, versions) -> {
+      String path =
+          new String(file.path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+      String text = path + ": " + file.finding;
+      versions.forEach(version ->
+          found
+              .computeIfAbsent(new ImageReference(file.image, version), _ -> new ArrayList<>())
+              .add(text));
+    });
+    ScanTally tally = new ScanTally();
+    scanned.forEach(version -> tally.add(version, found.getOrDefault(version, List.of()), isWhole));
+    return tally;
   }
 
   void text(TextOutput text) throws IOException {

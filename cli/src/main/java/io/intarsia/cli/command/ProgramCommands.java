@@ -39,6 +39,7 @@ public final class ProgramCommands {
           .with("nbd", NbdCommand::new)
           .with("restore", RestoreCommand::new)
           .with("serve", ServeCommand::new)
+          .with("notify", NotifyCommand::new)
           .with("node", NodeCommand::new)
           .with("nodes", NodesCommand::new)
           .with("push", TransferCommand::push)

@@ -1,9 +1,9 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.backup.restore.Restored;
-import io.intarsia.backup.restore.ShellWords;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Identity;
+import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
@@ -106,11 +106,11 @@ record RestoreReport(Restored restored, boolean started, String uri) {
         .disks()
         .forEach((target, source) -> {
           String live = ((DiskSource.Live) source).name();
-          String file = ShellWords.of(restored.images().resolve(live + ".qcow2").toString());
+          String file = ShellQuoting.of(restored.images().resolve(live + ".qcow2").toString());
           lines.add(
               "  %s %s %s --format qcow2 --transient-job --pivot"
                   .formatted(virsh("blockcopy"), target, file));
-          end.add("intarsia --store " + ShellWords.of(store.toString()) + " discard " + live);
+          end.add("intarsia --store " + ShellQuoting.of(store.toString()) + " discard " + live);
         });
     lines.add("After that, or when the VM is gone, end the server and delete the live images:");
     lines.add("  " + String.join("; ", end));
@@ -118,7 +118,7 @@ record RestoreReport(Restored restored, boolean started, String uri) {
 
   private String virsh(String command) {
     String name = restored.identity().name();
-    String vm = name.startsWith("-") ? restored.identity().uuid() : ShellWords.of(name);
-    return "virsh -c " + ShellWords.of(uri) + " " + command + " " + vm;
+    String vm = name.startsWith("-") ? restored.identity().uuid() : ShellQuoting.of(name);
+    return "virsh -c " + ShellQuoting.of(uri) + " " + command + " " + vm;
   }
 }

@@ -141,6 +141,7 @@ final class ScanCommand extends LibraryCommand {
               + " Debian's security tracker");
     }
     AdvisoryReport report = new AdvisoryReport();
+    ScanTally tally = new ScanTally();
     software.forEach((version, installed) -> {
       Findings.Result result = findings.of(installed);
       result
@@ -148,7 +149,9 @@ final class ScanCommand extends LibraryCommand {
           .forEach((each, advisories) ->
               advisories.forEach(advisory -> report.add(version, each, advisory)));
       result.gaps().forEach(gap -> report.addGap(version, gap));
+      tally.add(version, result, read.unread().isEmpty());
     });
+    tally.report(library, "", program::note);
     read.unread().forEach(report::addGap);
     if (program.json()) {
       try (JsonOutput json = json()) {
@@ -180,6 +183,7 @@ final class ScanCommand extends LibraryCommand {
         report.text(text);
       }
     }
+    report.tally(versions, result.notes().isEmpty()).report(library, scanner.get(), program::note);
     for (String note : result.notes()) {
       program.note("not scanned: " + note);
     }

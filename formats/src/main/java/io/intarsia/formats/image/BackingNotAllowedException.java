@@ -1,17 +1,14 @@
 package io.intarsia.formats.image;
 
+import io.intarsia.bytes.ShellQuoting;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** An image asks for other files that the caller did not allow it to use, or that are not there. */
 public final class BackingNotAllowedException extends IOException {
   private static final long serialVersionUID = 1L;
-
-  /** What a shell takes as it is. */
-  private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
   private final String name;
 
@@ -44,7 +41,7 @@ public final class BackingNotAllowedException extends IOException {
             + (missing.isEmpty()
                 ? ""
                 : " Not found: "
-                    + String.join(" ", missing.stream().map(file -> quoted(file)).toList())
+                    + String.join(" ", missing.stream().map(ShellQuoting::of).toList())
                     + " (copy them beside the image, or name their folder with --allow-backing).")
             + (found.isEmpty() ? "" : " Not allowed yet: pass " + options(shortened(found))));
     this.name = name;
@@ -62,12 +59,7 @@ public final class BackingNotAllowedException extends IOException {
 
   private static String options(List<String> files) {
     return "--allow-backing "
-        + String.join(" --allow-backing ", files.stream().map(file -> quoted(file)).toList());
-  }
-
-  /** As one word of a shell. */
-  private static String quoted(String file) {
-    return PLAIN.matcher(file).matches() ? file : "'" + file.replace("'", "'\\''") + "'";
+        + String.join(" --allow-backing ", files.stream().map(ShellQuoting::of).toList());
   }
 
   /** The name as the image stores it. */

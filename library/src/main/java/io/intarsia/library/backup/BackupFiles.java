@@ -1,20 +1,16 @@
 package io.intarsia.library.backup;
 
 import io.intarsia.library.backup.BackupStatus.BackupError;
-import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.object.BodyReader;
-import io.intarsia.store.object.BodyWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of all VMs, spread over 256 service files. So a report writes little, a list reads
@@ -22,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BackupFiles {
   private static final String FOLDER = "backups/";
-  private static final int FORMAT_VERSION = 1;
+  private static final EntryList<BackupEntry> LIST =
+      new EntryList<>("backups", BackupEntry::write, BackupEntry::read);
 
   private final Workspace workspace;
 
@@ -41,7 +38,7 @@ final class BackupFiles {
     List<BackupEntry> all = new ArrayList<>();
     for (String name : ServiceFiles.list(workspace, FOLDER)) {
       try {
-        all.addAll(decode(name, ServiceFiles.read(workspace, name)));
+        all.addAll(LIST.decode(name, ServiceFiles.read(workspace, name)));
       } catch (DamagedException e) {
         all.add(damaged(name, workspace.now()));
       }
@@ -67,34 +64,9 @@ final class BackupFiles {
         workspace,
         name,
         before -> {
-          List<BackupEntry> entries = decode(name, before);
+          List<BackupEntry> entries = LIST.decode(name, before);
           change.apply(entries);
-          return entries.isEmpty() ? null : encode(entries);
+          return LIST.encode(entries);
         });
-  }
-
-  private static String encode(List<BackupEntry> entries) {
-    BodyWriter body = new BodyWriter().u8(FORMAT_VERSION);
-    entries.forEach(entry -> entry.write(body));
-    return '"' + Base64.getEncoder().encodeToString(body.toByteArray()) + '"';
-  }
-
-  private static List<BackupEntry> decode(String name, @Nullable String text) throws IOException {
-    List<BackupEntry> entries = new ArrayList<>();
-    if (text == null) {
-      return entries;
-    }
-    try {
-      BodyReader body = new BodyReader(Base64.getDecoder().decode(text.replace("\"", "")));
-      if (body.u8() != FORMAT_VERSION) {
-        throw new LibraryException("a newer Intarsia wrote the list of backups: update this one");
-      }
-      while (body.remaining() > 0) {
-        entries.add(BackupEntry.read(body));
-      }
-    } catch (IllegalArgumentException e) {
-      throw new DamagedException(name, "it is no list of backups");
-    }
-    return entries;
   }
 }

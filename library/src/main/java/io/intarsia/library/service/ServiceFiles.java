@@ -107,7 +107,12 @@ public final class ServiceFiles {
     change(workspace, name, change, false);
   }
 
-  /** The same of a text that can be done without: a damaged one counts as none. */
+  /** Replaces a text that can be done without: a damaged one counts as none. */
+  public void changeOrBeginAnew(String name, Change change) throws IOException {
+    workspaces.run(workspace -> changeOrBeginAnew(workspace, name, change));
+  }
+
+  /** The same within a call. */
   public static void changeOrBeginAnew(Workspace workspace, String name, Change change)
       throws IOException {
     change(workspace, name, change, true);

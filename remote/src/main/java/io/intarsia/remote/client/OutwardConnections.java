@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,12 +48,17 @@ public final class OutwardConnections {
       connection.setAuthenticator(login(proxy.login()));
     }
     if (connection instanceof HttpsURLConnection secured) {
-      secured.setSSLSocketFactory(trust().context().getSocketFactory());
+      secured.setSSLSocketFactory(tls());
     }
     connection.setConnectTimeout(PATIENCE_MILLIS);
     connection.setReadTimeout(PATIENCE_MILLIS);
     connection.setInstanceFollowRedirects(false);
     return connection;
+  }
+
+  /** Makes connections by TLS that trust those authorities, for other protocols than HTTP. */
+  public SSLSocketFactory tls() throws IOException {
+    return trust().context().getSocketFactory();
   }
 
   private static Authenticator login(String login) {

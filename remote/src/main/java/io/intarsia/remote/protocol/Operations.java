@@ -95,6 +95,7 @@ public final class Operations {
           library("describe", "describe", String.class, String.class),
           library("label", "label", String.class, List.class),
           library("reindex", "reindex", ImageReference.class, Progress.class),
+          library("scan-report", "reportScan", String.class, List.class),
           library("chunk-size", "chunkSize"),
           library("settings", "settings"),
           library("stats", "stats"),

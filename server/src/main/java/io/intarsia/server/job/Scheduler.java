@@ -16,6 +16,7 @@ import java.util.function.Function;
  */
 public final class Scheduler implements AutoCloseable {
   private static final long MOST_MILLIS = 60_000;
+  private static final String MARK = "schedule ";
 
   private final Jobs jobs;
   private final Principal owner;
@@ -42,13 +43,18 @@ public final class Scheduler implements AutoCloseable {
     this.clock = clock;
   }
 
+  /** Whether a schedule has started a job. */
+  public static boolean isScheduled(Job job) {
+    return job.key() != null && job.key().startsWith(MARK);
+  }
+
   /** Follows a schedule from now on. */
   public void follow(Schedule schedule) {
     Thread.ofVirtual().name(schedule.text()).start(() -> run(schedule));
   }
 
   private void run(Schedule schedule) {
-    String mark = "schedule " + schedule.text() + " ";
+    String mark = MARK + schedule.text() + " ";
     ZonedDateTime last = last(mark);
     while (true) {
       ZonedDateTime due = schedule.next(last);

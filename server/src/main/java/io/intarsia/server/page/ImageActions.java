@@ -101,7 +101,7 @@ final class ImageActions {
       throw new MalformedMessageException("say who gets the image");
     }
     visit.library().setOwner(visit.part("image"), owner);
-    visit.redirect(Address.of());
+    visit.redirect(Address.of("images"));
   }
 
   static void setDefault(Visit visit) throws IOException {
@@ -124,7 +124,7 @@ final class ImageActions {
     String image = visit.part("image");
     library.remove(new ImageReference(image, number(visit)), false);
     boolean isThere = library.list().stream().map(ImageSummary::name).anyMatch(image::equals);
-    visit.redirect(isThere ? Address.of("images", image) : Address.of());
+    visit.redirect(isThere ? Address.of("images", image) : Address.of("images"));
   }
 
   private static int number(Visit visit) throws IOException {

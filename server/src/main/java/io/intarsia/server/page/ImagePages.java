@@ -6,7 +6,6 @@ import java.util.List;
 public final class ImagePages {
   public static final List<Page> ALL =
       List.of(
-          Page.get("", ImagesPage::show),
           Page.get("images", ImagesPage::show),
           Page.get("search", SearchPage::show),
           Page.get("images/{image}", VersionsPage::show),

@@ -1,6 +1,6 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.overview.StoreUse;
 import java.util.List;
 
 /**
@@ -10,11 +10,11 @@ import java.util.List;
  * @param storedBytes what its check-ins added to the store
  */
 public record ImageUse(String name, int versions, long virtualBytes, long storedBytes) {
-  static ImageUse of(String name, List<VersionSummary> versions) {
+  static ImageUse of(String name, List<StoreUse.Added> versions) {
     return new ImageUse(
         name,
         versions.size(),
-        versions.stream().mapToLong(VersionSummary::virtualBytes).sum(),
-        versions.stream().mapToLong(VersionSummary::storedBytes).sum());
+        versions.stream().mapToLong(StoreUse.Added::virtualBytes).sum(),
+        versions.stream().mapToLong(StoreUse.Added::storedBytes).sum());
   }
 }

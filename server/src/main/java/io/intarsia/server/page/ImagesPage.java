@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The first page: all images that the user may read. */
-final class ImagesPage {
+/** All images that the user may read. */
+public final class ImagesPage {
   private static final int MOST = 100;
 
   private ImagesPage() {}
 
-  static void show(Visit visit) throws IOException {
+  /** Answers with a part of the list. */
+  public static void show(Visit visit) throws IOException {
     List<ImageSummary> images = visit.library().list();
     String label = visit.value("label");
     boolean byTime = visit.value("sort").equals("changed");
@@ -29,11 +30,14 @@ final class ImagesPage {
         "Images",
         "images.jte",
         Map.of(
-            "images", Part.of(visit, chosen, MOST),
-            "label", label,
-            "isEmpty", images.isEmpty(),
-            "isByTime", byTime,
-            "notices", Notices.of(visit.library(), visit.user(), images)));
+            "images",
+            Part.of(visit, chosen, MOST),
+            "label",
+            label,
+            "isEmpty",
+            images.isEmpty(),
+            "isByTime",
+            byTime));
   }
 
   private static boolean hasLabel(ImageSummary image, String label) {

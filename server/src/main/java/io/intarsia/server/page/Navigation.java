@@ -6,8 +6,10 @@ import java.util.List;
 public final class Navigation {
   private static final List<Link> ALL =
       List.of(
+          new Link("Status", "", false),
           new Link("Images", "images", false),
           new Link("Live", "live", false),
+          new Link("Backups", "backups", false),
           new Link("Upload", "upload", false),
           new Link("Compare", "compare", false),
           new Link("Jobs", "jobs", false),
@@ -24,17 +26,15 @@ public final class Navigation {
    * @param forAdministrators whether others find nothing there
    */
   public record Link(String label, String first, boolean forAdministrators) {
-    /** Where it leads. The images are the first page, too. */
+    /** Where it leads. */
     public Address address() {
-      return first.equals("images") ? Address.of() : Address.of(first);
+      return first.isEmpty() ? Address.of() : Address.of(first);
     }
 
     /** Whether a page belongs to this part. */
     public boolean holds(Frame frame) {
       String path = frame.path();
-      return path.equals(address().inside())
-          || path.equals("/" + first)
-          || path.startsWith("/" + first + "/");
+      return path.equals("/" + first) || path.startsWith("/" + first + "/");
     }
   }
 

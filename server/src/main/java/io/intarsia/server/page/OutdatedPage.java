@@ -1,33 +1,49 @@
 package io.intarsia.server.page;
 
+import io.intarsia.catalog.Image;
+import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.server.attention.Checkup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
 /** The user's images whose base has a newer version, as a page and as a feed. */
-final class OutdatedPage {
-  private static final int IN_FEED = 100;
+public final class OutdatedPage {
+  private static final int MOST = 100;
 
   private OutdatedPage() {}
 
   static void show(Visit visit) throws IOException {
-    visit.show("Outdated images", "outdated.jte", Map.of("outdated", own(visit)));
+    Library library = visit.library();
+    List<OutdatedImage> all = Checkup.outdated(library, Libraries.overview(library));
+    visit.show("Outdated images", "outdated.jte", Map.of("outdated", Part.of(visit, all, MOST)));
   }
 
   private static List<OutdatedImage> own(Visit visit) throws IOException {
-    Library library = visit.library();
-    return Notices.own(library, visit.user(), library.list());
+    Set<String> own =
+        Libraries.overview(visit.library()).images().values().stream()
+            .filter(image -> image.owner().equals(visit.user().name()))
+            .map(Image::name)
+            .collect(Collectors.toSet());
+    return visit.library().outdated().stream().filter(each -> own.contains(each.image())).toList();
+  }
+
+  /** The comparison of the version that an image was made from with the one that is newer. */
+  public static Address changes(OutdatedImage image) {
+    return Address.of("compare").with("from", image.base()).with("to", image.newest());
   }
 
   static void feed(Visit visit) throws IOException {
     AtomFeed feed = new AtomFeed("Outdated images of " + visit.user().name(), Address.of("feed"));
-    for (OutdatedImage each : own(visit).stream().limit(IN_FEED).toList()) {
+    for (OutdatedImage each : own(visit).stream().limit(MOST).toList()) {
       feed.add(
           each.image() + "/" + each.base() + "/" + each.newest(),
           each.image() + ": " + each.newest() + " is newer than its base " + each.base(),
@@ -40,7 +56,7 @@ final class OutdatedPage {
               + " --onto "
               + each.newest()
               + "' makes a version on the newer one.",
-          Notices.changes(each),
+          changes(each),
           visit.library().show(ImageReference.parse(each.newest())).summary().created());
     }
     visit

@@ -1,67 +1,58 @@
 package io.intarsia.server.page;
 
 import io.intarsia.bytes.SizeText;
+import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
-import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.LibraryStats;
+import io.intarsia.library.overview.Overview;
+import io.intarsia.library.overview.StoreUse;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.server.attention.Growth;
+import io.intarsia.server.attention.Room;
 import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the page of the store tells.
  *
- * @param freeBytes of the disk that the store lies on
- * @param diskBytes all of that disk
- * @param growth how fast the store grows
+ * @param room of the disk that the store lies on; null in a cluster
  * @param images those that take most, the largest first
- * @param damaged {@code NAME@V} of versions that lost something
- * @param isAll whether there was time to look at each image
+ * @param damaged versions that lost something
+ * @param damagedPacks also where no version needs what is damaged
  */
 public record StoreState(
     LibraryStats stats,
-    long freeBytes,
-    long diskBytes,
+    @Nullable Room room,
     Growth growth,
     List<ImageUse> images,
-    List<String> damaged,
-    boolean isAll) {
+    List<ImageReference> damaged,
+    int damagedPacks) {
   private static final int LARGEST = 12;
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   static StoreState of(Library library, Instant now) throws IOException {
     LibraryStats stats = library.stats();
-    List<ImageSummary> images = library.list();
-    List<ImageUse> uses = new ArrayList<>();
-    List<String> damaged = new ArrayList<>();
-    List<VersionSummary> versions = new ArrayList<>();
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    for (ImageSummary image : images) {
-      image.damagedVersions().forEach(version -> damaged.add(image.name() + "@" + version));
-      if (System.nanoTime() < end) {
-        List<VersionSummary> own = library.versions(image.name());
-        versions.addAll(own);
-        uses.add(ImageUse.of(image.name(), own));
-      }
-    }
-    uses.sort(Comparator.comparingLong(ImageUse::storedBytes).reversed());
-    FileStore disk = Files.getFileStore(library.directory());
+    Overview overview = Libraries.overview(library);
+    StoreUse use = Libraries.use(library);
+    Map<Long, List<StoreUse.Added>> byImage =
+        use.versions().stream().collect(Collectors.groupingBy(StoreUse.Added::imageId));
+    List<ImageUse> largest =
+        overview.images().values().stream()
+            .map(image -> ImageUse.of(image.name(), byImage.getOrDefault(image.id(), List.of())))
+            .sorted(Comparator.comparingLong(ImageUse::storedBytes).reversed())
+            .limit(LARGEST)
+            .toList();
     return new StoreState(
         stats,
-        disk.getUsableSpace(),
-        disk.getTotalSpace(),
-        Growth.of(versions, now),
-        List.copyOf(uses.subList(0, Math.min(LARGEST, uses.size()))),
-        damaged,
-        uses.size() == images.size());
+        Room.of(use, now),
+        Growth.of(use.versions(), now),
+        largest,
+        overview.damaged(),
+        overview.damagedPacks());
   }
 
   /** How much less is stored than all disks would take by themselves, in percent. */
@@ -69,11 +60,6 @@ public record StoreState(
     return stats.virtualBytes() == 0
         ? 0
         : Math.max(0, 100 - Math.round(100.0 * stats.storedBytes() / stats.virtualBytes()));
-  }
-
-  /** The day on which the disk is full if the store goes on to grow like this, or null. */
-  public @Nullable LocalDate full() {
-    return growth.full(freeBytes);
   }
 
   /** What disks are, what is on them, and what of it had to be stored. */

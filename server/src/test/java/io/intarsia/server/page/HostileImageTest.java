@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.scan.ScanOutcome;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -112,6 +116,12 @@ class HostileImageTest {
         Progress.none());
     library.describe("odd", MARKUP + Character.toString(0x202E) + "\u001b\u0007");
     library.label("odd", List.of(new ImageLabel("x", "<script>")));
+    library
+        .backups()
+        .report(new BackupAttempt(MARKUP, new UUID(0, 1) + "", MARKUP, "odd", null, MARKUP));
+    library.reportScan(
+        "<script>",
+        List.of(ScanOutcome.of(new ImageReference("odd", 1), true, List.of(MARKUP + "\u0007"))));
     server =
         LibraryServer.start(
             library,
@@ -164,6 +174,10 @@ class HostileImageTest {
     for (String address :
         List.of(
             "/",
+            "/?kind=scan",
+            "/backups",
+            "/findings",
+            "/images",
             "/?label=%3Cscript%3E",
             "/search?q=%22%3E%3Cscript%3E",
             "/search?q=%3C&in=files",

@@ -1,18 +1,19 @@
-package io.intarsia.backup.restore;
+package io.intarsia.bytes;
 
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Commands that people copy into a shell. */
-public final class ShellWords {
-  private ShellWords() {}
+public final class ShellQuoting {
+  private ShellQuoting() {}
 
   /** One word, whatever it holds. */
   public static String of(String word) {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  static String of(List<String> words) {
-    return words.stream().map(ShellWords::of).collect(Collectors.joining(" "));
+  /** A command of these words. */
+  public static String of(List<String> words) {
+    return words.stream().map(ShellQuoting::of).collect(Collectors.joining(" "));
   }
 }

@@ -1,6 +1,6 @@
-package io.intarsia.server.page;
+package io.intarsia.server.attention;
 
-import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.overview.StoreUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -25,12 +25,13 @@ public record Growth(List<Long> weeks, LocalDate today, long bytesPerDay) {
   /** A day that is further away says nothing. */
   private static final long MOST_DAYS = 730;
 
-  static Growth of(List<VersionSummary> versions, Instant now) {
+  /** That of a store with these versions. */
+  public static Growth of(List<StoreUse.Added> versions, Instant now) {
     Long[] weeks = new Long[WEEKS];
     Arrays.fill(weeks, 0L);
     Instant first = now;
-    for (VersionSummary version : versions) {
-      Instant created = Instant.parse(version.created());
+    for (StoreUse.Added version : versions) {
+      Instant created = version.time();
       first = created.isBefore(first) ? created : first;
       long ago = Math.max(0, Duration.between(created, now).toDays() / 7);
       if (ago < WEEKS) {

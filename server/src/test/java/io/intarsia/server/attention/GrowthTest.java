@@ -1,8 +1,8 @@
-package io.intarsia.server.page;
+package io.intarsia.server.attention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.overview.StoreUse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,20 +12,8 @@ import org.junit.jupiter.api.Test;
 class GrowthTest {
   private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
 
-  private static VersionSummary version(int daysAgo, long storedBytes) {
-    return new VersionSummary(
-        "web",
-        1,
-        "",
-        NOW.minus(Duration.ofDays(daysAgo)).toString(),
-        null,
-        null,
-        0,
-        0,
-        0,
-        storedBytes,
-        true,
-        0);
+  private static StoreUse.Added version(int daysAgo, long storedBytes) {
+    return new StoreUse.Added(1, NOW.minus(Duration.ofDays(daysAgo)), 0, storedBytes);
   }
 
   @Test

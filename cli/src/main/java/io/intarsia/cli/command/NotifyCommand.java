@@ -1,0 +1,170 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.PasswordInput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Times;
+import io.intarsia.command.terminal.Word;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.remote.client.OutwardConnections;
+import io.intarsia.server.notify.Mail;
+import io.intarsia.server.notify.Notifications;
+import io.intarsia.server.notify.Notifications.State;
+import io.intarsia.server.notify.NotifySettings;
+import io.intarsia.server.notify.Webhook;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** {@code intarsia notify}. */
+final class NotifyCommand extends LibraryCommand {
+  private static final String OFF = "off";
+
+  private final Word<String> webhook =
+      option("--webhook", "URL|off", "Post each message as JSON to this address.");
+  private final Word<List<String>> to =
+      options(
+          described(
+                  "--mail",
+                  "ADDRESS|off",
+                  "Send each message to this e-mail address; once for each.")
+              .auxiliaryTypes(String.class));
+  private final Word<String> smtp =
+      option(
+          "--smtp",
+          "URL",
+          "The mail server: smtp://HOST, smtp://USER@HOST:587 or smtps://USER@HOST.");
+  private final Word<Path> passwordFile =
+      option("--smtp-password-file", "FILE", Path.class, "A file with that user's password.");
+  private final Word<String> from =
+      option("--from", "ADDRESS", "The sender of the e-mail; else its first receiver.");
+  private final Word<String> link =
+      option("--link", "URL|off", "The address of the web pages, for links in messages.");
+  private final Word<Boolean> test = flag("--test", "Send one test message to each receiver.");
+  private final Word<Boolean> send =
+      flag("--send", "Look at the library once and send what is new, where no server runs.");
+
+  NotifyCommand(Intarsia program) {
+    super(
+        program,
+        "notify",
+        "Sets a webhook or an e-mail address that gets a message when something needs attention.",
+        "A server looks each minute at backups, damage, free space, nodes, scans and bases. It sends"
+            + " one message for each cause. Without options, this shows what is set.");
+    examples(
+        "intarsia notify --webhook https://chat.example.org/hooks/abc --test",
+        "intarsia notify --mail ops@example.org --smtp smtp://mail.example.org --test",
+        "intarsia notify --webhook off");
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    if (program.server() != null) {
+      throw new LibraryException(
+          "'notify' needs the files of the store: run it on the server's machine, with --store DIR");
+    }
+    Notifications notifications =
+        new Notifications(library, new OutwardConnections(program.streams().environment()));
+    if (!webhook.isAbsent() || !link.isAbsent() || changesMail()) {
+      notifications.change(before ->
+          new NotifySettings(webhook(before.webhook()), mail(before.mail()), link(before.link())));
+    }
+    if ((test.get() || send.get()) && notifications.settings().channels().isEmpty()) {
+      throw new LibraryException(
+          "no receiver is set: add --webhook URL, or --mail ADDRESS --smtp URL");
+    }
+    List<State> tries = new ArrayList<>(test.get() ? notifications.test(Instant.now()) : List.of());
+    tries.addAll(send.get() ? notifications.send(null, Instant.now()) : List.of());
+    print(notifications.states());
+    List<String> errors =
+        tries.stream().flatMap(state -> Stream.ofNullable(state.error())).distinct().toList();
+    errors.forEach(program::note);
+    return errors.isEmpty() ? ExitStatus.DONE : ExitStatus.FAILED;
+  }
+
+  private boolean changesMail() {
+    return !to.get().isEmpty() || !smtp.isAbsent() || !passwordFile.isAbsent() || !from.isAbsent();
+  }
+
+  private @Nullable Webhook webhook(@Nullable Webhook before) throws IOException {
+    return webhook.isAbsent()
+        ? before
+        : webhook.get().equals(OFF) ? null : Webhook.of(webhook.get());
+  }
+
+  private @Nullable String link(@Nullable String before) throws IOException {
+    if (link.isAbsent() || link.get().equals(OFF)) {
+      return link.isAbsent() ? before : null;
+    }
+    return NotifySettings.address(link.get(), "https://images.example.org", "http", "https")
+        .toString();
+  }
+
+  /** What is not said stays, but a password never goes to another server. */
+  private @Nullable Mail mail(@Nullable Mail before) throws IOException {
+    if (!changesMail() || to.get().equals(List.of(OFF))) {
+      return changesMail() ? null : before;
+    }
+    if (before == null && (to.get().isEmpty() || smtp.isAbsent())) {
+      throw new LibraryException("e-mail needs both --mail ADDRESS and --smtp URL");
+    }
+    Mail old = before == null ? new Mail(to.get(), to.get().getFirst(), smtp.get(), null) : before;
+    String server = smtp.orElse(old.server());
+    String kept = server.equals(old.server()) ? old.password() : null;
+    return Mail.of(
+        to.get().isEmpty() ? old.to() : to.get(),
+        from.orElse(old.from()),
+        server,
+        passwordFile.isAbsent() ? kept : PasswordInput.choose(passwordFile.get()));
+  }
+
+  private void print(List<State> states) throws IOException {
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        json.array();
+        for (State state : states) {
+          json.object()
+              .put("channel", state.channel().name())
+              .put("target", state.channel().target())
+              .put(
+                  "time",
+                  state.time() == null
+                      ? null
+                      : state.time().truncatedTo(ChronoUnit.SECONDS).toString())
+              .put("error", state.error())
+              .endObject();
+        }
+        json.endArray();
+      }
+      return;
+    }
+    try (TextOutput text = report(test.get() || send.get())) {
+      if (states.isEmpty()) {
+        text.line("notifications are off; --webhook or --mail turns them on");
+      }
+      for (State state : states) {
+        text.line(
+            MessageLine.of(
+                state.channel().name() + " to " + state.channel().target() + ": " + last(state)));
+      }
+    }
+  }
+
+  private static String last(State state) {
+    if (state.time() == null) {
+      return "no message yet";
+    }
+    String time = Times.text(state.time());
+    return state.error() == null ? "last message " + time : "failed " + time + ": " + state.error();
+  }
+}

@@ -1,0 +1,66 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.scan.ScanOutcome;
+import io.intarsia.packages.advisory.Advisory;
+import io.intarsia.packages.advisory.Findings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Sums up a scan for each version, for the library's start page. */
+final class ScanTally {
+  /** So many outcomes fit into a request to a server. */
+  private static final int BATCH = 50;
+
+  private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
+
+  /** The publishers' words for severities, the worst first. */
+  private static final List<String> SEVERE =
+      List.of("critical", "high", "important", "medium", "moderate");
+
+  /** Takes what advisories say of a version. */
+  void add(ImageReference version, Findings.Result result, boolean isWhole) {
+    record Hit(int rank, String text) {}
+    List<Hit> hits = new ArrayList<>();
+    result
+        .vulnerable()
+        .forEach((software, advisories) ->
+            advisories.forEach(advisory ->
+                hits.add(new Hit(rank(advisory), advisory.id() + " in " + software.name()))));
+    hits.sort(Comparator.comparingInt(Hit::rank).thenComparing(Hit::text));
+    add(version, hits.stream().map(Hit::text).toList(), isWhole && result.gaps().isEmpty());
+  }
+
+  /** Takes the findings in a version. */
+  void add(ImageReference version, List<String> findings, boolean isWhole) {
+    outcomes.put(version, ScanOutcome.of(version, isWhole, findings));
+  }
+
+  private static int rank(Advisory advisory) {
+    int rank = SEVERE.indexOf(String.valueOf(advisory.severity()).toLowerCase(Locale.ROOT));
+    return rank < 0 ? SEVERE.size() : rank;
+  }
+
+  /**
+   * Hands it to the library. The scan has done its work also where that fails.
+   *
+   * @param command of the scanner; empty for advisories
+   */
+  void report(Library library, String command, Consumer<String> note) {
+    List<ScanOutcome> all = List.copyOf(outcomes.values());
+    try {
+      for (int from = 0; from < all.size(); from += BATCH) {
+        library.reportScan(command, all.subList(from, Math.min(all.size(), from + BATCH)));
+      }
+    } catch (IOException e) {
+      note.accept("the start page will not show this scan: " + e.getMessage());
+    }
+  }
+}

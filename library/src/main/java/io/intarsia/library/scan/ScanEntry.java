@@ -1,0 +1,103 @@
+package io.intarsia.library.scan;
+
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.manifest.Texts;
+import io.intarsia.library.service.EntryList;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the store keeps of one scanner's findings in one image. Specified in
+ * docs/formats/service.md.
+ *
+ * @param scanner the mark of its whole command
+ * @param program the first word of that command: the others may be secrets
+ * @param since when a scan last found something new
+ */
+record ScanEntry(
+    VersionId version,
+    int scanner,
+    String program,
+    Instant time,
+    Instant since,
+    boolean isAccepted,
+    int count,
+    List<String> examples,
+    int[] marks) {
+  static final EntryList<ScanEntry> LIST =
+      new EntryList<>("findings", ScanEntry::write, ScanEntry::read);
+
+  /**
+   * The entry of a scan that found something.
+   *
+   * @param before of the same image and scanner, or null
+   */
+  static ScanEntry of(
+      VersionId version,
+      String command,
+      ScanOutcome outcome,
+      Instant now,
+      @Nullable ScanEntry before) {
+    int[] marks = outcome.marks().stream().mapToInt(Integer::intValue).toArray();
+    ScanEntry same = before != null && before.hasAll(marks) ? before : null;
+    String first = command.strip().split("\\s+", 2)[0];
+    return new ScanEntry(
+        version,
+        ScanOutcome.mark(command),
+        first.contains("=")
+            ? "a program"
+            : ScanOutcome.cut(first.substring(first.lastIndexOf('/') + 1)),
+        now,
+        same == null ? now : same.since,
+        same != null && same.isAccepted,
+        outcome.count(),
+        outcome.examples(),
+        marks);
+  }
+
+  private boolean hasAll(int[] others) {
+    return Arrays.stream(others).allMatch(mark -> Arrays.binarySearch(marks, mark) >= 0);
+  }
+
+  String key() {
+    return version.imageId() + "-" + Integer.toHexString(scanner) + "-" + since.toEpochMilli();
+  }
+
+  ScanEntry accepted(boolean is) {
+    return new ScanEntry(version, scanner, program, time, since, is, count, examples, marks);
+  }
+
+  private void write(BodyWriter body) {
+    body.varint(version.imageId()).varint(version.number()).i32(scanner);
+    Texts.write(body, program);
+    body.varint(time.toEpochMilli())
+        .varint(since.toEpochMilli())
+        .u8(isAccepted ? 1 : 0)
+        .varint(count);
+    Texts.writeList(body, examples);
+    body.varint(marks.length);
+    Arrays.stream(marks).forEach(body::i32);
+  }
+
+  private static ScanEntry read(BodyReader body) throws InvalidObjectException {
+    VersionId version = new VersionId(body.varint(), body.varint());
+    int scanner = body.i32();
+    String program = Texts.read(body);
+    Instant time = Instant.ofEpochMilli(body.varint());
+    Instant since = Instant.ofEpochMilli(body.varint());
+    boolean isAccepted = body.u8() != 0;
+    int count = body.varintInt(Integer.MAX_VALUE);
+    List<String> examples = Texts.readList(body);
+    int[] marks = new int[body.count(Integer.MAX_VALUE, Integer.BYTES)];
+    for (int i = 0; i < marks.length; i++) {
+      marks[i] = body.i32();
+    }
+    return new ScanEntry(
+        version, scanner, program, time, since, isAccepted, count, examples, marks);
+  }
+}

@@ -1,0 +1,61 @@
+package io.intarsia.library.scan;
+
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.store.chunk.Fingerprint;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * What a scan has found in one version.
+ *
+ * @param isWhole whether the scan looked at all of the version
+ * @param count of the findings
+ * @param examples the first findings, for people
+ * @param marks stand for the findings, and show whether a later scan finds another one
+ */
+public record ScanOutcome(
+    ImageReference version,
+    boolean isWhole,
+    int count,
+    List<String> examples,
+    List<Integer> marks) {
+  /** Of more findings in one version, a new one may go unnoticed. */
+  private static final int MOST_MARKS = 2000;
+
+  private static final int MOST_EXAMPLES = 3;
+  private static final int MOST_CHARACTERS = 200;
+
+  public ScanOutcome {
+    count = Math.max(0, count);
+    examples = examples.stream().limit(MOST_EXAMPLES).map(ScanOutcome::cut).toList();
+    marks = marks.stream().sorted().limit(MOST_MARKS).toList();
+  }
+
+  /**
+   * Sums up findings.
+   *
+   * @param findings each in words that stay the same from scan to scan, the worst first
+   */
+  public static ScanOutcome of(ImageReference version, boolean isWhole, List<String> findings) {
+    List<String> distinct = findings.stream().distinct().toList();
+    return new ScanOutcome(
+        version,
+        isWhole,
+        distinct.size(),
+        distinct,
+        distinct.stream().map(ScanOutcome::mark).toList());
+  }
+
+  /** The first four bytes of a text's SHA-256. */
+  static int mark(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return HexFormat.fromHexDigits(Fingerprint.ofChunk(bytes, 0, bytes.length).toHex(), 0, 8);
+  }
+
+  static String cut(String text) {
+    return text.codePointCount(0, text.length()) <= MOST_CHARACTERS
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, MOST_CHARACTERS)) + "...";
+  }
+}

@@ -1,0 +1,188 @@
+package io.intarsia.library.scan;
+
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.error.DamagedException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The findings of scans that a store keeps: for each image and scanner those in the default
+ * version. The next scan makes a lost or damaged file again. Thread-safe.
+ */
+public final class StoredFindings {
+  private static final String FOLDER = "findings/";
+  private static final int FILES = 32;
+
+  private final Workspaces workspaces;
+
+  public StoredFindings(Workspaces workspaces) {
+    this.workspaces = workspaces;
+  }
+
+  /**
+   * Keeps outcomes in place of the scanner's earlier ones. It leaves out those of other versions
+   * than the default, and of images that the user may not add versions to.
+   *
+   * @param command of the scanner; empty where advisories were compared
+   */
+  public void report(String command, List<ScanOutcome> outcomes) throws IOException {
+    workspaces.run(workspace -> {
+      if (workspace.isWritable()) {
+        for (Map.Entry<String, Map<VersionId, ScanOutcome>> file :
+            workspace.read(catalog -> byFile(workspace.rights(), catalog, outcomes)).entrySet()) {
+          report(workspace, file.getKey(), command, file.getValue());
+        }
+      }
+    });
+  }
+
+  private static Map<String, Map<VersionId, ScanOutcome>> byFile(
+      ImageRights rights, Catalog catalog, List<ScanOutcome> outcomes) throws IOException {
+    Map<String, Map<VersionId, ScanOutcome>> files = new TreeMap<>();
+    for (ScanOutcome outcome : outcomes) {
+      Image image = catalog.image(outcome.version().name());
+      Integer number = outcome.version().version();
+      if (image != null
+          && number != null
+          && rights.mayAdd(image.name(), image.owner(), image.details())
+          && Objects.equals(image.defaultVersion(), number.longValue())) {
+        files
+            .computeIfAbsent(file(image), _ -> new HashMap<>())
+            .put(new VersionId(image.id(), number), outcome);
+      }
+    }
+    return files;
+  }
+
+  private static void report(
+      Workspace workspace, String file, String command, Map<VersionId, ScanOutcome> outcomes)
+      throws IOException {
+    Instant now = workspace.now();
+    int scanner = ScanOutcome.mark(command);
+    ServiceFiles.changeOrBeginAnew(
+        workspace,
+        file,
+        text -> {
+          List<ScanEntry> entries = ScanEntry.LIST.decode(file, text);
+          Map<Long, ScanEntry> own = new TreeMap<>();
+          entries.stream()
+              .filter(entry -> entry.scanner() == scanner)
+              .forEach(entry -> own.put(entry.version().imageId(), entry));
+          outcomes.forEach((version, outcome) ->
+              own.compute(
+                  version.imageId(), (_, before) -> next(before, version, command, outcome, now)));
+          entries.removeIf(entry -> entry.scanner() == scanner);
+          entries.addAll(own.values());
+          return ScanEntry.LIST.encode(entries);
+        });
+  }
+
+  private static @Nullable ScanEntry next(
+      @Nullable ScanEntry before,
+      VersionId version,
+      String command,
+      ScanOutcome outcome,
+      Instant now) {
+    if (before != null
+        && before.version().equals(version)
+        && !outcome.isWhole()
+        && outcome.count() < before.count()) {
+      return before; // the rest may lie in the part that this scan left out
+    }
+    return outcome.count() == 0 ? null : ScanEntry.of(version, command, outcome, now, before);
+  }
+
+  /** The findings in versions that exist and that the user may read, by image. */
+  public List<ScanFindings> list() throws IOException {
+    return workspaces.call(workspace -> {
+      List<ScanEntry> entries = new ArrayList<>();
+      for (String file : ServiceFiles.list(workspace, FOLDER)) {
+        try {
+          entries.addAll(ScanEntry.LIST.decode(file, ServiceFiles.read(workspace, file)));
+        } catch (DamagedException e) {
+          throw new LibraryException(e.getMessage() + "; 'intarsia scan --all' makes it anew", e);
+        }
+      }
+      return entries.isEmpty()
+          ? List.of()
+          : workspace.read(catalog -> seen(workspace.rights(), catalog, entries));
+    });
+  }
+
+  private static List<ScanFindings> seen(
+      ImageRights rights, Catalog catalog, List<ScanEntry> entries) throws IOException {
+    Map<Long, List<ScanEntry>> byImage =
+        entries.stream().collect(Collectors.groupingBy(entry -> entry.version().imageId()));
+    List<ScanFindings> seen = new ArrayList<>();
+    for (Image image : catalog.images()) {
+      for (ScanEntry entry : byImage.getOrDefault(image.id(), List.of())) {
+        boolean isDefault = Objects.equals(image.defaultVersion(), entry.version().number());
+        if (rights.mayRead(image) && (isDefault || isPresent(catalog.version(entry.version())))) {
+          seen.add(
+              new ScanFindings(
+                  image.name(),
+                  (int) entry.version().number(),
+                  isDefault,
+                  entry.program(),
+                  entry.key(),
+                  entry.time(),
+                  entry.count(),
+                  entry.examples(),
+                  entry.isAccepted()));
+        }
+      }
+    }
+    return seen;
+  }
+
+  private static boolean isPresent(@Nullable Version version) {
+    return version != null && version.present();
+  }
+
+  /**
+   * Says whether findings need no work. That needs the right to write the image. It does nothing if
+   * a scan has found more meanwhile.
+   *
+   * @param key as {@link #list} has it
+   */
+  public void accept(String name, String key, boolean isAccepted) throws IOException {
+    workspaces.run(workspace -> {
+      Image image =
+          workspace.read(catalog -> VersionFinder.image(workspace.rights(), catalog, name));
+      workspace.rights().require(AccessRight.WRITE, image);
+      ServiceFiles.change(
+          workspace,
+          file(image),
+          text -> {
+            List<ScanEntry> entries = ScanEntry.LIST.decode(file(image), text);
+            entries.replaceAll(entry ->
+                entry.version().imageId() == image.id() && entry.key().equals(key)
+                    ? entry.accepted(isAccepted)
+                    : entry);
+            return ScanEntry.LIST.encode(entries);
+          });
+    });
+  }
+
+  private static String file(Image image) {
+    return FOLDER + image.id() % FILES;
+  }
+}

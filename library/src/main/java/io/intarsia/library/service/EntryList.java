@@ -1,0 +1,64 @@
+package io.intarsia.library.service;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The form of a service file that is a list of binary entries: a string of JSON with their bytes in
+ * Base64, after the number of the form.
+ *
+ * @param what the entries are about, for messages, such as {@code backups}
+ */
+public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Reading<T> reading) {
+  private static final int FORMAT_VERSION = 1;
+
+  /** Reads one entry. */
+  @FunctionalInterface
+  public interface Reading<T> {
+    T read(BodyReader body) throws InvalidObjectException;
+  }
+
+  /** The text of a file; null without entries. */
+  public @Nullable String encode(List<T> entries) {
+    BodyWriter body = new BodyWriter().u8(FORMAT_VERSION);
+    entries.forEach(entry -> writer.accept(entry, body));
+    return entries.isEmpty()
+        ? null
+        : '"' + Base64.getEncoder().encodeToString(body.toByteArray()) + '"';
+  }
+
+  /**
+   * The entries of a file, in a list that may be changed.
+   *
+   * @param text null if there is no such file
+   * @throws DamagedException if the text is no such list
+   */
+  public List<T> decode(String name, @Nullable String text) throws IOException {
+    List<T> entries = new ArrayList<>();
+    if (text == null) {
+      return entries;
+    }
+    try {
+      BodyReader body = new BodyReader(Base64.getDecoder().decode(text.replace("\"", "")));
+      if (body.u8() != FORMAT_VERSION) {
+        throw new LibraryException(
+            "a newer Intarsia wrote the list of " + what + ": update this one");
+      }
+      while (body.remaining() > 0) {
+        entries.add(reading.read(body));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new DamagedException(name, "it is no list of " + what);
+    }
+    return entries;
+  }
+}

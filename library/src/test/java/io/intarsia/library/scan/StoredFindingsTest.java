@@ -1,0 +1,119 @@
+package io.intarsia.library.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.error.NotAllowedException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoredFindingsTest {
+  @TempDir Path home = Path.of("");
+  private Library library;
+
+  @BeforeEach
+  void create() throws IOException {
+    library = Libraries.create(home.resolve("store"), 1 << 16);
+    checkIn();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    library.close();
+  }
+
+  private void checkIn() throws IOException {
+    library.checkIn(
+        CheckInRequest.of(Files.write(home.resolve("disk"), new byte[4096]), "web"),
+        Progress.none());
+  }
+
+  private static void scan(
+      Library as, String command, int version, boolean isWhole, String... found)
+      throws IOException {
+    as.reportScan(
+        command,
+        List.of(ScanOutcome.of(new ImageReference("web", version), isWhole, List.of(found))));
+  }
+
+  private List<ScanFindings> list() throws IOException {
+    return Libraries.findings(library).list();
+  }
+
+  @Test
+  void findingsLastUntilTheDefaultVersionIsFoundClean() throws IOException {
+    scan(library, "", 1, true, "a", "b");
+    scan(library, "", 1, false);
+    checkIn();
+    scan(library, "", 1, true);
+    scan(library, "clamscan", 2, true);
+    assertThat(list())
+        .singleElement()
+        .satisfies(found -> {
+          assertThat(found.examples()).containsExactly("a", "b");
+          assertThat(found.isDefault()).isFalse();
+        });
+    scan(library, "", 2, false);
+    assertThat(list()).isEmpty();
+  }
+
+  @Test
+  void findingsEndWithTheirVersionAndFollowARename() throws IOException {
+    scan(library, "/opt/bin/scanner --key secret", 1, true, "a");
+    checkIn();
+    library.rename("web", "shop");
+    assertThat(list())
+        .map(found -> found.image() + " " + found.scanner())
+        .containsExactly("shop scanner");
+    library.remove(new ImageReference("shop", 1), false);
+    assertThat(list()).isEmpty();
+  }
+
+  @Test
+  void onlyANewFindingEndsAnAcceptance() throws IOException {
+    scan(library, "", 1, true, "a", "b");
+    String key = list().getFirst().key();
+    Libraries.findings(library).accept("web", key, true);
+    checkIn();
+    scan(library, "", 2, true, "b");
+    assertThat(list())
+        .singleElement()
+        .matches(found -> found.isAccepted() && found.key().equals(key));
+    scan(library, "", 2, true, "c");
+    Libraries.findings(library).accept("web", key, true);
+    assertThat(list())
+        .singleElement()
+        .matches(found -> !found.isAccepted() && !found.key().equals(key));
+  }
+
+  @Test
+  void aReaderChangesNothingAndAStrangerSeesNothing() throws IOException {
+    scan(library, "", 1, true, "a");
+    library.changeAccess("web", List.of(new AccessGrant("reader.test", AccessRight.READ)));
+    try (Library reader =
+            Libraries.forUser(library, new Principal("reader.test", Set.of(), false));
+        Library stranger =
+            Libraries.forUser(library, new Principal("stranger.test", Set.of(), false))) {
+      scan(reader, "", 1, true);
+      String key = Libraries.findings(reader).list().getFirst().key();
+      assertThatThrownBy(() -> Libraries.findings(reader).accept("web", key, true))
+          .isInstanceOf(NotAllowedException.class);
+      assertThat(Libraries.findings(stranger).list()).isEmpty();
+    }
+  }
+}

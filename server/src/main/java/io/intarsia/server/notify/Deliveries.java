@@ -1,0 +1,90 @@
+package io.intarsia.server.notify;
+
+import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.remote.protocol.JsonText;
+import io.intarsia.store.error.DamagedException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the channels have delivered, in the store, so that restarts and other servers repeat no
+ * message. While the store is full or does not answer, this process remembers it.
+ */
+final class Deliveries {
+  private final ServiceFiles files;
+  private final Map<String, Delivery> known = new HashMap<>();
+  private final Set<String> unsaved = new HashSet<>();
+
+  Deliveries(ServiceFiles files) {
+    this.files = files;
+  }
+
+  /**
+   * What the store says of a channel. A damaged file says nothing: a repeated message is the lesser
+   * harm.
+   */
+  Delivery stored(Channel channel) throws IOException {
+    try {
+      return read(files.read(file(channel)));
+    } catch (DamagedException e) {
+      files.changeOrBeginAnew(file(channel), text -> text);
+      return Delivery.NONE;
+    }
+  }
+
+  /**
+   * Changes it while no other server does, and returns what it was before.
+   *
+   * @param isStoreThere false to leave the store alone, which would take minutes to fail
+   */
+  Delivery change(Channel channel, boolean isStoreThere, UnaryOperator<Delivery> change) {
+    String name = channel.name();
+    Delivery[] before = {known.getOrDefault(name, Delivery.NONE)};
+    boolean isSaved = false;
+    try {
+      if (isStoreThere) {
+        before[0] = current(name, stored(channel));
+        if (unsaved.contains(name) || !change.apply(before[0]).equals(before[0])) {
+          files.change(
+              file(channel),
+              text -> {
+                before[0] = current(name, read(text));
+                return JsonText.of(change.apply(before[0]));
+              });
+        }
+        isSaved = true;
+      }
+    } catch (IOException e) {
+      // the message matters most when the store fails
+    }
+    known.put(name, change.apply(before[0]));
+    if (isSaved) {
+      unsaved.remove(name);
+    } else {
+      unsaved.add(name);
+    }
+    return before[0];
+  }
+
+  /** Has a channel begin anew. */
+  void forget(Channel channel) throws IOException {
+    files.changeOrBeginAnew(file(channel), _ -> null);
+  }
+
+  private Delivery current(String name, Delivery stored) {
+    return unsaved.contains(name) ? known.getOrDefault(name, Delivery.NONE).with(stored) : stored;
+  }
+
+  private static Delivery read(@Nullable String text) throws IOException {
+    return text == null ? Delivery.NONE : JsonText.read(text, Delivery.class);
+  }
+
+  private static String file(Channel channel) {
+    return "notified/" + channel.name();
+  }
+}

@@ -1,0 +1,55 @@
+package io.intarsia.server.notify;
+
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.server.attention.Concern;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One notification.
+ *
+ * @param concerns those that are new; none in a test
+ * @param link the address of the web pages, or null
+ */
+public record Message(List<Concern> concerns, @Nullable String link) {
+  /** Of each kind; the start page has the others. */
+  private static final int MOST = 10;
+
+  boolean isTest() {
+    return concerns.isEmpty();
+  }
+
+  /** One line, without words of users. */
+  String title() {
+    return "Intarsia: "
+        + (isTest()
+            ? "This is a test"
+            : Concern.byKind(concerns).entrySet().stream()
+                .map(kind -> kind.getKey().headline(kind.getValue().size()))
+                .collect(Collectors.joining(". ")));
+  }
+
+  /** Lines for people. */
+  String text() {
+    StringBuilder text =
+        new StringBuilder(isTest() ? "Notifications of this library arrive here.\n\n" : "");
+    Concern.byKind(concerns)
+        .forEach((kind, all) -> {
+          text.append(kind.headline(all.size())).append(":\n");
+          for (Concern each : all.subList(0, Math.min(MOST, all.size()))) {
+            text.append("- ")
+                .append(MessageLine.of(each.subject() + " " + each.text()))
+                .append('\n');
+            text.append("  ").append(MessageLine.of(each.command())).append('\n');
+          }
+          text.append(all.size() > MOST ? "- and " + (all.size() - MOST) + " more\n\n" : "\n");
+        });
+    return text.toString().strip() + "\n";
+  }
+
+  /** The address of a page, or null. Names of images need no encoding. */
+  @Nullable String address(List<String> page) {
+    return link == null ? null : link.replaceFirst("/+$", "") + "/" + String.join("/", page);
+  }
+}

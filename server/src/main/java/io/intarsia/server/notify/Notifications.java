@@ -1,0 +1,155 @@
+package io.intarsia.server.notify;
+
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.remote.client.OutwardConnections;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.remote.protocol.JsonText;
+import io.intarsia.server.attention.Checkup;
+import io.intarsia.server.attention.Concern;
+import io.intarsia.server.job.Jobs;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The notifications of a library: their settings, and at most one message for each cause. One
+ * thread uses it at a time.
+ */
+public final class Notifications {
+  private static final String FILE = "notify";
+
+  private final Library library;
+  private final ServiceFiles files;
+  private final OutwardConnections outward;
+  private final Deliveries deliveries;
+  private NotifySettings lastRead = NotifySettings.OFF;
+
+  /**
+   * @param library of an administrator, made by {@link Libraries}
+   */
+  public Notifications(Library library, OutwardConnections outward) throws IOException {
+    this.library = library;
+    this.files = Libraries.serviceFiles(library);
+    this.outward = outward;
+    this.deliveries = new Deliveries(files);
+  }
+
+  /**
+   * How a channel stands.
+   *
+   * @param time of its last message or failed try, or null
+   * @param error of that try, or null
+   */
+  public record State(Channel channel, @Nullable Instant time, @Nullable String error) {}
+
+  /** Makes new settings of those that are there. */
+  @FunctionalInterface
+  public interface Change {
+    NotifySettings apply(NotifySettings before) throws IOException;
+  }
+
+  /** Where notifications go. */
+  public NotifySettings settings() throws IOException {
+    lastRead = read(files.read(FILE));
+    return lastRead;
+  }
+
+  private static NotifySettings read(@Nullable String text) throws IOException {
+    return text == null ? NotifySettings.OFF : JsonText.read(text, NotifySettings.class);
+  }
+
+  /**
+   * Changes that; damaged settings count as none. A new receiver gets the concerns that last, too.
+   */
+  public void change(Change change) throws IOException {
+    List<Channel> changed = new ArrayList<>();
+    files.changeOrBeginAnew(
+        FILE,
+        text -> {
+          NotifySettings before = read(text);
+          NotifySettings after = change.apply(before);
+          after.channels().stream()
+              .filter(each -> !before.channels().contains(each))
+              .forEach(changed::add);
+          return after.equals(NotifySettings.OFF) ? null : JsonText.of(after);
+        });
+    for (Channel channel : changed) {
+      deliveries.forget(channel);
+    }
+  }
+
+  /** The channels that are set. */
+  public List<State> states() throws IOException {
+    List<State> states = new ArrayList<>();
+    for (Channel channel : settings().channels()) {
+      Delivery delivery = deliveries.stored(channel);
+      states.add(new State(channel, delivery.time(), delivery.error()));
+    }
+    return states;
+  }
+
+  /** Sends one test message on each channel, and returns how that went. */
+  public List<State> test(Instant now) throws IOException {
+    NotifySettings settings = settings();
+    Message test = new Message(List.of(), settings.link());
+    return settings.channels().stream().map(channel -> deliver(channel, test, true, now)).toList();
+  }
+
+  /**
+   * Looks at the library, and sends the concerns that have had no message. A store that stops to
+   * answer is such a concern, once this has read the settings.
+   *
+   * @param jobs of the server; null outside a server
+   * @return the channels that had something to send
+   */
+  public List<State> send(@Nullable Jobs jobs, Instant now) throws IOException {
+    Checkup checkup;
+    try {
+      if (settings().channels().isEmpty()) {
+        return List.of();
+      }
+      checkup = Checkup.of(library, jobs, now);
+    } catch (IOException e) {
+      if (lastRead.channels().isEmpty()) {
+        throw e;
+      }
+      checkup = Checkup.unreadable(e);
+    }
+    return send(checkup, now);
+  }
+
+  /** The causes are noted before their message leaves, so two servers never both send it. */
+  private List<State> send(Checkup checkup, Instant now) {
+    boolean isStoreThere = !checkup.seen().isEmpty();
+    List<State> tries = new ArrayList<>();
+    for (Channel channel : lastRead.channels()) {
+      List<Concern> fresh =
+          deliveries
+              .change(channel, isStoreThere, before -> before.after(checkup, now))
+              .lacking(checkup, now);
+      if (!fresh.isEmpty()) {
+        tries.add(deliver(channel, new Message(fresh, lastRead.link()), isStoreThere, now));
+      }
+    }
+    return tries;
+  }
+
+  private State deliver(Channel channel, Message message, boolean isStoreThere, Instant now) {
+    State state = attempt(channel, message, now);
+    deliveries.change(channel, isStoreThere, before -> before.tried(message, now, state.error()));
+    return state;
+  }
+
+  private State attempt(Channel channel, Message message, Instant now) {
+    try {
+      channel.send(message, outward);
+      return new State(channel, now, null);
+    } catch (IOException | RuntimeException e) {
+      return new State(channel, now, Failure.of(e).message());
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.intarsia.server.notify;
+
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.job.Jobs;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Has a server send its notifications each minute, as long as it is open. */
+public final class Notifier implements AutoCloseable {
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /** The end of a server waits so long for a message that is under way. */
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread;
+
+  /**
+   * Begins.
+   *
+   * @param log takes each failure once
+   */
+  public Notifier(Notifications notifications, Jobs jobs, Consumer<String> log) {
+    this.thread = Thread.ofVirtual().name("notify").start(() -> run(notifications, jobs, log));
+  }
+
+  private void run(Notifications notifications, Jobs jobs, Consumer<String> log) {
+    List<String> logged = List.of();
+    try {
+      while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+        List<String> failures = round(notifications, jobs);
+        for (String failure : failures) {
+          if (!logged.contains(failure)) {
+            log.accept("a notification waits for the next try: " + failure);
+          }
+        }
+        logged = failures;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static List<String> round(Notifications notifications, Jobs jobs) {
+    try {
+      return notifications.send(jobs, Instant.now()).stream()
+          .flatMap(state -> Stream.ofNullable(state.error()))
+          .toList();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      return List.of(Failure.of(e).message());
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    try {
+      thread.join(PATIENCE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.intarsia.server.start;
+
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.server.page.Part;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/** Each VM with its last good backup and its last error; those that need attention first. */
+final class BackupsPage {
+  private static final int MOST = 100;
+
+  private BackupsPage() {}
+
+  static void show(Visit visit) throws IOException {
+    Instant oldest = Instant.now().minus(BackupStatus.USUAL_MAX_AGE);
+    List<BackupStatus> vms =
+        visit.library().backups().list().stream()
+            .sorted(Comparator.comparing(vm -> vm.state(oldest) == BackupStatus.State.GOOD))
+            .toList();
+    visit.show(
+        "Backups", "backups.jte", Map.of("vms", Part.of(visit, vms, MOST), "oldest", oldest));
+  }
+}

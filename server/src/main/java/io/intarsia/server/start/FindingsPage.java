@@ -1,0 +1,56 @@
+package io.intarsia.server.start;
+
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.server.page.Address;
+import io.intarsia.server.page.Part;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What scans have found in one image or in all, and which of it users have accepted. */
+final class FindingsPage {
+  private static final int MOST = 100;
+
+  private FindingsPage() {}
+
+  static void show(Visit visit) throws IOException {
+    String name = visit.part("image");
+    if (!name.isEmpty()) {
+      visit.library().image(name); // says so if there is none
+    }
+    List<ScanFindings> all =
+        Libraries.findings(visit.library()).list().stream()
+            .filter(each -> name.isEmpty() || each.image().equals(name))
+            .sorted(Comparator.comparing(ScanFindings::isAccepted))
+            .toList();
+    Part<ScanFindings> shown = Part.of(visit, all, MOST);
+    ImageRights rights = new ImageRights(visit.user());
+    Set<String> writable = new HashSet<>();
+    for (ScanFindings each : shown.items()) {
+      ImageSummary image = visit.library().image(each.image());
+      if (rights.has(AccessRight.WRITE, image.name(), image.owner(), image.details())) {
+        writable.add(image.name());
+      }
+    }
+    visit.show(
+        name.isEmpty() ? "Findings of scans" : "Findings in " + name,
+        "findings.jte",
+        Map.of("findings", shown, "writable", writable, "isAll", name.isEmpty()));
+  }
+
+  static void accept(Visit visit) throws IOException {
+    String image = visit.part("image");
+    Libraries.findings(visit.library())
+        .accept(image, visit.form("findings"), !visit.form("accepted").equals("no"));
+    visit.redirect(
+        visit.form("back").equals("all") ? Address.of("findings") : Address.of("findings", image));
+  }
+}

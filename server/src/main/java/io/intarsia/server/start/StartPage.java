@@ -1,0 +1,56 @@
+package io.intarsia.server.start;
+
+import io.intarsia.server.attention.Checkup;
+import io.intarsia.server.page.ImagesPage;
+import io.intarsia.server.page.Part;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** The first page: what needs the user's attention, or that nothing does. */
+final class StartPage {
+  private static final int MOST_OF_ONE_KIND = 100;
+
+  private StartPage() {}
+
+  static void show(Visit visit) throws IOException {
+    String kind = visit.value("kind");
+    // Addresses such as /?label=team are released, and mean the list of images.
+    for (String query : kind.isEmpty() ? List.of("label", "sort", "from") : List.<String>of()) {
+      if (!visit.value(query).isEmpty()) {
+        ImagesPage.show(visit);
+        return;
+      }
+    }
+    Checkup checkup = Checkup.of(visit.library(), visit.jobs(), Instant.now());
+    List<ConcernGroup> groups = ConcernGroup.of(checkup.concerns());
+    for (ConcernGroup group : groups) {
+      if (group.kind().word().equals(kind)) {
+        visit.show(
+            group.headline(),
+            "concerns.jte",
+            Map.of("concerns", Part.of(visit, group.all(), MOST_OF_ONE_KIND)));
+        return;
+      }
+    }
+    List<String> failures = NotificationsPage.failures(visit);
+    String title =
+        !groups.isEmpty() || !failures.isEmpty()
+            ? "Needs attention"
+            : checkup.images() == 0 ? "Welcome" : "All is well";
+    visit.show(
+        title,
+        "start.jte",
+        Map.of(
+            "checkup",
+            checkup,
+            "groups",
+            groups,
+            "failures",
+            failures,
+            "mayNotify",
+            NotificationsPage.isFor(visit.user())));
+  }
+}

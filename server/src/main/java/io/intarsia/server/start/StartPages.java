@@ -1,0 +1,19 @@
+package io.intarsia.server.start;
+
+import io.intarsia.server.page.Page;
+import java.util.List;
+
+/** Pages that say whether all is well. */
+public final class StartPages {
+  public static final List<Page> ALL =
+      List.of(
+          Page.get("", StartPage::show),
+          Page.get("backups", BackupsPage::show),
+          Page.get("findings", FindingsPage::show),
+          Page.get("findings/{image}", FindingsPage::show),
+          Page.post("findings/{image}", FindingsPage::accept),
+          Page.get("notifications", NotificationsPage::show),
+          Page.post("notifications/test", NotificationsPage::test));
+
+  private StartPages() {}
+}

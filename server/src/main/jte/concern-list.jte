@@ -1,0 +1,10 @@
+@import io.intarsia.server.attention.Concern
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Shown
+@import java.util.List
+@param List<Concern> concerns
+<ul class="plain concerns">
+@for(Concern each : concerns)
+<li><span><a href="${Address.of(each.page().toArray()).toString()}">${Shown.name(each.subject())}</a> ${Shown.name(each.text())}</span> <code class="command">${Shown.name(each.command())}</code></li>
+@endfor
+</ul>

@@ -1,0 +1,38 @@
+@import io.intarsia.library.scan.ScanFindings
+@import io.intarsia.server.attention.Concern
+@import io.intarsia.server.attention.Concerns
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.Part
+@import io.intarsia.server.page.Shown
+@import java.util.Set
+@param Frame frame
+@param Part<ScanFindings> findings
+@param Set<String> writable
+@param boolean isAll
+@template.layout(frame = frame, content = @`
+@if(findings.total() == 0)
+<p>No scan has findings here. This command compares the packages of all default versions with advisories:</p>
+<pre class="command">intarsia --store ${frame.server()} scan --all --default-only --advisories DIR</pre>
+@else
+<table class="cards">
+<thead><tr><th scope="col">Findings</th><th scope="col">Scanned</th><th scope="col"><span class="hidden">Accept them</span></th></tr></thead>
+<tbody>
+@for(ScanFindings each : findings.items())
+!{Concern line = Concerns.of(each);}
+<tr>
+<td class="name"><a href="${Address.of("images", each.image(), each.version(), each.scanner().isEmpty() ? "packages" : "files").toString()}">${line.subject()}</a> ${Shown.name(line.text())}@if(each.isAccepted()) <span class="badge">accepted</span>@endif
+<div class="muted">All of them: <code>${line.command()}</code></div></td>
+<td class="nowrap" data-label="scanned">${Shown.time(each.time().toString())}</td>
+<td>@if(writable.contains(each.image()))<form method="post" action="${Address.of("findings", each.image()).toString()}"><input type="hidden" name="findings" value="${each.key()}"><input type="hidden" name="accepted" value="${each.isAccepted() ? "no" : "yes"}"><input type="hidden" name="back" value="${isAll ? "all" : "image"}"><button class="quiet">${each.isAccepted() ? "Show again" : "Accept"}</button></form>@endif</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@template.pager(part = findings)
+<p class="muted">Accepted findings leave the start page until a scan finds something new in their image.</p>
+@endif
+@if(!isAll)
+<p><a href="${Address.of("findings").toString()}">Findings in all images</a></p>
+@endif
+`)

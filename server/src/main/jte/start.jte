@@ -1,0 +1,49 @@
+@import io.intarsia.server.attention.Checkup
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.Shown
+@import io.intarsia.server.start.ConcernGroup
+@import java.util.List
+@param Frame frame
+@param Checkup checkup
+@param List<ConcernGroup> groups
+@param List<String> failures
+@param boolean mayNotify
+@template.layout(frame = frame, heading = @`
+<div class="title">
+<h1>${frame.title()}</h1>
+@if(checkup.images() > 0)
+<span class="muted"><a href="${Address.of("images").toString()}">${Shown.count(checkup.images())} ${checkup.images() == 1 ? "image" : "images"}</a>
+@if(checkup.vms() > 0) · <a href="${Address.of("backups").toString()}">backups of ${Shown.count(checkup.vms())} ${checkup.vms() == 1 ? "VM" : "VMs"}</a>@endif
+@if(checkup.room() != null) · <a href="${Address.of("store").toString()}">${checkup.room().full() == null ? Shown.size(checkup.room().freeBytes()) + " free" : "room until " + checkup.room().full()}</a>@endif
+</span>
+@endif
+</div>
+`, content = @`
+@for(ConcernGroup group : groups)
+<section class="${group.kind().isUrgent() ? "attention urgent" : "attention"}">
+<h2>${group.headline()}</h2>
+@template.concern-list(concerns = group.first())
+@if(group.first().size() < group.all().size())
+<p><a href="${group.address().toString()}">${Shown.count(group.all().size() - group.first().size())} more</a></p>
+@endif
+</section>
+@endfor
+@if(!failures.isEmpty())
+<section class="attention">
+<h2>Notifications do not arrive</h2>
+<ul class="plain concerns">
+@for(String failure : failures)
+<li><span><a href="${Address.of("notifications").toString()}">The last try</a> failed: ${Shown.name(failure)}</span> <code class="command">intarsia notify --test</code></li>
+@endfor
+</ul>
+</section>
+@endif
+@if(checkup.images() == 0)
+@template.first-image(frame = frame)
+@endif
+@if(!groups.isEmpty())
+<p class="muted">The commands need <code>--store</code> with this library. A backup runs on the VM's host.
+@if(mayNotify)<a href="${Address.of("notifications").toString()}">Notifications</a> bring these lines by webhook or e-mail.@endif</p>
+@endif
+`)

@@ -1,0 +1,4 @@
+@NullMarked
+package io.intarsia.server.attention;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.intarsia.server.notify;
+
+import org.jspecify.annotations.NullMarked;
