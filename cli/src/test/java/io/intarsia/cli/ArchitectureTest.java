@@ -199,6 +199,7 @@ class ArchitectureTest {
   void onlyStoreLocationsReachTheFilesOfAStore() {
     noClasses()
         .that(are(not(simpleName("DirectoryLocation"))))
+        .and(are(not(simpleName("CacheFiles")))) // the cache of deploy is no part of a store
         .should()
         .callConstructorWhere(target(owner(simpleName("DirectoryBlobs"))))
         .orShould()

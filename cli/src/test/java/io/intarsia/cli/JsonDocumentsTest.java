@@ -146,6 +146,7 @@ class JsonDocumentsTest {
     run("reindex", 0, "reindex", "disk@2");
     run("checkout", 0, "checkout", "disk", home.resolve("out.raw").toString());
     run("deploy", 0, "deploy", "disk", home.resolve("deployed.raw").toString());
+    run("cache fill", 0, "cache", "fill", home.resolve("cache").toString(), "--size", "1MiB");
     String chain = home.resolve("chain").toString();
     run("checkout", 0, "checkout", "disk", chain, "--layers");
     String top = chain + "/disk@2.qcow2";

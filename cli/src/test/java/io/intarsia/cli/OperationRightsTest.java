@@ -19,6 +19,8 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.CacheRequest;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -62,10 +64,12 @@ import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
+import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import io.intarsia.store.error.KeyException;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,10 +78,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -401,6 +407,47 @@ class OperationRightsTest {
         user -> {
           administrator.backups().report(attempt);
           user.library.backups().forget("vm");
+        });
+  }
+
+  private void cacheLines() {
+    OutputStream nowhere = OutputStream.nullOutputStream();
+    of(STRANGER, "Library.contents()", user -> {});
+    lists(
+        "Library.fillCache(CacheRequest,Progress)",
+        user -> user.library.fillCache(new CacheRequest(newDirectory(), 1 << 20), SILENT));
+    lists(
+        "Contents.popular(long,OutputStream,Progress)",
+        user -> {
+          ByteArrayOutputStream list = new ByteArrayOutputStream();
+          user.library.contents().popular(1 << 20, list, SILENT);
+          String word =
+              HexFormat.of()
+                  .formatHex(
+                      Fingerprint.ofChunk("secret".getBytes(StandardCharsets.UTF_8), 0, 6)
+                          .toBytes());
+          return HexFormat.of().formatHex(list.toByteArray()).contains(word)
+              ? "the secret word"
+              : "";
+        });
+    lists(
+        "Contents.near(InputStream,Progress)",
+        user -> user.library.contents().near(InputStream.nullInputStream(), SILENT));
+    of(
+        READER,
+        Barrier.ABSENCE,
+        "Contents.map(String,int,OutputStream)",
+        user -> {
+          user.library.contents().map(id(), 0, nowhere);
+          return null;
+        });
+    of(
+        READER,
+        Barrier.ABSENCE,
+        "Contents.send(String,InputStream,OutputStream)",
+        user -> {
+          user.library.contents().send(id(), InputStream.nullInputStream(), nowhere);
+          return null;
         });
   }
 
@@ -901,6 +948,7 @@ class OperationRightsTest {
     readingLines();
     diskLines();
     transferLines();
+    cacheLines();
     backupLines();
     changingLines();
     storeLines();
@@ -942,7 +990,12 @@ class OperationRightsTest {
     Set<String> operations = new TreeSet<>();
     for (Class<?> service :
         List.of(
-            Library.class, LiveImages.class, Accounts.class, Transfer.class, BackupRecords.class)) {
+            Library.class,
+            LiveImages.class,
+            Accounts.class,
+            Transfer.class,
+            Contents.class,
+            BackupRecords.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
           .filter(method -> !Modifier.isStatic(method.getModifiers()))

@@ -33,6 +33,7 @@ class UsageTest {
           "checkin",
           "checkout",
           "deploy",
+          "cache",
           "list",
           "versions",
           "show",

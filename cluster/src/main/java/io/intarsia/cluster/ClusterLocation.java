@@ -9,6 +9,7 @@ import io.intarsia.cluster.database.Values;
 import io.intarsia.cluster.object.Bucket;
 import io.intarsia.cluster.object.ReadAhead;
 import io.intarsia.cluster.outage.Outages;
+import io.intarsia.store.HostCache;
 import io.intarsia.store.Reserve;
 import io.intarsia.store.StoreHeaderFile;
 import io.intarsia.store.StoreLocation;
@@ -231,6 +232,17 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   @Override
   public StoreHost host() {
     return host;
+  }
+
+  @Override
+  public HostCache cache() {
+    return new ClusterCache(
+        cache,
+        bucket,
+        settings.cacheBytes(),
+        source ->
+            new ClusterBlobs(
+                values, rows, bucket, _ -> source, directory().resolve("tmp"), "none"));
   }
 
   @Override

@@ -46,6 +46,11 @@ public final class TestCluster implements AutoCloseable {
                 directory.resolve("local")));
   }
 
+  /** Bytes that the bucket has sent. */
+  public long sentBytes() {
+    return bucket.sentBytes();
+  }
+
   @Override
   public void close() throws IOException {
     bucket.close();

@@ -25,8 +25,8 @@ final class DeployCommand extends LibraryCommand {
       option(
           "--cache",
           "DIR",
-          "A directory with disks that 'deploy' wrote. What FILE lacks is cloned or copied from the"
-              + " nearest of them.");
+          "A directory with disks that 'deploy' wrote, or with contents from 'cache fill'. What FILE"
+              + " lacks comes from the nearest disk and from these contents first.");
   private final Word<Integer> disk =
       option(
           "--disk",
@@ -67,6 +67,7 @@ final class DeployCommand extends LibraryCommand {
             .put("virtualBytes", result.virtualBytes())
             .put("writtenBytes", result.writtenBytes())
             .put("copiedBytes", result.copiedBytes())
+            .put("cachedBytes", result.cachedBytes())
             .put("source", result.source().name().toLowerCase(Locale.ROOT))
             .put("from", result.from())
             .putSeconds("seconds", result.seconds())
@@ -83,6 +84,9 @@ final class DeployCommand extends LibraryCommand {
                 + (result.copiedBytes() == 0
                     ? ""
                     : ", " + Sizes.text(result.copiedBytes()) + " from " + result.from())
+                + (result.cachedBytes() == 0
+                    ? ""
+                    : ", " + Sizes.text(result.cachedBytes()) + " from the cache")
                 + ", "
                 + Durations.text(result.seconds()));
       }

@@ -8,6 +8,7 @@ public final class LibraryCommands {
           .with("checkin", CheckInCommand::new)
           .with("checkout", CheckOutCommand::new)
           .with("deploy", DeployCommand::new)
+          .with("cache", CacheCommand::new)
           .with("list", ListCommand::new)
           .with("versions", VersionsCommand::new)
           .with("show", ShowCommand::new)

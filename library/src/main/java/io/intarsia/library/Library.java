@@ -4,6 +4,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.CacheRequest;
+import io.intarsia.library.cache.CacheResult;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -131,6 +134,19 @@ public interface Library extends AutoCloseable {
    */
   default DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library deploys no disks");
+  }
+
+  /**
+   * Fills a cache of this host with the contents that most default versions need. Called again, it
+   * fetches only what is missing, and gives up what is not chosen any more.
+   */
+  default CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
+    throw new UnsupportedOperationException("this library fills no cache");
+  }
+
+  /** The contents of this library, for caches and deployments on other machines. */
+  default Contents contents() {
+    throw new UnsupportedOperationException("this library hands out no contents");
   }
 
   /**

@@ -7,6 +7,12 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.boot.Boots;
+import io.intarsia.library.cache.CacheRequest;
+import io.intarsia.library.cache.CacheResult;
+import io.intarsia.library.cache.Contents;
+import io.intarsia.library.cache.FillDirectory;
+import io.intarsia.library.cache.FillHost;
+import io.intarsia.library.cache.LocalContents;
 import io.intarsia.library.checkin.ChangedDisk;
 import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -240,7 +246,24 @@ final class LocalLibrary implements Library {
 
   @Override
   public DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
-    return workspaces.call(workspace -> new Deploy(workspace, request, progress).run());
+    return workspaces.call(workspace -> Deploy.run(workspace, request, progress));
+  }
+
+  @Override
+  public CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
+    Path directory = request.directory();
+    if (directory == null) {
+      return workspaces.call(
+          workspace -> new FillHost(workspace, request.sizeBytes(), progress).run());
+    }
+    return new FillDirectory(
+            contents(), workspaces.call(Workspace::keys), directory, request.sizeBytes(), progress)
+        .run();
+  }
+
+  @Override
+  public Contents contents() {
+    return new LocalContents(workspaces);
   }
 
   @Override

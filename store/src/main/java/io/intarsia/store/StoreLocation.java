@@ -99,6 +99,11 @@ public interface StoreLocation {
     return null;
   }
 
+  /** What this host keeps of a store that lies elsewhere; null where it keeps nothing. */
+  default @Nullable HostCache cache() {
+    return null;
+  }
+
   /** What people call the place. */
   default String name() {
     return directory().toString();

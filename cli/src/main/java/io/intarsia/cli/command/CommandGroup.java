@@ -10,7 +10,7 @@ enum CommandGroup {
   COMMON("Common commands", "checkin checkout list versions show ls cat remove"),
   INSIDE("Look inside images", "extract mount umount compare search digest similarity"),
   SOFTWARE("Software in images", "packages scan sbom inventory"),
-  RUN("Run VMs", "deploy nbd clone live commit resize discard takeover"),
+  RUN("Run VMs", "deploy cache nbd clone live commit resize discard takeover"),
   BACKUP("Back up VMs", "backup backups restore"),
   CHANGE("Change images", "edit put rebase outdated"),
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),

@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.cluster.ClusterSettings;
+import io.intarsia.cluster.NodeCacheSize;
 import io.intarsia.cluster.node.Node;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
@@ -89,6 +90,7 @@ final class NodeCommand extends Command {
     }
     try (Node node = new Node(settings, program::note)) {
       node.join(listen.isAbsent() ? null : (InetSocketAddress) listen.get().address());
+      NodeCacheSize.note(settings, cacheSize.orNull());
       try (Library library =
               Libraries.open(node.location(), program.keys(), Principal.ofProcess());
           LiveImages live = new LiveImages(library);

@@ -17,6 +17,7 @@ public final class ProgramCommands {
               LibraryCommands.ALL,
               "checkout",
               "deploy",
+              "cache",
               "list",
               "versions",
               "show",

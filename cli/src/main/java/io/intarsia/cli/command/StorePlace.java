@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
+import io.intarsia.cluster.NodeCacheSize;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.store.StoreLocation;
@@ -18,7 +19,8 @@ public final class StorePlace {
    */
   public static StoreLocation of(Path named, Intarsia program) throws IOException {
     if (Files.isRegularFile(named)) {
-      return new ClusterLocation(settings(named, program), program::interject);
+      return new ClusterLocation(
+          NodeCacheSize.follow(settings(named, program)), program::interject);
     }
     if (named.toString().endsWith(".toml") && !Files.exists(named)) {
       throw new LibraryException(

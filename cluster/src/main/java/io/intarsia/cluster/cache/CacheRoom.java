@@ -1,5 +1,6 @@
 package io.intarsia.cluster.cache;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +40,14 @@ final class CacheRoom {
 
   private final Object[] locks;
 
+  /** A file whose time changes when a process has added much that others have not counted. */
+  private final File sign;
+
+  private volatile long signSeen;
+
   CacheRoom(Path directory, long mostBytes) {
     this.directory = directory;
+    this.sign = directory.resolve("count").toFile();
     this.parts = Math.clamp(mostBytes / LEAST_BYTES, 1, FOLDERS);
     this.mostBytes = mostBytes / parts;
     this.bytes = new AtomicLongArray(parts);
@@ -65,6 +73,13 @@ final class CacheRoom {
 
   /** Makes room for a file. */
   void make(String name, int more) throws IOException {
+    long signed = sign.lastModified();
+    if (signed != signSeen) {
+      signSeen = signed;
+      for (int part = 0; part < parts; part++) {
+        bytes.set(part, -1);
+      }
+    }
     int part = number(name) % parts;
     if (bytes.get(part) >= 0 && bytes.addAndGet(part, more) <= mostBytes) {
       return;
@@ -73,6 +88,37 @@ final class CacheRoom {
       if (bytes.get(part) < 0 || bytes.get(part) > mostBytes) {
         shrink(part, more, mostBytes);
       }
+    }
+  }
+
+  /** Has all processes count the files anew before they add one. */
+  void haveAllCount() throws IOException {
+    long next = Math.max(System.currentTimeMillis(), sign.lastModified() + 1000);
+    Files.write(sign.toPath(), new byte[0]);
+    Files.setLastModifiedTime(sign.toPath(), FileTime.fromMillis(next));
+  }
+
+  /** Deletes what is too much, in all parts. */
+  void fit() throws IOException {
+    for (int part = 0; part < parts; part++) {
+      synchronized (locks[part]) {
+        shrink(part, 0, mostBytes);
+      }
+    }
+  }
+
+  /** Gives the present time to files with a time in the future, other than {@code kept}. */
+  void release(FileTime kept) throws IOException {
+    FileTime now = FileTime.from(Instant.now());
+    for (int folder = 0; folder < FOLDERS; folder++) {
+      visit(
+          folder,
+          (file, attributes) -> {
+            FileTime used = attributes.lastModifiedTime();
+            if (used.compareTo(now) > 0 && !used.equals(kept)) {
+              Files.setLastModifiedTime(file, now);
+            }
+          });
     }
   }
 
@@ -130,7 +176,7 @@ final class CacheRoom {
   }
 
   private interface Visitor {
-    void visit(Path file, BasicFileAttributes attributes);
+    void visit(Path file, BasicFileAttributes attributes) throws IOException;
   }
 
   private void visit(int folder, Visitor visitor) throws IOException {

@@ -26,6 +26,7 @@ public final class RangeCache {
   private static final int CHECKSUM_BYTES = 8;
 
   private final Path directory;
+  private final long mostBytes;
   private final CacheRoom room;
   private final Distrust distrust = new Distrust();
   private final AtomicReference<@Nullable IOException> trouble = new AtomicReference<>();
@@ -35,6 +36,7 @@ public final class RangeCache {
    */
   public RangeCache(Path directory, long mostBytes) {
     this.directory = directory;
+    this.mostBytes = mostBytes;
     this.room = new CacheRoom(directory, mostBytes);
   }
 
@@ -110,6 +112,15 @@ public final class RangeCache {
     return object.replace('/', '-') + "-" + position + "-" + length;
   }
 
+  /** Begins to fill this cache. One filling at a time may run. */
+  public FilledRanges fill() throws IOException {
+    return new FilledRanges(this, room, directory, mostBytes);
+  }
+
+  Path file(String object, long position, int length) {
+    return file(name(object, position, length));
+  }
+
   private Path file(String name) {
     return directory.resolve(CacheRoom.folder(name)).resolve(name);
   }
@@ -134,7 +145,10 @@ public final class RangeCache {
   /** What cannot be noted, as on a disk that is read-only now, goes earlier. */
   private static void touch(Path file) {
     try {
-      Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+      FileTime now = FileTime.from(Instant.now());
+      if (Files.getLastModifiedTime(file).compareTo(now) < 0) { // a later time is that of a filling
+        Files.setLastModifiedTime(file, now);
+      }
     } catch (IOException e) {
       return;
     }

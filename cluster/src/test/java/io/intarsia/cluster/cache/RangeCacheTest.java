@@ -71,6 +71,33 @@ class RangeCacheTest {
     assertEquals(2, read(new RangeCache(directory, 1 << 20), "packs/a", 3)[0]);
   }
 
+  private void fill(long mostBytes, String prefix) throws IOException {
+    FilledRanges filling = new RangeCache(directory, mostBytes).fill();
+    for (int i = 0; i < 10; i++) {
+      filling.before((_, _, length) -> new byte[length]).read(prefix + i, 7, LENGTH);
+    }
+    filling.finish();
+  }
+
+  /** Two caches on one directory stand for a node and a command. */
+  @Test
+  void whatWasFilledLastStaysWithinTheSize() throws IOException {
+    int most = 30 * LENGTH;
+    RangeCache node = new RangeCache(directory, most);
+    read(node, "packs/first", 1);
+    fill(most, "packs/old");
+    fill(most, "packs/new");
+    assertNotNull(node.known("packs/new0", 7, LENGTH));
+    for (int i = 0; i < 100; i++) {
+      read(node, "packs/read" + i, 1);
+      assertTrue(node.list(_ -> {}) <= most);
+    }
+    for (int i = 0; i < 10; i++) {
+      assertNotNull(node.known("packs/new" + i, 7, LENGTH));
+      assertNull(node.known("packs/old" + i, 7, LENGTH));
+    }
+  }
+
   @Test
   void whatWasNotReadForLongestGoesFirst() throws IOException {
     RangeCache cache = new RangeCache(directory, 10 * LENGTH);

@@ -2,18 +2,12 @@ package io.intarsia.library.deploy;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
-import io.intarsia.library.checkin.match.DiskMatch;
 import io.intarsia.library.checkout.FrameWindow;
-import io.intarsia.library.checkout.FrameWork;
-import io.intarsia.library.checkout.ReadingSession;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.MapDifference;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
-import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +17,11 @@ final class DiskUpdate {
   /** Bytes of the disk that are compared before anything of them is written. */
   private static final long STEP = 256 * BlockMap.SEGMENT_BYTES;
 
-  private final ReadingSession session;
+  private final Origin origin;
+  private final @Nullable NearContents contents;
   private final BlockMap map;
   private final PatchedFile file;
-  private final FrameWindow window;
+  private final WantedChunks chunks;
 
   /** Finds out where a file may have other bytes than the disk. */
   @FunctionalInterface
@@ -34,11 +29,12 @@ final class DiskUpdate {
     RangeList ranges(long from, long to) throws IOException;
   }
 
-  DiskUpdate(ReadingSession session, BlockMap map, PatchedFile file, Progress progress) {
-    this.session = session;
-    this.map = map;
+  DiskUpdate(Origin origin, @Nullable NearContents contents, PatchedFile file, Progress progress) {
+    this.origin = origin;
+    this.contents = contents;
+    this.map = origin.map();
     this.file = file;
-    this.window = new FrameWindow(file, true, progress);
+    this.chunks = new WantedChunks(file, progress);
   }
 
   /**
@@ -55,15 +51,11 @@ final class DiskUpdate {
     }
   }
 
-  /** Updates a file that is read, and compared by the fingerprints of the disk's chunks. */
-  void comparing(ByteSource old, int chunkSize, @Nullable NearDisk near) throws IOException {
+  /** Updates a file that has to be read. */
+  void comparing(ByteSource old, @Nullable NearDisk near) throws IOException {
     ExecutorService threads = Threads.start("deploy");
     try {
-      run(
-          threads,
-          (from, to) ->
-              new DiskMatch(old, map, session.reader(), chunkSize).differences(threads, from, to),
-          near);
+      run(threads, origin.differences(old, threads), near);
     } finally {
       threads.shutdownNow();
     }
@@ -75,13 +67,19 @@ final class DiskUpdate {
       long end = Math.min(map.diskSize(), start + STEP);
       RangeList wanted = differences.ranges(start, end);
       write(near == null ? wanted : near.copy(wanted, start, end, file), start, end);
-      if (window.pieces() >= FrameWindow.MOST_PIECES) {
-        window.write(session.reader(), threads);
-        session.renew();
+      if (chunks.pieces() >= FrameWindow.MOST_PIECES) {
+        writeChunks(threads);
       }
     }
-    window.write(session.reader(), threads);
+    writeChunks(threads);
     file.finish();
+  }
+
+  private void writeChunks(ExecutorService threads) throws IOException {
+    if (contents != null) {
+      contents.write(chunks);
+    }
+    origin.write(chunks, threads);
   }
 
   /** Writes ranges: what the store has of them soon, zeros at once. */
@@ -115,30 +113,14 @@ final class DiskUpdate {
     public void chunk(long disk, Fingerprint chunk, int from, int length) throws IOException {
       end(disk);
       done = disk + length;
-      if (wanted.next(disk, done) == done) {
-        return;
-      }
-      Place place = session.reader().locate(chunk);
-      if (place == null) {
-        throw new MissingChunkException(chunk);
-      }
-      if ((long) from + length > place.length()) {
-        throw new InvalidObjectException("a block map names bytes past the end of chunk " + chunk);
-      }
       wanted.visit(
           disk,
           done,
           (first, last) ->
-              window.add(
-                  place.frame(),
-                  new FrameWork.Piece(
-                      first,
-                      chunk,
-                      place.offset(),
-                      place.length(),
-                      from + (int) (first - disk),
-                      (int) (last - first),
-                      0)));
+              chunks.add(
+                  chunk,
+                  new WantedChunks.Piece(
+                      first, from + (int) (first - disk), (int) (last - first))));
     }
 
     void end(long to) throws IOException {

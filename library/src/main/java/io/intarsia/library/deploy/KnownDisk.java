@@ -1,10 +1,9 @@
 package io.intarsia.library.deploy;
 
 import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.library.manifest.DiskManifest;
+import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
-import io.intarsia.library.view.StoredDisk;
-import io.intarsia.library.view.StoredImage;
-import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.object.StoredObject;
@@ -40,28 +39,29 @@ record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap ma
   }
 
   /** The disk that a note names; null when the store has it no longer. */
-  static @Nullable KnownDisk of(DeployedNote note, ChunkReader reader) throws IOException {
+  static @Nullable KnownDisk of(DeployedNote note, Origin origin) throws IOException {
+    ObjectSource stored = origin.objects(note);
+    if (stored == null) {
+      return null;
+    }
     ObjectSource objects =
         id -> {
           try {
-            return reader.readObject(id);
+            return stored.get(id);
           } catch (StoreException e) {
             throw new GoneException(e);
           }
         };
     try {
-      if (reader.locate(note.manifest()) == null) {
+      List<Fingerprint> disks = ImageManifest.get(objects, note.manifest()).disks();
+      if (note.disk() < 0 || note.disk() >= disks.size()) {
         return null;
       }
-      StoredImage image = StoredImage.of(objects, note.manifest());
-      if (note.disk() < 0 || note.disk() >= image.disks().size()) {
-        return null;
-      }
-      StoredDisk disk = image.disks().get(note.disk());
-      if (disk.manifest().size() != note.size()) {
-        return null;
-      }
-      return new KnownDisk(note.version(), disk.id(), disk.manifest().blockMap(objects));
+      Fingerprint id = disks.get(note.disk());
+      DiskManifest disk = DiskManifest.get(objects, id);
+      return disk.size() == note.size()
+          ? new KnownDisk(note.version(), id, disk.blockMap(objects))
+          : null;
     } catch (GoneException e) {
       return null;
     }

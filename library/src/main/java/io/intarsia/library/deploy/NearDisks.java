@@ -3,7 +3,6 @@ package io.intarsia.library.deploy;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.MapDifference;
-import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -29,21 +28,20 @@ final class NearDisks {
   /**
    * Finds the nearest disk.
    *
-   * @param image name of the image
    * @param target is not looked at
    * @return null when none has anything in common
    * @throws LibraryException when the directory cannot be read
    */
-  static @Nullable Candidate nearest(
-      Path directory, String image, BlockMap map, Path target, ChunkReader reader)
+  static @Nullable Candidate nearest(Path directory, Origin origin, Path target)
       throws IOException {
     if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
       throw new LibraryException(
           "'" + directory + "' is no directory that can be read; name one that has deployed disks");
     }
+    BlockMap map = origin.map();
     Candidate nearest = null;
     long least = new MapDifference(map, KnownDisk.zeros().map()).ranges(0, map.diskSize()).bytes();
-    for (Candidate candidate : candidates(directory, image, target, reader)) {
+    for (Candidate candidate : candidates(directory, origin, target)) {
       long different;
       try {
         different =
@@ -59,9 +57,10 @@ final class NearDisks {
     return nearest;
   }
 
-  private static List<Candidate> candidates(
-      Path directory, String image, Path target, ChunkReader reader) throws IOException {
-    List<Candidate> found = new ArrayList<>();
+  private static List<Candidate> candidates(Path directory, Origin origin, Path target)
+      throws IOException {
+    record Noted(Path file, DeployedNote note) {}
+    List<Noted> found = new ArrayList<>();
     int read = 0;
     try (DirectoryStream<Path> notes =
         Files.newDirectoryStream(directory, "*" + DeployedNote.SUFFIX)) {
@@ -76,15 +75,19 @@ final class NearDisks {
         if (note == null || (Files.exists(target) && Files.isSameFile(file, target))) {
           continue;
         }
-        KnownDisk disk = KnownDisk.of(note, reader);
-        if (disk != null) {
-          found.add(new Candidate(file, note, disk));
-        }
+        found.add(new Noted(file, note));
       }
     }
     found.sort(
-        Comparator.comparing((Candidate each) -> !each.note().version().startsWith(image + "@"))
-            .thenComparingLong(each -> -each.note().mtimeNanos()));
-    return found.subList(0, Math.min(found.size(), MAX_COMPARED));
+        Comparator.comparing((Noted each) -> !each.note.version().startsWith(origin.image() + "@"))
+            .thenComparingLong(each -> -each.note.mtimeNanos()));
+    List<Candidate> known = new ArrayList<>();
+    for (Noted each : found) {
+      KnownDisk disk = known.size() < MAX_COMPARED ? KnownDisk.of(each.note, origin) : null;
+      if (disk != null) {
+        known.add(new Candidate(each.file, each.note, disk));
+      }
+    }
+    return known;
   }
 }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param bases chunks or objects, as the rest of the group, that the receiver has: what is to be
  *     sent is compressed after them
  */
-record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
+public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   /** Plain bytes that a group has at most, unless a single object is longer. */
-  static final int MAX_BYTES = 2 << 20;
+  public static final int MAX_BYTES = 2 << 20;
 
   /** Plain bytes of all bases together, apart from the last. */
   static final int MAX_BASE_BYTES = 4 << 20;
@@ -27,7 +27,7 @@ record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   static final int MAX_ITEMS = Transfer.MAX_NAMES;
 
   /** What is in a group. */
-  enum Kind {
+  public enum Kind {
     /** Parts of files. */
     CHUNKS,
     /** Blocks of disks that are in no file. */
@@ -40,9 +40,9 @@ record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
    *
    * @param length of its plain bytes
    */
-  record Item(Fingerprint name, int length) {}
+  public record Item(Fingerprint name, int length) {}
 
-  Group {
+  public Group {
     bases = List.copyOf(bases);
     items = List.copyOf(items);
   }
@@ -82,7 +82,7 @@ record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
    * @return null after the last
    * @throws LibraryException if it is none within the limits
    */
-  static @Nullable Group read(DataInputStream in) throws IOException {
+  public static @Nullable Group read(DataInputStream in) throws IOException {
     int kind = in.readUnsignedByte();
     if (kind == 0) {
       return null;
@@ -126,7 +126,7 @@ record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
     return Fingerprint.read(name, 0);
   }
 
-  static LibraryException malformed() {
+  public static LibraryException malformed() {
     return new LibraryException("what was sent is no part of a version");
   }
 }

@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  * sender is done with the list before the first group travels. The names would tell which known
  * files the version has, and are encrypted under a key that only this process has.
  */
-final class ListedGroups implements AutoCloseable {
+public final class ListedGroups implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path file;
@@ -33,11 +33,11 @@ final class ListedGroups implements AutoCloseable {
 
   /** Writes a list. */
   @FunctionalInterface
-  interface Source {
+  public interface Source {
     void write(OutputStream out) throws IOException;
   }
 
-  static ListedGroups of(Source source) throws IOException {
+  public static ListedGroups of(Source source) throws IOException {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     ListedGroups groups =
@@ -56,7 +56,7 @@ final class ListedGroups implements AutoCloseable {
     return groups;
   }
 
-  DataInputStream read() throws IOException {
+  public DataInputStream read() throws IOException {
     return new DataInputStream(
         new BufferedInputStream(
             new CipherInputStream(Files.newInputStream(file), cipher(Cipher.DECRYPT_MODE)),

@@ -6,13 +6,13 @@ import io.intarsia.store.chunk.Fingerprint;
  * A set of names, of which it keeps 64 bits each: up to 24 bytes a name. Nobody can make a chunk
  * whose name has the first 64 bits of another one. Thread-safe.
  */
-final class NameSet {
+public final class NameSet {
   private static final int MAX_SLOTS = 1 << 30;
 
   private long[] slots = new long[1 << 8];
   private int size;
 
-  synchronized void add(Fingerprint name) {
+  public synchronized void add(Fingerprint name) {
     if (2L * size >= slots.length) {
       grow();
     }
@@ -21,7 +21,7 @@ final class NameSet {
     }
   }
 
-  synchronized boolean contains(Fingerprint name) {
+  public synchronized boolean contains(Fingerprint name) {
     long word = word(name);
     int slot = first(slots, word);
     while (slots[slot] != 0) {

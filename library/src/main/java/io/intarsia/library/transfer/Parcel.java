@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A group with the plain bytes of all its items, in order, or what they were compressed to. */
-final class Parcel {
+public final class Parcel {
   private static final int PLAIN = 0;
   private static final int COMPRESSED = 1;
 
@@ -28,11 +28,11 @@ final class Parcel {
 
   /** Gives the bytes of chunks and objects by name. Any thread. */
   @FunctionalInterface
-  interface Bytes {
+  public interface Bytes {
     byte[] of(Fingerprint name) throws IOException;
   }
 
-  Group group() {
+  public Group group() {
     return group;
   }
 
@@ -61,7 +61,7 @@ final class Parcel {
    * @throws io.intarsia.library.error.LibraryException if there are more or fewer than the items
    *     have
    */
-  byte[] unpack(Bytes bytes, FrameCodec codec) throws IOException {
+  public byte[] unpack(Bytes bytes, FrameCodec codec) throws IOException {
     int length = (int) group.bytes();
     if (!isCompressed) {
       if (stored.length != length) {
@@ -101,7 +101,7 @@ final class Parcel {
     return all.toByteArray();
   }
 
-  void write(DataOutputStream out) throws IOException {
+  public void write(DataOutputStream out) throws IOException {
     group.write(out);
     out.writeByte(isCompressed ? COMPRESSED : PLAIN);
     out.writeInt(stored.length);
@@ -109,7 +109,7 @@ final class Parcel {
   }
 
   /** Reads the next parcel; null after the last. */
-  static @Nullable Parcel read(DataInputStream in) throws IOException {
+  public static @Nullable Parcel read(DataInputStream in) throws IOException {
     Group group = Group.read(in);
     if (group == null) {
       return null;

@@ -15,20 +15,20 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Has one side read what the other one writes at the same time. */
-final class Pipe {
+public final class Pipe {
   private static final int BUFFER_BYTES = 1 << 20;
 
   private Pipe() {}
 
   /** Writes all that it has. */
   @FunctionalInterface
-  interface Writer {
+  public interface Writer {
     void write(OutputStream out) throws IOException;
   }
 
   /** Reads to the end. */
   @FunctionalInterface
-  interface Reader {
+  public interface Reader {
     void read(InputStream in) throws IOException;
   }
 
@@ -64,7 +64,7 @@ final class Pipe {
    * @return all of them
    * @throws IOException of the writer, if it failed: what the reader says then follows from that
    */
-  static long run(Writer writer, Reader reader, LongConsumer listener) throws IOException {
+  public static long run(Writer writer, Reader reader, LongConsumer listener) throws IOException {
     PipedInputStream in = new PipedInputStream(BUFFER_BYTES);
     Counted out = new Counted(new PipedOutputStream(in), listener);
     AtomicReference<@Nullable Exception> first = new AtomicReference<>();

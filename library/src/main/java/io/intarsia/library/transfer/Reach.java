@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * What a user may know of and build on: all, for administrators; for others, what is in the
  * versions that they name and may read, and what they sent themselves.
  */
-final class Reach {
+public final class Reach {
   private final @Nullable List<NameSet> versions;
   private final @Nullable SentNames sent;
 
@@ -40,6 +40,15 @@ final class Reach {
     return new Reach(versions, sent);
   }
 
+  /**
+   * What a user may know of one version, under the names that it has in this store.
+   *
+   * @param manifest of a version that the user may read
+   */
+  public static Reach ofVersion(Workspace workspace, Fingerprint manifest) throws IOException {
+    return of(workspace, new PlainNames(workspace.store().reader()), List.of(manifest), null);
+  }
+
   boolean has(Fingerprint name) {
     return versions == null
         || versions.stream().anyMatch(version -> version.contains(name))
@@ -51,7 +60,7 @@ final class Reach {
    *
    * @throws LibraryException if not; does not say whether the store has them
    */
-  void requireAll(List<Fingerprint> asked) throws LibraryException {
+  public void requireAll(List<Fingerprint> asked) throws LibraryException {
     for (Fingerprint name : asked) {
       if (!has(name)) {
         throw new LibraryException("a name belongs to no version that was named with it");

@@ -9,13 +9,20 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /** Reads groups from a store and packs them, on all processors. */
-final class Sending {
+public final class Sending {
   /** Higher levels win a percent or two, and take twice the time. */
   private static final int LEVEL = 3;
 
   private Sending() {}
 
   static void send(SharedNames names, List<Group> groups, DataOutputStream out) throws IOException {
+    send(names::chunk, name -> names.get(name).encode(), groups, out);
+  }
+
+  /** The same, of any source of bytes. */
+  public static void send(
+      Parcel.Bytes chunks, Parcel.Bytes objects, List<Group> groups, DataOutputStream out)
+      throws IOException {
     int processors = Runtime.getRuntime().availableProcessors();
     ExecutorService threads = Threads.start("send", processors);
     try (FrameCodec codec = new FrameCodec(LEVEL);
@@ -25,8 +32,7 @@ final class Sending {
                 OrderedWork.withBuffers(processors + 1, 4 * Group.MAX_BYTES),
                 parcel -> parcel.write(out))) {
       for (Group group : groups) {
-        Parcel.Bytes bytes =
-            group.kind() == Group.Kind.OBJECTS ? name -> names.get(name).encode() : names::chunk;
+        Parcel.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
         work.submit(() -> Parcel.pack(group, bytes, codec));
       }
       work.drain();

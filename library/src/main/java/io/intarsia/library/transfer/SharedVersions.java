@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The present versions that a user may read, by the ids that all stores understand. */
-final class SharedVersions {
+public final class SharedVersions {
   private final Map<Fingerprint, List<Version>> versions = new HashMap<>();
 
   private SharedVersions() {}
@@ -79,7 +79,7 @@ final class SharedVersions {
   }
 
   /** Reads an id. */
-  static Fingerprint parse(String id) throws NoSuchVersionException {
+  public static Fingerprint parse(String id) throws NoSuchVersionException {
     try {
       return Fingerprint.parse(id);
     } catch (IllegalArgumentException e) {

@@ -1,6 +1,10 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.cache.CacheRequest;
+import io.intarsia.library.cache.CacheResult;
+import io.intarsia.library.cache.Contents;
+import io.intarsia.library.cache.FillDirectory;
 import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -10,6 +14,10 @@ import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.checkout.Qcow2Options;
 import io.intarsia.library.checkout.VersionDisks;
+import io.intarsia.library.deploy.Deploy;
+import io.intarsia.library.deploy.DeployRequest;
+import io.intarsia.library.deploy.DeployResult;
+import io.intarsia.library.deploy.Server;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.extract.ReceivedTree;
 import io.intarsia.library.progress.Progress;
@@ -18,6 +26,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
+import io.intarsia.store.crypt.StoreKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,6 +82,30 @@ final class OwnFiles {
             version.disks().stream().map(VersionDetails.DiskDetails::sectorBytes).toList(),
             backing == null ? null : new Disks(show(backing)),
             out);
+  }
+
+  /** Fetches the chunks that neither the file nor the cache has. */
+  DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
+    Server.Retries retries =
+        call ->
+            Retries.whileBroken(() -> {
+              call.run();
+              return true;
+            });
+    return Deploy.run(
+        new Server(library.proxy().contents(), show(request.image()), retries), request, progress);
+  }
+
+  /** After a broken connection it goes on with what the cache has by then. */
+  CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
+    Path directory = request.directory();
+    if (directory == null) {
+      throw FillDirectory.needsDirectory();
+    }
+    Contents contents = library.proxy().contents();
+    return Retries.whileBroken(() ->
+        new FillDirectory(contents, StoreKeys.none(), directory, request.sizeBytes(), progress)
+            .run());
   }
 
   /** Writes the files here, as they come. */

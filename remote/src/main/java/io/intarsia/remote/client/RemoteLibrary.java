@@ -3,6 +3,7 @@ package io.intarsia.remote.client;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -24,6 +25,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,7 +86,8 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == AccountService.Provider.class) {
       return service(AccountService.class);
     }
-    if (method.getReturnType() == Transfer.class || method.getReturnType() == BackupRecords.class) {
+    if (Set.of(Transfer.class, Contents.class, BackupRecords.class)
+        .contains(method.getReturnType())) {
       return service(method.getReturnType());
     }
     if (method.getName().equals("close")) {

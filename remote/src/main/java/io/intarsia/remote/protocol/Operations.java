@@ -3,6 +3,7 @@ package io.intarsia.remote.protocol;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
@@ -37,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The calls that a server takes, and no others. A line makes a method of {@link Library}, {@link
- * LiveService}, {@link Transfer}, {@link BackupRecords} or {@link AccountService} one of them: what
- * its parameters and results are follows from their types.
+ * LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords} or {@link AccountService}
+ * one of them: what its parameters and results are follows from their types.
  */
 public final class Operations {
   private static final List<Operation> ALL =
@@ -138,6 +139,10 @@ public final class Operations {
               String.class,
               Progress.class),
           transfer("transfer-adopt", "adopt", MirroredImage.class, boolean.class),
+          contents("contents-popular", "popular", long.class, OutputStream.class, Progress.class),
+          contents("contents-near", "near", InputStream.class, Progress.class),
+          contents("contents-map", "map", String.class, int.class, OutputStream.class),
+          contents("contents-send", "send", String.class, InputStream.class, OutputStream.class),
           backups("backups", "list"),
           backups("backup-store-id", "storeId"),
           backups("backup-report", "report", BackupAttempt.class),
@@ -173,6 +178,10 @@ public final class Operations {
 
   private static Operation transfer(String name, String method, Class<?>... parameters) {
     return Operation.of(Transfer.class, name, method, parameters);
+  }
+
+  private static Operation contents(String name, String method, Class<?>... parameters) {
+    return Operation.of(Contents.class, name, method, parameters);
   }
 
   private static Operation backups(String name, String method, Class<?>... parameters) {

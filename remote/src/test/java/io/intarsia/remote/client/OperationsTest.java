@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.transfer.Transfer;
@@ -38,7 +39,7 @@ class OperationsTest {
           "openTrees",
           "transfer", // a service of its own
           "backups", // a service of its own
-          "deploy",
+          "contents", // a service of its own
           "scan",
           "changeSettings",
           "repair",
@@ -86,6 +87,7 @@ class OperationsTest {
             Library.class,
             LiveService.class,
             Transfer.class,
+            Contents.class,
             BackupRecords.class,
             AccountService.class)) {
       for (Method method : service.getDeclaredMethods()) {

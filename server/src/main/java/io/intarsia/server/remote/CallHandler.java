@@ -2,6 +2,7 @@ package io.intarsia.server.remote;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
+import io.intarsia.library.cache.Contents;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
@@ -129,6 +130,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       }
     } else if (service == Transfer.class) {
       call.run(library.transfer(), library);
+    } else if (service == Contents.class) {
+      call.run(library.contents(), library);
     } else if (service == BackupRecords.class) {
       call.run(library.backups(), library);
     } else if (service == AccountService.class) {

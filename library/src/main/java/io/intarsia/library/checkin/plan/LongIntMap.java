@@ -5,19 +5,19 @@ import java.util.Arrays;
 /**
  * A map from non-negative longs to ints without boxes: open addressing, at most two thirds full.
  */
-final class LongIntMap {
-  static final int ABSENT = -1;
+public final class LongIntMap {
+  public static final int ABSENT = -1;
   private static final long EMPTY = -1;
 
   private long[] keys = new long[1024];
   private int[] values = new int[1024];
   private int size;
 
-  LongIntMap() {
+  public LongIntMap() {
     Arrays.fill(keys, EMPTY);
   }
 
-  int get(long key) {
+  public int get(long key) {
     for (int i = slot(key); ; i = (i + 1) & (keys.length - 1)) {
       if (keys[i] == key) {
         return values[i];
@@ -29,7 +29,7 @@ final class LongIntMap {
   }
 
   /** Gives a key a value, in place of the one it has. */
-  void put(long key, int value) {
+  public void put(long key, int value) {
     if (!putIfAbsent(key, value)) {
       int i = slot(key);
       while (keys[i] != key) {
@@ -57,7 +57,7 @@ final class LongIntMap {
     return true;
   }
 
-  int size() {
+  public int size() {
     return size;
   }
 

@@ -1,0 +1,51 @@
+package io.intarsia.cluster;
+
+import io.intarsia.cluster.cache.FilledRanges;
+import io.intarsia.cluster.cache.RangeCache;
+import io.intarsia.cluster.object.Bucket;
+import io.intarsia.store.HostCache;
+import io.intarsia.store.blob.BlobStore;
+import java.io.IOException;
+import java.util.function.Function;
+
+/**
+ * The cache of a host, to be filled.
+ *
+ * @param blobs the files of the store, read from a source
+ */
+record ClusterCache(
+    RangeCache cache, Bucket bucket, long cacheBytes, Function<RangeCache.Source, BlobStore> blobs)
+    implements HostCache {
+
+  /** The index and the running VMs need the other half. */
+  @Override
+  public long mostFilledBytes() {
+    return cacheBytes / 2;
+  }
+
+  @Override
+  public HostCache.Filling fill() throws IOException {
+    FilledRanges ranges = cache.fill();
+    return new HostCache.Filling() {
+      @Override
+      public BlobStore blobs() {
+        return blobs.apply(ranges.before(bucket::read));
+      }
+
+      @Override
+      public long filledBytes() {
+        return ranges.filledBytes();
+      }
+
+      @Override
+      public long fetchedBytes() {
+        return ranges.fetchedBytes();
+      }
+
+      @Override
+      public void finish() throws IOException {
+        ranges.finish();
+      }
+    };
+  }
+}

@@ -1,0 +1,104 @@
+package io.intarsia.cluster.cache;
+
+import io.intarsia.store.error.ClusterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One filling of a cache. Its files get a time of last use that lies in the future. So every
+ * process that makes room deletes them last. Thread-safe.
+ */
+public final class FilledRanges {
+  /** Ranges of packs that gc has replaced meanwhile do not stay for ever. */
+  private static final Duration KEPT = Duration.ofDays(30);
+
+  /** Processes count their room anew when so many parts of the cache's size were fetched. */
+  private static final int STEPS = 64;
+
+  private final RangeCache cache;
+  private final CacheRoom room;
+  private final long stepBytes;
+
+  /** Marks the files of this filling: in whole seconds, and later than that of the last one. */
+  private final FileTime until;
+
+  private long filledBytes;
+  private long fetchedBytes;
+
+  FilledRanges(RangeCache cache, CacheRoom room, Path directory, long mostBytes)
+      throws IOException {
+    this.cache = cache;
+    this.room = room;
+    this.stepBytes = Math.max(1, mostBytes / STEPS);
+    Path last = directory.resolve("filled");
+    long seconds = Instant.now().plus(KEPT).getEpochSecond();
+    if (Files.exists(last)) {
+      seconds = Math.max(seconds, Files.getLastModifiedTime(last).to(TimeUnit.SECONDS) + 1);
+    } else {
+      Files.createFile(last);
+    }
+    this.until = FileTime.from(seconds, TimeUnit.SECONDS);
+    Files.setLastModifiedTime(last, until);
+  }
+
+  /** The same source with the cache before it; what is read is filled. */
+  public RangeCache.Source before(RangeCache.Source source) {
+    return new RangeCache.Source() {
+      @Override
+      public byte[] read(String object, long position, int length) throws IOException {
+        byte[] known = cache.known(object, position, length);
+        byte[] read = known == null ? cache.read(object, position, length, source) : known;
+        mark(cache.file(object, position, length), known == null ? length : 0);
+        return read;
+      }
+
+      @Override
+      public boolean renew(String object) {
+        return cache.before(source).renew(object);
+      }
+    };
+  }
+
+  private synchronized void mark(Path file, int fetched) throws IOException {
+    try {
+      if (!Files.getLastModifiedTime(file).equals(until)) {
+        Files.setLastModifiedTime(file, until);
+        filledBytes += Files.size(file);
+      }
+    } catch (IOException e) {
+      IOException cause = Objects.requireNonNullElse(cache.takeTrouble(), e);
+      throw new ClusterException(
+          "the cache cannot keep what was fetched ("
+              + cause.getMessage()
+              + "): make room on its disk, and run this as the user of the node",
+          cause);
+    }
+    if ((fetchedBytes + fetched) / stepBytes > fetchedBytes / stepBytes) {
+      room.haveAllCount();
+    }
+    fetchedBytes += fetched;
+  }
+
+  /** What the files of this filling take. */
+  public synchronized long filledBytes() {
+    return filledBytes;
+  }
+
+  /** Bytes of the ranges that the cache did not have. */
+  public synchronized long fetchedBytes() {
+    return fetchedBytes;
+  }
+
+  /** Makes the other files of earlier fillings ordinary ones. */
+  public void finish() throws IOException {
+    room.release(until);
+    room.haveAllCount();
+    room.fit();
+  }
+}

@@ -1,0 +1,129 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.HostFiles;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Word;
+import io.intarsia.library.Library;
+import io.intarsia.library.cache.CacheRequest;
+import io.intarsia.library.cache.CacheResult;
+import io.intarsia.library.cache.NearShare;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code intarsia cache}. */
+final class CacheCommand extends LibraryCommand {
+  private final Word<What> what = parameter("fill", What.class, "What to do.");
+  private final Word<String> directory =
+      optionalParameter(
+          "DIR",
+          "The directory that 'deploy --cache' is going to use. Without it, the cache of this host"
+              + " in a cluster is filled, also while its node runs.");
+  private final Word<Long> size =
+      option(
+          "--size",
+          "SIZE",
+          Sizes::parseLong,
+          "How much the filled contents may take, as in 10GiB. 0 gives their room back.");
+
+  /** The words. */
+  enum What {
+    fill
+  }
+
+  CacheCommand(Intarsia program) {
+    super(
+        program,
+        "cache",
+        "Fills a cache of this host with the contents that most images share.",
+        "It chooses by how many default versions need a content, and says what share of each image"
+            + " is then near. Another run fetches only what is missing, also after an"
+            + " interruption.");
+    examples(
+        "intarsia cache fill /srv/vm/base --size 10GiB",
+        "intarsia --store cluster.toml cache fill --size 10GiB");
+  }
+
+  @Override
+  protected void check() {
+    if (size.isAbsent()) {
+      throw program.wrongUsage("say how much room the contents may take, as in --size 10GiB");
+    }
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    return switch (what.get()) {
+      case fill -> fill(library);
+    };
+  }
+
+  private int fill(Library library) throws IOException {
+    String named = directory.orNull();
+    CacheResult result =
+        library.fillCache(
+            new CacheRequest(named == null ? null : HostFiles.path(named), size.get()),
+            program.progress());
+    result.warnings().forEach(program::note);
+    if (result.sizeBytes() < size.get()) {
+      program.note(
+          "half of this host's cache can be filled, which is "
+              + Sizes.text(result.sizeBytes())
+              + "; local.cache-size or 'node --cache-size' raises it");
+    }
+    if (program.json()) {
+      printJson(result);
+    } else {
+      printText(result);
+    }
+    return ExitStatus.DONE;
+  }
+
+  private void printJson(CacheResult result) throws IOException {
+    try (JsonOutput json = json()) {
+      json.object()
+          .put("sizeBytes", result.sizeBytes())
+          .put("filledBytes", result.filledBytes())
+          .put("fetchedBytes", result.fetchedBytes())
+          .putSeconds("seconds", result.seconds());
+      json.array("images");
+      for (NearShare image : result.images()) {
+        json.object()
+            .put("version", image.version())
+            .put("dataBytes", image.dataBytes())
+            .put("nearBytes", image.nearBytes())
+            .endObject();
+      }
+      json.endArray().endObject();
+    }
+  }
+
+  private void printText(CacheResult result) throws IOException {
+    List<String[]> rows = new ArrayList<>();
+    rows.add(new String[] {"VERSION", "DATA", "NEAR", "SHARE"});
+    for (NearShare image : result.images()) {
+      long data = image.dataBytes();
+      long percent = data == 0 ? 100 : (long) (100.0 * image.nearBytes() / data);
+      rows.add(
+          new String[] {
+            image.version(), Sizes.text(data), Sizes.text(image.nearBytes()), percent + "%"
+          });
+    }
+    try (TextOutput text = report()) {
+      if (!result.images().isEmpty()) {
+        text.table(rows, "lrrr");
+      }
+      text.line(
+          Sizes.text(result.filledBytes())
+              + " of "
+              + Sizes.text(result.sizeBytes())
+              + " filled, "
+              + Sizes.text(result.fetchedBytes())
+              + " fetched, "
+              + Durations.text(result.seconds()));
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.library.transfer.Group;
+import io.intarsia.library.transfer.Parcel;
+import io.intarsia.store.blob.Blob;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.Blobs;
+import io.intarsia.store.blob.DirectoryBlobs;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.frame.TwinCrc;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The filled contents in a cache of {@code deploy}: a parcel in each file. Specified in
+ * docs/formats/cache.md. Used by one thread; other processes may read and fill meanwhile.
+ */
+public final class CacheFiles {
+  private static final String FOLDER = "intarsia-contents";
+  private static final String PARCELS = "parcels/";
+  private static final int MAGIC = 0x49434331; // ICC1
+  private static final int MOST_FILE_BYTES = 16 << 20;
+
+  private final Path root;
+  private final BlobStore raw;
+  private final BlobStore blobs;
+
+  /**
+   * @param keys of the store, which encrypt these files, too
+   */
+  public CacheFiles(Path cache, StoreKeys keys) {
+    this.root = cache.resolve(FOLDER);
+    this.raw = new DirectoryBlobs(root, "new");
+    this.blobs = keys.blobs(raw);
+  }
+
+  /**
+   * Makes the folder, for this user alone, and keeps other processes from filling it.
+   *
+   * @return ends that
+   */
+  Closeable lock() throws IOException {
+    Files.createDirectories(Objects.requireNonNull(root.toAbsolutePath().getParent()));
+    Path temporary = root.resolve("tmp");
+    Files.createDirectories(
+        temporary,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    Closeable lock = FillLock.take(root);
+    try (DirectoryStream<Path> left = Files.newDirectoryStream(temporary)) {
+      for (Path file : left) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      lock.close();
+      throw e;
+    }
+    return lock;
+  }
+
+  /** The keys of all files. */
+  public List<String> list() throws IOException {
+    return raw.list(PARCELS);
+  }
+
+  long size(String key) throws IOException {
+    return raw.size(key);
+  }
+
+  /** The chunks that a file names; none if it is gone, damaged, or under other keys. */
+  public List<Group.Item> chunks(String key) {
+    try (Blob blob = blobs.open(key)) {
+      byte[] head = new byte[Integer.BYTES + 1 + 2 * Integer.BYTES];
+      blob.read(0, head, 0, head.length);
+      int count = Math.clamp(ByteBuffer.wrap(head).getInt(head.length - 4), 0, Contents.MAX_NAMES);
+      byte[] names = new byte[head.length + count * (Fingerprint.LENGTH + Integer.BYTES)];
+      blob.read(0, names, 0, names.length);
+      DataInputStream in = new DataInputStream(new ByteArrayInputStream(names));
+      Group group = in.readInt() == MAGIC ? Group.read(in) : null;
+      return group == null ? List.of() : group.items();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /**
+   * The parcel of a file, its checksum verified.
+   *
+   * @return null if it is gone or damaged
+   */
+  public @Nullable Parcel read(String key) {
+    try {
+      byte[] all = Blobs.readAll(blobs, key, MOST_FILE_BYTES);
+      int end = all.length - Long.BYTES;
+      if (end < Integer.BYTES || ByteBuffer.wrap(all).getLong(end) != TwinCrc.of(all, 0, end)) {
+        return null;
+      }
+      return Parcel.read(
+          new DataInputStream(new ByteArrayInputStream(all, Integer.BYTES, end - Integer.BYTES)));
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /** What the file of a parcel holds. */
+  static byte[] encode(Parcel parcel) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    out.writeInt(MAGIC);
+    parcel.write(out);
+    out.writeLong(TwinCrc.of(bytes.toByteArray(), 0, bytes.size()));
+    return bytes.toByteArray();
+  }
+
+  /** At most what a file of so many bytes takes when it is encrypted. */
+  static long withSeal(long bytes) {
+    return bytes + bytes / 1000 + 128;
+  }
+
+  /** Adds a file, and returns its key. After a power failure it may be damaged. */
+  String add(byte[] encoded) throws IOException {
+    String key = PARCELS + UUID.randomUUID() + ".parcel";
+    try (BlobWriter writer = blobs.createLosable(key)) {
+      writer.write(encoded, 0, encoded.length);
+      writer.commit();
+    }
+    return key;
+  }
+
+  public void delete(String key) throws IOException {
+    raw.delete(key);
+  }
+}

@@ -1,0 +1,198 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.library.manifest.DiskManifest;
+import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ChunkReader;
+import io.intarsia.store.Place;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.store.object.StoredObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The default versions that a user may read, and walks through the block maps of their disks. A
+ * walk remembers the segments and contents that it met last, so that shared ones are read once.
+ * Used by one thread.
+ */
+final class DefaultVersions {
+  private static final long KEPT_BYTES = 24 << 20;
+
+  /** About what a remembered value, and each name in it, takes of the heap. */
+  private static final int VALUE_BYTES = 256;
+
+  private static final int NAME_BYTES = 64;
+
+  private final List<VersionFinder.Found> versions;
+  private final ChunkReader reader;
+  private final Progress progress;
+  private final Set<Integer> damaged = new HashSet<>();
+  private final RecentlyUsed<Fingerprint, StoredObject> objects =
+      new RecentlyUsed<>(KEPT_BYTES, DefaultVersions::heapBytes);
+
+  DefaultVersions(Workspace workspace, Progress progress) throws IOException {
+    this.versions = workspace.read(catalog -> find(workspace, catalog));
+    this.reader = workspace.store().reader();
+    this.progress = progress;
+  }
+
+  private static List<VersionFinder.Found> find(Workspace workspace, Catalog catalog)
+      throws IOException {
+    List<VersionFinder.Found> found = new ArrayList<>();
+    for (Image image : catalog.images()) {
+      Long number = image.defaultVersion();
+      if (number != null && image.versionCount() > 0 && workspace.rights().mayRead(image)) {
+        Version version = catalog.version(new VersionId(image.id(), number));
+        found.add(new VersionFinder.Found(image, Objects.requireNonNull(version)));
+      }
+    }
+    return found;
+  }
+
+  private static long heapBytes(StoredObject object) {
+    long names = (long) object.chunkRefs().size() + object.objectRefs().size();
+    return VALUE_BYTES + object.body().length + names * NAME_BYTES;
+  }
+
+  List<Version> versions() {
+    return versions.stream().map(VersionFinder.Found::version).toList();
+  }
+
+  /** The id of a version, by its number in {@link #versions}. */
+  Fingerprint id(int version) {
+    return Fingerprint.read(versions.get(version).version().manifest(), 0);
+  }
+
+  /** Where a chunk lies. */
+  Place locate(Fingerprint chunk) throws IOException {
+    Place place = reader.locate(chunk);
+    if (place == null) {
+      throw new MissingChunkException(chunk);
+    }
+    return place;
+  }
+
+  /** A part of a disk that lies in a chunk. */
+  record Piece(Fingerprint chunk, int length) {}
+
+  /** Says what matters of a segment. */
+  @FunctionalInterface
+  interface Summary<T> {
+    List<T> of(List<Piece> pieces) throws IOException;
+  }
+
+  /** Takes the summaries of all segments, version by version. */
+  @FunctionalInterface
+  interface Visitor<T> {
+    void visit(int version, List<T> summary) throws IOException;
+  }
+
+  /**
+   * Walks through all disks. A version is left where it is damaged.
+   *
+   * @param what for people
+   */
+  <T> void walk(String what, Summary<T> summary, Visitor<T> visitor) throws IOException {
+    RecentlyUsed<Fingerprint, List<T>> known =
+        new RecentlyUsed<>(KEPT_BYTES, each -> VALUE_BYTES + (long) each.size() * NAME_BYTES);
+    progress.begin(what, versions().stream().mapToLong(each -> each.sizes().dataBytes()).sum());
+    for (int version = 0; version < versions.size(); version++) {
+      try {
+        for (Fingerprint disk : ImageManifest.get(this::object, id(version)).disks()) {
+          BlockMap map = DiskManifest.get(this::object, disk).blockMap(this::object);
+          walk(version, map, known, summary, visitor);
+        }
+      } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+        damaged.add(version);
+      }
+      progress.advance(versions.get(version).version().sizes().dataBytes());
+    }
+    progress.end();
+  }
+
+  private <T> void walk(
+      int version,
+      BlockMap map,
+      RecentlyUsed<Fingerprint, List<T>> known,
+      Summary<T> summary,
+      Visitor<T> visitor)
+      throws IOException {
+    long[] next = {map.nextStored(0)};
+    while (next[0] < map.diskSize()) {
+      map.visitSegments(
+          next[0],
+          next[0] + 256 * BlockMap.SEGMENT_BYTES,
+          segment -> {
+            long start = next[0];
+            next[0] += BlockMap.SEGMENT_BYTES;
+            if (segment != null) {
+              visitor.visit(version, known.get(segment, () -> summary.of(pieces(map, start))));
+            }
+          });
+      next[0] = map.nextStored(next[0]);
+    }
+  }
+
+  private static List<Piece> pieces(BlockMap map, long segment) throws IOException {
+    List<Piece> pieces = new ArrayList<>();
+    map.visitChunks(
+        segment, segment + 1, (_, chunk, _, length) -> pieces.add(new Piece(chunk, length)));
+    return pieces;
+  }
+
+  private StoredObject object(Fingerprint name) throws IOException {
+    return objects.get(name, () -> reader.readObject(name));
+  }
+
+  /** Says whether a cache has a chunk. */
+  @FunctionalInterface
+  interface Held {
+    boolean has(Fingerprint chunk) throws IOException;
+  }
+
+  /** How much of each version a cache has. Damaged versions are left out, with a note. */
+  List<NearShare> shares(Held held) throws IOException {
+    long[] data = new long[versions.size()];
+    long[] near = new long[versions.size()];
+    walk(
+        "adding up what is near",
+        pieces -> {
+          long all = 0;
+          long here = 0;
+          for (Piece piece : pieces) {
+            all += piece.length;
+            here += held.has(piece.chunk) ? piece.length : 0;
+          }
+          return List.of(all, here);
+        },
+        (version, sums) -> {
+          data[version] += sums.getFirst();
+          near[version] += sums.getLast();
+        });
+    List<NearShare> shares = new ArrayList<>();
+    for (int version = 0; version < versions.size(); version++) {
+      String name = versions.get(version).name();
+      if (damaged.contains(version)) {
+        progress.note(name + " is damaged and was left out; 'intarsia verify' says more");
+      } else {
+        shares.add(new NearShare(name, data[version], near[version]));
+      }
+    }
+    return shares;
+  }
+}

@@ -1,0 +1,162 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.UnwritableException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.transfer.Group;
+import io.intarsia.library.transfer.ListedGroups;
+import io.intarsia.library.transfer.Parcel;
+import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.StoreFullException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Fills a cache of {@code deploy} with chunks, rank by rank, until it is full. */
+public final class FillDirectory {
+  private final Contents contents;
+  private final boolean hasKeys;
+  private final Path directory;
+  private final long sizeBytes;
+  private final Progress progress;
+  private final CacheFiles files;
+  private final RankedFiles ranked;
+  private final long startNanos = System.nanoTime();
+  private long fetchedBytes;
+  private boolean isFull;
+
+  /** The chunks of the next call, which are of one version and rank. */
+  private final List<PopularList.Entry> call = new ArrayList<>();
+
+  /** What they take if nothing compresses. */
+  private long callBytes;
+
+  /**
+   * @param keys of the store; none where it is on another machine
+   */
+  public FillDirectory(
+      Contents contents, StoreKeys keys, Path directory, long sizeBytes, Progress progress) {
+    this.contents = contents;
+    this.hasKeys = keys.isEncrypted();
+    this.directory = directory;
+    this.sizeBytes = sizeBytes;
+    this.progress = progress;
+    this.files = new CacheFiles(directory, keys);
+    this.ranked = new RankedFiles(files, sizeBytes);
+  }
+
+  /** Says that a store has no cache of its own. */
+  public static LibraryException needsDirectory() {
+    return new LibraryException(
+        "only a host of a cluster has a cache of its own; name the directory that 'deploy --cache'"
+            + " is going to use");
+  }
+
+  public CacheResult run() throws IOException {
+    if (Files.exists(directory) && !Files.isDirectory(directory)) {
+      throw new LibraryException("'" + directory + "' is a file; name a directory for the cache");
+    }
+    try (Closeable _ = lock();
+        ListedGroups list = ListedGroups.of(out -> contents.popular(sizeBytes, out, progress))) {
+      boolean isEncrypted = PopularList.read(list, ranked::list);
+      ranked.takeStock();
+      progress.begin("filling " + directory, sizeBytes - ranked.bytes());
+      for (int rank = 0; rank < PopularList.RANKS && !isFull; rank++) {
+        fill(list, rank);
+      }
+      progress.end();
+      return new CacheResult(
+          sizeBytes,
+          ranked.bytes(),
+          fetchedBytes,
+          near(),
+          (System.nanoTime() - startNanos) / 1e9,
+          isEncrypted && !hasKeys && ranked.bytes() > 0
+              ? List.of(
+                  "the store is encrypted, and only its server has the key: the contents in '"
+                      + directory
+                      + "' are as plain as deployed disks")
+              : List.of());
+    }
+  }
+
+  private Closeable lock() throws IOException {
+    try {
+      return files.lock();
+    } catch (IOException e) {
+      throw UnwritableException.ofWriting(directory.toString(), e);
+    }
+  }
+
+  private void fill(ListedGroups list, int rank) throws IOException {
+    PopularList.read(
+        list,
+        entry -> {
+          if (entry.rank() == rank && !isFull && !ranked.has(entry.chunk())) {
+            want(entry);
+          }
+        });
+    fetch();
+  }
+
+  /** Asks only for what is sure to fit, so that nothing is fetched in vain. */
+  private void want(PopularList.Entry entry) throws IOException {
+    long bytes = CacheFiles.withSeal(entry.length() + 128L);
+    if (!call.isEmpty()
+        && (!call.getFirst().version().equals(entry.version())
+            || call.size() == Contents.MAX_NAMES
+            || callBytes + bytes > Math.min(Parcels.CALL_BYTES, ranked.room(entry.rank())))) {
+      fetch();
+    }
+    isFull = callBytes + bytes > ranked.room(entry.rank());
+    if (!isFull) {
+      call.add(entry);
+      callBytes += bytes;
+    }
+  }
+
+  private void fetch() throws IOException {
+    if (call.isEmpty()) {
+      return;
+    }
+    PopularList.Entry first = call.getFirst();
+    Parcels.fetch(
+        contents,
+        first.version(),
+        call.stream().map(PopularList.Entry::chunk).toList(),
+        parcel -> keep(parcel, first.rank()));
+    call.clear();
+    callBytes = 0;
+  }
+
+  private void keep(Parcel parcel, int rank) throws IOException {
+    try {
+      int bytes = ranked.add(parcel, rank);
+      fetchedBytes += bytes;
+      progress.advance(bytes);
+    } catch (StoreFullException e) {
+      throw new LibraryException(
+          "the disk of '" + directory + "' is full; make room, or name a smaller size", e);
+    }
+  }
+
+  private List<NearShare> near() throws IOException {
+    try (ListedGroups names = ListedGroups.of(this::writeNames);
+        InputStream in = names.read()) {
+      return contents.near(in, progress);
+    }
+  }
+
+  private void writeNames(OutputStream out) throws IOException {
+    for (String key : files.list()) {
+      for (Group.Item item : files.chunks(key)) {
+        out.write(item.name().toBytes(), 0, Long.BYTES);
+      }
+    }
+  }
+}

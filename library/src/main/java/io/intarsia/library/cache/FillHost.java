@@ -1,0 +1,164 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.library.boot.BootChunks;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.workspace.OrderedWork;
+import io.intarsia.library.workspace.Threads;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.FrameId;
+import io.intarsia.store.HostCache;
+import io.intarsia.store.StoreParts;
+import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.store.read.PackReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+
+/** Fills the cache that this host has of a cluster's store. That cache keeps whole frames. */
+public final class FillHost {
+  /** Requests to the bucket at a time. */
+  private static final int THREADS = 6;
+
+  /** An encrypted frame is read in units of 16 KiB, also at its two ends. */
+  private static final int SEAL_BYTES = 33 << 10;
+
+  private final Workspace workspace;
+  private final long askedBytes;
+  private final Progress progress;
+  private final long startNanos = System.nanoTime();
+  private final Set<FrameId> held = new HashSet<>();
+
+  public FillHost(Workspace workspace, long sizeBytes, Progress progress) {
+    this.workspace = workspace;
+    this.askedBytes = sizeBytes;
+    this.progress = progress;
+  }
+
+  private record Chosen(FrameId frame, long endBytes) {}
+
+  /** A frame that was compressed after other chunks needs their frames, too. */
+  private static final class Frames implements Popularity.Units<FrameId> {
+    private final DefaultVersions versions;
+    private final StoreParts parts;
+    private final RecentlyUsed<FrameId, List<FrameId>> needed =
+        new RecentlyUsed<>(100_000, List::size);
+
+    Frames(DefaultVersions versions, StoreParts parts) {
+      this.versions = versions;
+      this.parts = parts;
+    }
+
+    @Override
+    public List<FrameId> of(Fingerprint chunk) throws IOException {
+      FrameId frame = versions.locate(chunk).frame();
+      return needed.get(frame, () -> withBases(frame));
+    }
+
+    private List<FrameId> withBases(FrameId frame) throws IOException {
+      Set<FrameId> frames = new LinkedHashSet<>();
+      for (Fingerprint base : parts.packs().bases(frame)) {
+        frames.add(versions.locate(base).frame());
+      }
+      frames.add(frame);
+      return List.copyOf(frames);
+    }
+
+    @Override
+    public long key(FrameId frame) {
+      long pack = frame.pack().session() + ((long) frame.pack().number() << 32);
+      return new SplittableRandom(pack + frame.offset()).nextLong();
+    }
+
+    @Override
+    public int bytes(FrameId frame) {
+      int stored = frame.storedLength();
+      return stored + (parts.keys().isEncrypted() ? SEAL_BYTES + stored / 512 : Long.BYTES);
+    }
+  }
+
+  public CacheResult run() throws IOException {
+    workspace.rights().requireAdministrator(); // frames mix the chunks of all images
+    HostCache cache = workspace.location().cache();
+    if (cache == null) {
+      throw FillDirectory.needsDirectory();
+    }
+    long sizeBytes = Math.min(askedBytes, cache.mostFilledBytes());
+    List<String> warnings = new ArrayList<>();
+    try (Closeable _ = FillLock.take(workspace.directory())) {
+      DefaultVersions versions = new DefaultVersions(workspace, progress);
+      Frames frames = new Frames(versions, workspace.store().parts());
+      List<Chosen> chosen = choose(versions, frames, sizeBytes);
+      HostCache.Filling filling = cache.fill();
+      fetch(chosen, filling.blobs());
+      filling.finish();
+      if (held.size() < chosen.size()) {
+        warnings.add("damaged parts of the store were left out; 'intarsia verify' says more");
+      }
+      return new CacheResult(
+          sizeBytes,
+          filling.filledBytes(),
+          filling.fetchedBytes(),
+          versions.shares(chunk -> held.containsAll(frames.of(chunk))),
+          (System.nanoTime() - startNanos) / 1e9,
+          warnings);
+    }
+  }
+
+  /** The most needed first; of equal ones, those that starts read. */
+  private List<Chosen> choose(DefaultVersions versions, Frames frames, long sizeBytes)
+      throws IOException {
+    Popularity<FrameId> popularity = new Popularity<>(versions, frames);
+    try {
+      for (Fingerprint chunk : BootChunks.of(workspace, versions.versions())) {
+        popularity.prefer(chunk);
+      }
+    } catch (DamagedException | MissingChunkException e) {
+      // the count alone decides then
+    }
+    List<Chosen> chosen = new ArrayList<>();
+    popularity.choose(sizeBytes, (frame, _, end) -> chosen.add(new Chosen(frame, end)));
+    chosen.sort(Comparator.comparingLong(Chosen::endBytes));
+    return chosen;
+  }
+
+  /** Reads as open disks do, so that the cache has the ranges which they ask for. */
+  private void fetch(List<Chosen> chosen, BlobStore filled) throws IOException {
+    StoreParts parts = workspace.store().parts();
+    progress.begin(
+        "filling the cache", chosen.stream().mapToLong(each -> each.frame.storedLength()).sum());
+    ExecutorService threads = Threads.start("fill", THREADS);
+    try (PackReader packs =
+            new PackReader(parts.keys().blobs(filled), parts.codec(), _ -> List.of());
+        OrderedWork<Optional<FrameId>> work =
+            new OrderedWork<>(threads, THREADS, read -> read.ifPresent(held::add))) {
+      for (Chosen each : chosen) {
+        work.submit(() -> read(packs, each.frame));
+      }
+      work.drain();
+    } finally {
+      threads.shutdownNow();
+    }
+    progress.end();
+  }
+
+  private Optional<FrameId> read(PackReader packs, FrameId frame) throws IOException {
+    try {
+      progress.advance(packs.readStored(frame).length);
+      return Optional.of(frame);
+    } catch (DamagedException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.library.error.LibraryException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Lets one process at a time fill a cache. */
+final class FillLock {
+  private FillLock() {}
+
+  /**
+   * Takes the lock in a directory.
+   *
+   * @throws LibraryException if another process has it
+   */
+  static Closeable take(Path directory) throws IOException {
+    FileChannel channel =
+        FileChannel.open(
+            directory.resolve("fill.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      if (channel.tryLock() != null) {
+        return channel;
+      }
+    } catch (OverlappingFileLockException e) {
+      // another thread has it
+    }
+    channel.close();
+    throw new LibraryException(
+        "another command is filling '" + directory + "'; try again when it has ended");
+  }
+}

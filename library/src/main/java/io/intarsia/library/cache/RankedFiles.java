@@ -1,0 +1,133 @@
+package io.intarsia.library.cache;
+
+import io.intarsia.library.checkin.plan.LongIntMap;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.transfer.Group;
+import io.intarsia.library.transfer.Parcel;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * The files of a cache by how much their chunks are needed, kept within a size. Used by one thread.
+ */
+final class RankedFiles {
+  /** Marks a listed chunk that a file has. */
+  private static final int HELD = 1 << 8;
+
+  private final CacheFiles files;
+  private final long sizeBytes;
+
+  /** The rank of each listed chunk. */
+  private final LongIntMap chunks = new LongIntMap();
+
+  private final PriorityQueue<File> worstFirst =
+      new PriorityQueue<>(Comparator.comparingInt(File::rank).reversed());
+  private final long[] bytesOfRank = new long[PopularList.RANKS + 1];
+
+  /**
+   * @param rank the mean of its chunks
+   */
+  private record File(String key, int rank, long bytes) {}
+
+  RankedFiles(CacheFiles files, long sizeBytes) {
+    this.files = files;
+    this.sizeBytes = sizeBytes;
+  }
+
+  private static long key(Fingerprint chunk) {
+    return chunk.word(0) >>> 1;
+  }
+
+  /** Notes a chunk of the list. */
+  void list(PopularList.Entry entry) throws LibraryException {
+    if (entry.rank() >= PopularList.RANKS
+        || entry.length() < 1
+        || chunks.size() >= LocalContents.MOST_NEAR) {
+      throw Group.malformed();
+    }
+    chunks.put(key(entry.chunk()), entry.rank());
+  }
+
+  /** Looks at the files that are there. Deletes those without a listed chunk, and the excess. */
+  void takeStock() throws IOException {
+    for (String key : files.list()) {
+      List<Group.Item> items = files.chunks(key);
+      double ranks = 0;
+      long bytes = 0;
+      boolean isListed = false;
+      for (Group.Item item : items) {
+        int known = chunks.get(key(item.name()));
+        isListed |= known != LongIntMap.ABSENT;
+        int rank = known == LongIntMap.ABSENT ? PopularList.RANKS : known & ~HELD;
+        ranks += (double) rank * item.length();
+        bytes += item.length();
+      }
+      if (isListed) {
+        note(key, (int) Math.round(ranks / bytes), items);
+      } else {
+        files.delete(key);
+      }
+    }
+    makeRoom(0);
+  }
+
+  private void note(String key, int rank, List<Group.Item> items) throws IOException {
+    File file = new File(key, rank, files.size(key));
+    worstFirst.add(file);
+    bytesOfRank[rank] += file.bytes;
+    mark(items, HELD);
+  }
+
+  private void mark(List<Group.Item> items, int held) {
+    for (Group.Item item : items) {
+      int known = chunks.get(key(item.name()));
+      if (known != LongIntMap.ABSENT) {
+        chunks.put(key(item.name()), (known & ~HELD) | held);
+      }
+    }
+  }
+
+  private void makeRoom(long more) throws IOException {
+    while (bytes() > sizeBytes - more) {
+      File worst = worstFirst.remove();
+      mark(files.chunks(worst.key), 0);
+      files.delete(worst.key);
+      bytesOfRank[worst.rank] -= worst.bytes;
+    }
+  }
+
+  /** Whether a file has a listed chunk. */
+  boolean has(Fingerprint chunk) {
+    return (chunks.get(key(chunk)) & HELD) != 0;
+  }
+
+  /** What all files take. */
+  long bytes() {
+    return Arrays.stream(bytesOfRank).sum();
+  }
+
+  /** Bytes that chunks of a rank may take: those of worse ranks give way. */
+  long room(int rank) {
+    return sizeBytes - Arrays.stream(bytesOfRank, 0, rank + 1).sum();
+  }
+
+  /**
+   * Keeps a parcel for which there is {@link #room}.
+   *
+   * @return its bytes
+   */
+  int add(Parcel parcel, int rank) throws IOException {
+    byte[] encoded = CacheFiles.encode(parcel);
+    long bytes = CacheFiles.withSeal(encoded.length);
+    if (bytes > room(rank)) {
+      throw Group.malformed(); // more came than was asked for
+    }
+    makeRoom(bytes);
+    note(files.add(encoded), rank, parcel.group().items());
+    return encoded.length;
+  }
+}

@@ -1,0 +1,158 @@
+package io.intarsia.library.cache;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Counts how many versions need each of many things, in bounded memory: 20 bytes a slot. When it is
+ * full, it forgets the half that fewest versions needed. Used by one thread.
+ */
+final class Tally {
+  /** Tables grow and forget one at a time, so that this takes little memory of its own. */
+  private static final int TABLES = 64;
+
+  /** For 3.1 million things, in 80 MiB. */
+  static final int USUAL_SLOTS = 1 << 16;
+
+  private final Table[] tables = new Table[TABLES];
+  private final int mostSlots;
+
+  /**
+   * @param mostSlots of each table, a power of two
+   */
+  Tally(int mostSlots) {
+    this.mostSlots = mostSlots;
+    Arrays.setAll(tables, _ -> new Table(16));
+  }
+
+  /** Open addressing. A slot without a score is empty. */
+  private static final class Table {
+    final long[] keys;
+    final int[] scores;
+    final int[] lastVersions;
+    final int[] bytes;
+    int size;
+
+    Table(int slots) {
+      keys = new long[slots];
+      scores = new int[slots];
+      lastVersions = new int[slots];
+      bytes = new int[slots];
+    }
+
+    int slot(long key) {
+      int slot = (int) key & (keys.length - 1);
+      while (scores[slot] != 0 && keys[slot] != key) {
+        slot = (slot + 1) & (keys.length - 1);
+      }
+      return slot;
+    }
+
+    void put(long key, int score, int version, int length) {
+      int slot = slot(key);
+      keys[slot] = key;
+      scores[slot] = score;
+      lastVersions[slot] = version;
+      bytes[slot] = length;
+      size++;
+    }
+
+    /** A copy with those that are needed most, and of equal ones those that were needed last. */
+    Table best(int count, int slots) {
+      Table copy = new Table(slots);
+      IntStream.range(0, keys.length)
+          .filter(slot -> scores[slot] != 0)
+          .boxed()
+          .sorted(
+              Comparator.comparingLong(slot -> -((long) scores[slot] << 32 | lastVersions[slot])))
+          .limit(count)
+          .forEach(slot -> copy.put(keys[slot], scores[slot], lastVersions[slot], bytes[slot]));
+      return copy;
+    }
+  }
+
+  private static int number(long key) {
+    return (int) (key >>> 32) & (TABLES - 1);
+  }
+
+  /**
+   * Counts a version for a thing, once. Versions come one after another.
+   *
+   * @param key evenly spread
+   * @return false if the thing is not known
+   */
+  boolean count(long key, int version) {
+    Table table = tables[number(key)];
+    int slot = table.slot(key);
+    if (table.scores[slot] != 0 && table.lastVersions[slot] != version) {
+      table.lastVersions[slot] = version;
+      table.scores[slot] += 2;
+    }
+    return table.scores[slot] != 0;
+  }
+
+  /**
+   * Adds a thing that is not known.
+   *
+   * @param bytes that it takes in a cache, above 0
+   */
+  void add(long key, int version, int bytes) {
+    Table table = tables[number(key)];
+    int slots = table.keys.length;
+    if (table.size >= slots / 4 * 3) {
+      table =
+          slots < mostSlots ? table.best(table.size, 2 * slots) : table.best(table.size / 2, slots);
+      tables[number(key)] = table;
+    }
+    table.put(key, 2, version, bytes);
+  }
+
+  /** Puts a thing before the others that as many versions need. */
+  void prefer(long key) {
+    Table table = tables[number(key)];
+    int slot = table.slot(key);
+    if (table.scores[slot] != 0) {
+      table.scores[slot] |= 1;
+    }
+  }
+
+  /** All things in a row, the most needed first. */
+  final class Row {
+    /** Where the next thing of each score ends up. */
+    private final NavigableMap<Integer, Long> next = new TreeMap<>();
+
+    private Row() {
+      for (Table table : tables) {
+        for (int slot = 0; slot < table.keys.length; slot++) {
+          next.merge(table.scores[slot], (long) table.bytes[slot], Long::sum);
+        }
+      }
+      long before = 0;
+      for (Map.Entry<Integer, Long> score : next.descendingMap().entrySet()) {
+        before += score.setValue(before);
+      }
+    }
+
+    /**
+     * Gives a thing its place. Equal ones stand in the order of these calls.
+     *
+     * @return bytes of the row up to the thing's end; -1 if it has a place, or was forgotten
+     */
+    long place(long key) {
+      Table table = tables[number(key)];
+      int slot = table.slot(key);
+      int bytes = table.bytes[slot];
+      table.bytes[slot] = 0;
+      return bytes == 0 ? -1 : next.merge(table.scores[slot], (long) bytes, Long::sum);
+    }
+  }
+
+  /** Ends the counting. */
+  Row row() {
+    return new Row();
+  }
+}

@@ -1,0 +1,89 @@
+package io.intarsia.library.deploy;
+
+import io.intarsia.library.cache.CacheFiles;
+import io.intarsia.library.cache.Parcels;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.transfer.Parcel;
+import io.intarsia.store.frame.FrameCodec;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The contents with which a cache was filled. What is damaged there comes from the store. */
+final class NearContents {
+  private final Origin origin;
+  private final CacheFiles files;
+  private final List<String> keys;
+  private long takenBytes;
+
+  private NearContents(Origin origin, CacheFiles files, List<String> keys) {
+    this.origin = origin;
+    this.files = files;
+    this.keys = keys;
+  }
+
+  /** Those of a cache; null if it has none that this user may read. */
+  static @Nullable NearContents of(Path cache, Origin origin, Progress progress)
+      throws IOException {
+    CacheFiles files = new CacheFiles(cache, origin.keys());
+    try {
+      List<String> keys = files.list();
+      return keys.isEmpty() ? null : new NearContents(origin, files, keys);
+    } catch (AccessDeniedException e) {
+      progress.note("another user has filled '" + cache + "', so its contents are not used");
+      return null;
+    }
+  }
+
+  /** Writes those of the wanted chunks that are here. */
+  void write(WantedChunks wanted) throws IOException {
+    try (FrameCodec codec = new FrameCodec(1)) {
+      for (String key : keys) {
+        if (wanted.pieces() > 0
+            && files.chunks(key).stream().anyMatch(item -> wanted.has(item.name()))
+            && !write(files.read(key), wanted, codec)) {
+          forget(key);
+        }
+      }
+    }
+  }
+
+  /** False if the parcel is damaged. */
+  private boolean write(@Nullable Parcel parcel, WantedChunks wanted, FrameCodec codec)
+      throws IOException {
+    if (parcel == null) {
+      return false;
+    }
+    boolean[] isSound = {true};
+    Parcels.open(
+        parcel,
+        codec,
+        (chunk, bytes, offset, length) -> {
+          if (!wanted.has(chunk)) {
+            return;
+          }
+          if (origin.isChunk(chunk, bytes, offset, length)) {
+            takenBytes += wanted.write(chunk, bytes, offset, length);
+          } else {
+            isSound[0] = false;
+          }
+        });
+    return isSound[0];
+  }
+
+  /** The next filling fetches it again. */
+  private void forget(String key) {
+    try {
+      files.delete(key);
+    } catch (IOException e) {
+      return; // a cache that is read-only stays as it is
+    }
+  }
+
+  /** Bytes of the disk that came from here. */
+  long takenBytes() {
+    return takenBytes;
+  }
+}

@@ -1,0 +1,65 @@
+package io.intarsia.library.deploy;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.checkout.GuestSectors;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.view.StoredDisk;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.crypt.StoreKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.Nullable;
+
+/** The disk that is deployed, in a store of this machine or on a server. Used by one thread. */
+interface Origin {
+  /** {@code NAME@V}. */
+  String name();
+
+  /** The name of the image. */
+  String image();
+
+  /** The id of the version. */
+  Fingerprint manifest();
+
+  StoredDisk disk();
+
+  BlockMap map();
+
+  GuestSectors sectors() throws IOException;
+
+  /** The keys under which a cache of this store lies. */
+  StoreKeys keys() throws IOException;
+
+  /** Whether some bytes are those of a chunk, as far as this machine can tell. */
+  boolean isChunk(Fingerprint chunk, byte[] bytes, int offset, int length) throws IOException;
+
+  /** Has the manifests and the block map of the disk in a note; null if the store has not. */
+  @Nullable ObjectSource objects(DeployedNote note) throws IOException;
+
+  /** Where a file about which nothing is known may differ from the disk. */
+  DiskUpdate.Differences differences(ByteSource file, ExecutorService threads) throws IOException;
+
+  /** Writes all that is wanted, from the store. */
+  void write(WantedChunks wanted, ExecutorService threads) throws IOException;
+
+  /**
+   * Writes the whole disk to a new file, where there is a faster way than by its chunks.
+   *
+   * @return the bytes that were written; empty if there is no such way
+   */
+  OptionalLong checkOut(Path file, Progress progress) throws IOException;
+
+  /** The number of the disk that a request means. */
+  static int number(DeployRequest request, String name, int disks) throws LibraryException {
+    Integer number = request.disk();
+    if (number == null && disks != 1) {
+      throw new LibraryException(name + " has " + disks + " disks; choose one with --disk");
+    }
+    return number == null ? 0 : number;
+  }
+}
