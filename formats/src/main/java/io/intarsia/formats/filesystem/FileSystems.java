@@ -7,6 +7,7 @@ import io.intarsia.formats.filesystem.ext4.Ext4Reader;
 import io.intarsia.formats.filesystem.fat.FatReader;
 import io.intarsia.formats.filesystem.iso9660.IsoReader;
 import io.intarsia.formats.filesystem.ntfs.NtfsReader;
+import io.intarsia.formats.filesystem.reiserfs.ReiserReader;
 import io.intarsia.formats.filesystem.squashfs.SquashfsReader;
 import io.intarsia.formats.filesystem.udf.UdfReader;
 import io.intarsia.formats.filesystem.xfs.XfsReader;
@@ -17,8 +18,8 @@ import java.util.Optional;
 /** All file systems that are read. */
 public final class FileSystems {
   /**
-   * btrfs comes last: its superblock lies so far in that making another file system may leave an
-   * old one behind, while making a btrfs clears what comes before.
+   * btrfs and ReiserFS come last: their superblocks lie so far in that making another file system
+   * may leave an old one behind, while making one of them clears what comes before.
    */
   private static final List<FileSystemReader> READERS =
       List.of(
@@ -30,7 +31,8 @@ public final class FileSystems {
           new IsoReader(),
           new FatReader(),
           new SquashfsReader(),
-          new BtrfsReader());
+          new BtrfsReader(),
+          new ReiserReader());
 
   private FileSystems() {}
 

@@ -47,8 +47,8 @@ record SameVersion(Version version, StoredImage image) {
   private static final int PROBES = 16;
 
   /**
-   * Where the superblocks of ext4, XFS and btrfs are, which change when anything does, from the
-   * start of a partition.
+   * Where the superblocks of ext4, XFS, btrfs and ReiserFS are, which change when anything does,
+   * from the start of a partition.
    */
   private static final List<Long> SUPERBLOCKS = List.of(0L, 64L << 10);
 

@@ -67,6 +67,7 @@ public final class Signatures {
           new Signature("reiserfs", 65588, "ReIsEr2Fs"),
           new Signature("reiserfs", 65588, "ReIsEr3Fs"),
           new Signature("reiserfs", 8244, "ReIsErFs"),
+          new Signature("reiserfs", 8244, "ReIsEr2Fs"),
           new Signature("reiser4", 65536, "ReIsEr4"),
           new Signature("gfs2", 65536, "\u0001\u0016\u0019p"),
           new Signature("ufs", 66908, "\u0019\u0001T\u0019"),

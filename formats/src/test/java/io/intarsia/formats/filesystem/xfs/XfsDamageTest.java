@@ -8,6 +8,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
+import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

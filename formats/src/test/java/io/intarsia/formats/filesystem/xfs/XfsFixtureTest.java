@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.HostileWalk;
+import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

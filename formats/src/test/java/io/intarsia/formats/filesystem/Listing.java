@@ -1,11 +1,6 @@
-package io.intarsia.formats.filesystem.xfs;
+package io.intarsia.formats.filesystem;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.filesystem.Extent;
-import io.intarsia.formats.filesystem.FileSystem;
-import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.formats.filesystem.Inode;
-import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -16,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** What a reader says of a file system, a line for each file and each attribute. */
-final class Listing {
+public final class Listing {
   private static final String LETTERS = "fdlcbps";
   private static final long MAX_HASHED = 1 << 24;
 
@@ -27,7 +22,7 @@ final class Listing {
     this.fileSystem = fileSystem;
   }
 
-  static Set<String> of(FileSystem fileSystem) throws IOException {
+  public static Set<String> of(FileSystem fileSystem) throws IOException {
     Listing listing = new Listing(fileSystem);
     Inode root = fileSystem.root();
     listing.attributes("/", root);

@@ -1,0 +1,103 @@
+package io.intarsia.formats.filesystem.reiserfs;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import java.io.IOException;
+import java.util.BitSet;
+
+/** The bitmaps of used blocks. They have no checksums, so they are compared with all else. */
+final class AllocationMap implements Tree.Visitor {
+  private static final int CACHE_BYTES = 16 << 20;
+
+  /** The directory of save links, whose indirect items hold no numbers of blocks. */
+  private static final long SAVE_LINKS = 0xFFFFFFFFL;
+
+  private final Tree tree;
+  private final Volume volume;
+  private final Superblock superblock;
+  private final int blocksPerBitmap;
+  private final RecentlyUsed<Long, BitSet> bitmaps;
+
+  AllocationMap(Tree tree) {
+    this.tree = tree;
+    this.volume = tree.volume();
+    this.superblock = volume.superblock();
+    this.blocksPerBitmap = 8 * volume.blockSize();
+    this.bitmaps = new RecentlyUsed<>(CACHE_BYTES / volume.blockSize());
+  }
+
+  /** Visits free ranges in bytes, after the whole map was found sound. */
+  void freeSpace(RangeVisitor visitor) throws IOException {
+    if (!volume.clean()) {
+      throw unsound("the file system was not unmounted, or its journal was not read");
+    }
+    if (superblock.needsRepair()) {
+      throw unsound("the file system needs repair");
+    }
+    if (superblock.blocks() > volume.disk().size() / volume.blockSize()) {
+      throw unsound("the file system is cut short");
+    }
+    requireUsed(0, superblock.block());
+    requireUsed(superblock.journalStart(), superblock.journalStart() + superblock.journalBlocks());
+    tree.visitAll(this);
+    long[] freeBytes = {0};
+    visitFree((_, length) -> freeBytes[0] += length);
+    if (freeBytes[0] != superblock.freeBlocks() * volume.blockSize()) {
+      throw unsound("the superblock counts other free blocks");
+    }
+    visitFree(visitor);
+  }
+
+  @Override
+  public void node(long block) throws IOException {
+    requireUsed(block, block);
+  }
+
+  @Override
+  public void item(Item item) throws IOException {
+    if (item.key().type() == Key.Type.INDIRECT && item.key().object() >>> 32 != SAVE_LINKS) {
+      for (int at = 0; at + Integer.BYTES <= item.length(); at += Integer.BYTES) {
+        long block = LittleEndian.u32(item.leaf(), item.start() + at);
+        if (block != 0) {
+          requireUsed(block, block);
+        }
+      }
+    }
+  }
+
+  private void visitFree(RangeVisitor visitor) throws IOException {
+    for (long first = 0; first < superblock.blocks(); first += blocksPerBitmap) {
+      long own = superblock.bitmapBlock(first / blocksPerBitmap);
+      requireUsed(own, own);
+      BitSet used = bitmapOf(first);
+      int count = (int) Math.min(blocksPerBitmap, superblock.blocks() - first);
+      int start = used.nextClearBit(0);
+      while (start < count) {
+        int next = used.nextSetBit(start);
+        int end = next < 0 ? count : Math.min(next, count);
+        visitor.range(
+            (first + start) * volume.blockSize(), (long) (end - start) * volume.blockSize());
+        start = used.nextClearBit(end);
+      }
+    }
+  }
+
+  private void requireUsed(long first, long last) throws IOException {
+    for (long block = first; block <= last; block++) {
+      if (block >= superblock.blocks() || !bitmapOf(block).get((int) (block % blocksPerBitmap))) {
+        throw unsound("block " + block + " is used but not marked so");
+      }
+    }
+  }
+
+  private BitSet bitmapOf(long block) throws IOException {
+    long index = block / blocksPerBitmap;
+    return bitmaps.get(index, () -> BitSet.valueOf(volume.read(superblock.bitmapBlock(index))));
+  }
+
+  private MalformedException unsound(String why) {
+    return volume.malformed("allocation map is not sound: " + why);
+  }
+}

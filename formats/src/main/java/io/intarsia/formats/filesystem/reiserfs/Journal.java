@@ -1,0 +1,134 @@
+package io.intarsia.formats.filesystem.reiserfs;
+
+import static io.intarsia.bytes.LittleEndian.u32;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds the blocks whose newest bytes are in the journal. The journal is a ring of transactions: a
+ * descriptor, whole blocks, and a commit block. A header behind the ring names the first
+ * transaction that may not be in place.
+ */
+final class Journal {
+  /** The usual journal has 8192 blocks. Linux takes none of more than 65,536 on the same disk. */
+  private static final int MAX_REPLACED = 1 << 16;
+
+  private static final int HEADER_FLUSHED_ID = 0;
+  private static final int HEADER_POSITION = 4;
+  private static final int HEADER_MOUNT = 8;
+
+  /** In descriptor and commit block. */
+  private static final int ID = 0;
+
+  private static final int LENGTH = 4;
+  private static final int DESCRIPTOR_MOUNT = 8;
+  private static final int DESCRIPTOR_TARGETS = 12;
+  private static final int COMMIT_TARGETS = 8;
+
+  /** The last bytes of a descriptor, which begin with the magic. */
+  private static final int DESCRIPTOR_END = 12;
+
+  private static final byte[] MAGIC = "ReIsErLB".getBytes(StandardCharsets.US_ASCII);
+
+  private final ByteSource disk;
+  private final Superblock superblock;
+
+  /** So many targets are in the descriptor; as many more may be in the commit block. */
+  private final int targetsPerBlock;
+
+  private final Map<Long, Long> copies = new HashMap<>();
+
+  /**
+   * What a replay gives.
+   *
+   * @param copies for blocks of the file system, the blocks of the journal that replace them
+   */
+  record Replay(int transactions, Map<Long, Long> copies) {}
+
+  private Journal(ByteSource disk, Superblock superblock) {
+    this.disk = disk;
+    this.superblock = superblock;
+    this.targetsPerBlock = (superblock.blockSize() - DESCRIPTOR_TARGETS - DESCRIPTOR_END) / 4;
+  }
+
+  /** Of a journal that is on the same disk. */
+  static Replay replay(ByteSource disk, Superblock superblock) throws IOException {
+    return new Journal(disk, superblock).replay();
+  }
+
+  private Replay replay() throws IOException {
+    long ring = superblock.journalBlocks();
+    long headerBlock = superblock.journalStart() + ring;
+    if (headerBlock >= Math.min(superblock.blocks(), disk.size() / superblock.blockSize())) {
+      throw malformed("the journal lies outside the file system");
+    }
+    byte[] header = read(headerBlock);
+    long start = u32(header, HEADER_POSITION);
+    if (start >= ring) {
+      throw malformed("the journal's header is damaged");
+    }
+    long id = u32(header, HEADER_FLUSHED_ID);
+    // The header says nothing about the mount until a transaction has been flushed.
+    long mount = id > 0 ? u32(header, HEADER_MOUNT) : u32(read(block(start)), DESCRIPTOR_MOUNT);
+    int transactions = 0;
+    for (long at = start; at < start + ring; transactions++) {
+      byte[] descriptor = read(block(at));
+      long length = u32(descriptor, LENGTH);
+      if (!follows(descriptor, id, mount) || length > 2L * targetsPerBlock) {
+        break;
+      }
+      byte[] commit = read(block(at + 1 + length));
+      id = u32(descriptor, ID);
+      if (u32(commit, ID) != id || u32(commit, LENGTH) != length) {
+        break;
+      }
+      take(descriptor, commit, at + 1);
+      at += length + 2;
+    }
+    return new Replay(transactions, copies);
+  }
+
+  private static boolean follows(byte[] descriptor, long id, long mount) {
+    int magic = descriptor.length - DESCRIPTOR_END;
+    return Arrays.equals(descriptor, magic, magic + MAGIC.length, MAGIC, 0, MAGIC.length)
+        && u32(descriptor, ID) > id
+        && u32(descriptor, DESCRIPTOR_MOUNT) == mount;
+  }
+
+  private void take(byte[] descriptor, byte[] commit, long firstCopy) throws IOException {
+    for (int i = 0; i < u32(descriptor, LENGTH); i++) {
+      long target =
+          i < targetsPerBlock
+              ? u32(descriptor, DESCRIPTOR_TARGETS + 4 * i)
+              : u32(commit, COMMIT_TARGETS + 4 * (i - targetsPerBlock));
+      // The superblock's count is no bound: a transaction may make the file system larger.
+      if (target >= disk.size() / superblock.blockSize() || superblock.isInJournal(target)) {
+        throw malformed("the journal would write block " + target);
+      }
+      copies.put(target, block(firstCopy + i));
+    }
+    if (copies.size() > MAX_REPLACED) {
+      throw new UnsupportedException(
+          disk.description(), "the journal replaces more than " + MAX_REPLACED + " blocks");
+    }
+  }
+
+  private long block(long position) {
+    return superblock.journalStart() + position % superblock.journalBlocks();
+  }
+
+  private byte[] read(long block) throws IOException {
+    return disk.read(block * superblock.blockSize(), superblock.blockSize());
+  }
+
+  private MalformedException malformed(String what) {
+    return new MalformedException(disk.description(), what);
+  }
+}

@@ -1,0 +1,113 @@
+package io.intarsia.formats.filesystem.reiserfs;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.Xattr;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A ReiserFS file system, with its journal replayed. */
+final class ReiserFileSystem implements FileSystem {
+  private static final long ROOT = 1L << 32 | 2;
+
+  private final Volume volume;
+  private final Tree tree;
+  private final XattrReader attributes;
+
+  ReiserFileSystem(Volume volume) {
+    this.volume = volume;
+    this.tree = new Tree(volume);
+    this.attributes = new XattrReader(tree, ROOT);
+  }
+
+  @Override
+  public String type() {
+    return "reiserfs";
+  }
+
+  @Override
+  public @Nullable String uuid() {
+    return volume.superblock().uuid();
+  }
+
+  @Override
+  public @Nullable String label() {
+    return volume.superblock().label();
+  }
+
+  @Override
+  public int blockSize() {
+    return volume.blockSize();
+  }
+
+  @Override
+  public List<String> notes() {
+    return volume.notes();
+  }
+
+  @Override
+  public Inode root() throws IOException {
+    Inode root = inode(ROOT);
+    if (root.type() != FileType.DIRECTORY) {
+      throw volume.malformed("the root is not a directory");
+    }
+    return root;
+  }
+
+  @Override
+  public Inode inode(long number) throws IOException {
+    return StatData.read(tree, number).inode();
+  }
+
+  @Override
+  public void list(Inode directory, EntryVisitor visitor) throws IOException {
+    long number = require(directory, FileType.DIRECTORY).number();
+    DirectoryReader.list(
+        tree,
+        number,
+        (name, object) -> {
+          if (number != ROOT || !Arrays.equals(name, XattrReader.PRIVATE_NAME)) {
+            visitor.entry(name, object);
+          }
+        });
+  }
+
+  @Override
+  public void extents(Inode file, ExtentVisitor visitor) throws IOException {
+    FileExtents.visit(tree, require(file, FileType.FILE), visitor);
+  }
+
+  @Override
+  public ByteSource open(Inode file) throws IOException {
+    return FileExtents.open(tree, require(file, FileType.FILE));
+  }
+
+  @Override
+  public byte[] linkTarget(Inode link) throws IOException {
+    if (require(link, FileType.SYMLINK).size() > blockSize()) {
+      throw volume.malformed(Key.name(link.number()) + " is a link that is longer than a block");
+    }
+    return FileExtents.read(tree, link);
+  }
+
+  @Override
+  public List<Xattr> xattrs(Inode inode) throws IOException {
+    return attributes.list(StatData.read(tree, inode.number()));
+  }
+
+  @Override
+  public void freeSpace(RangeVisitor visitor) throws IOException {
+    new AllocationMap(tree).freeSpace(visitor);
+  }
+
+  private static Inode require(Inode inode, FileType type) {
+    if (inode.type() != type) {
+      throw new IllegalArgumentException(Key.name(inode.number()) + " is not a " + type.label());
+    }
+    return inode;
+  }
+}

@@ -1,0 +1,106 @@
+package io.intarsia.formats.filesystem.reiserfs;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The blocks of a file system as its journal would leave them. The journal has plain copies of
+ * whole blocks, so a replay only changes where a block is.
+ *
+ * @param copies see {@link Journal.Replay}
+ * @param clean false when the journal holds something that is not in place, or may do so
+ */
+record Volume(
+    ByteSource disk,
+    Superblock superblock,
+    Map<Long, Long> copies,
+    boolean clean,
+    List<String> notes) {
+
+  /** Never fails on account of the journal. */
+  static Volume open(ByteSource disk) throws IOException {
+    long offset = Superblock.find(disk);
+    if (offset < 0) {
+      throw new MalformedException(disk.description(), "no superblock of ReiserFS");
+    }
+    Superblock stored = Superblock.read(disk, offset, offset);
+    if (stored.journalElsewhere()) {
+      // Even the mark that a file system is mounted may be in the journal only.
+      return notReplayed(disk, stored, "it is on another device");
+    }
+    try {
+      return replayed(disk, stored, Journal.replay(disk, stored));
+    } catch (MalformedException | UnsupportedException e) {
+      return notReplayed(disk, stored, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Volume replayed(ByteSource disk, Superblock stored, Journal.Replay replay)
+      throws IOException {
+    if (replay.transactions() == 0) {
+      return of(disk, stored, Map.of(), stored.unmounted(), List.of());
+    }
+    long block = replay.copies().getOrDefault(stored.block(), stored.block());
+    Superblock newest = Superblock.read(disk, stored.offset(), block * stored.blockSize());
+    if (newest.blockSize() != stored.blockSize()) {
+      throw new MalformedException(disk.description(), "the journal changes the size of blocks");
+    }
+    String note =
+        "The journal was replayed in memory (transactions: %d); no free space is dropped."
+            .formatted(replay.transactions());
+    return of(disk, newest, replay.copies(), false, List.of(note));
+  }
+
+  private static Volume notReplayed(ByteSource disk, Superblock stored, String reason) {
+    String note =
+        "The journal was not replayed: "
+            + reason
+            + ". After a crash the last changes are missing here; reiserfsck on a copy may bring them back.";
+    return of(disk, stored, Map.of(), false, List.of(note));
+  }
+
+  private static Volume of(
+      ByteSource disk,
+      Superblock superblock,
+      Map<Long, Long> copies,
+      boolean clean,
+      List<String> ofJournal) {
+    List<String> notes = new ArrayList<>(ofJournal);
+    if (superblock.blocks() > disk.size() / superblock.blockSize()) {
+      notes.add("The file system is larger than its source; what lies beyond cannot be read.");
+    }
+    if (superblock.needsRepair()) {
+      notes.add("The file system is marked as needing repair.");
+    }
+    return new Volume(disk, superblock, copies, clean, List.copyOf(notes));
+  }
+
+  int blockSize() {
+    return superblock.blockSize();
+  }
+
+  /** Where the newest bytes of a block are on the disk. */
+  long offset(long block) throws MalformedException {
+    if (block <= superblock.block() || block >= superblock.blocks()) {
+      throw malformed("block " + block + " lies outside the file system");
+    }
+    long place = copies.isEmpty() ? block : copies.getOrDefault(block, block);
+    if (place >= disk.size() / blockSize()) {
+      throw malformed("block " + block + " lies beyond the end of the source");
+    }
+    return place * blockSize();
+  }
+
+  byte[] read(long block) throws IOException {
+    return disk.read(offset(block), blockSize());
+  }
+
+  MalformedException malformed(String what) {
+    return new MalformedException(disk.description(), what);
+  }
+}

@@ -1,0 +1,190 @@
+package io.intarsia.formats.filesystem.reiserfs;
+
+import static io.intarsia.formats.filesystem.reiserfs.ReiserImage.SUPERBLOCK;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.HostileWalk;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.Listing;
+import io.intarsia.formats.filesystem.Survey;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Damaged and hostile file systems: an error for what is damaged, and never a loop. */
+class ReiserDamageTest {
+  private static final int BLOCK = 1024;
+  private static final int BITMAP = SUPERBLOCK + BLOCK;
+
+  private byte[] image = {};
+
+  @BeforeEach
+  void load() throws IOException {
+    image = ReiserImage.bytes("blocks-1024");
+  }
+
+  private Inode inode(String path) throws IOException {
+    return Survey.inode(Survey.inodes(ReiserImage.open(image)), path);
+  }
+
+  /** Where the body of an object's first item of a type is. */
+  private int body(String path, Key.Type type) throws IOException {
+    long object = inode(path).number();
+    return ReiserImage.items(image).stream()
+        .filter(item -> item.key().object() == object && item.key().type() == type)
+        .mapToInt(item -> (int) item.diskOffset())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void assertListingFails(String message) {
+    assertThatThrownBy(() -> Listing.of(ReiserImage.open(image))).hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "44, 0, blocks of 0 bytes",
+    "44, 3000, blocks of 3000 bytes",
+    "72, 1, format number 1",
+    "8, 0, block 0 lies outside",
+    "8, 60000, block 60000 lies outside",
+    "8, 65, block 65 is no node",
+  })
+  void superblocks(int field, int value, String message) {
+    LittleEndian.put16(image, SUPERBLOCK + field, value);
+    assertListingFails(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/new/long-link, STAT_DATA, 8, 2000, longer than a block",
+    "/new/of-size-7, STAT_DATA, 0, 0, no known type",
+    "/new/of-size-7, STAT_DATA, 14, 32768, a negative size",
+    "/new/of-size-7, STAT_DATA, 0, 16384, data of a file",
+    "/new/a, STAT_DATA, 0, 32768, an item that is no data",
+    "/new/of-size-70001, INDIRECT, 2, 9, lies outside",
+    "/new/a, DIRECTORY, 12, 0, names that overlap",
+    "/new/a, DIRECTORY, 28, 60000, names that overlap",
+    "/new/a, DIRECTORY, 42, 77, does not exist",
+    "/new/a, DIRECTORY, 38, 32768, an entry for",
+  })
+  void items(String path, Key.Type type, int field, int value, String message) throws IOException {
+    LittleEndian.put16(image, body(path, type) + field, value);
+    assertListingFails(message);
+  }
+
+  @Test
+  void entryThatARenameHasNotFinishedIsNotListed() throws IOException {
+    LittleEndian.put16(image, body("/new/a", Key.Type.DIRECTORY) + 46, 0);
+    assertThat(Survey.inodes(ReiserImage.open(image))).doesNotContainKey("/new/a/b");
+  }
+
+  /** A tree that points at itself, and one with the same child twice. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noSearchComesToABlockTwice(boolean itself) {
+    int root = LittleEndian.i32(image, SUPERBLOCK + 8);
+    int children = root * BLOCK + 24 + 16 * LittleEndian.u16(image, root * BLOCK + 2);
+    LittleEndian.put32(image, children + 8, itself ? root : LittleEndian.i32(image, children));
+    assertThatThrownBy(() -> ReiserImage.items(image))
+        .hasMessageContaining("does not fit its place");
+  }
+
+  @Test
+  void damagedLeafCostsOnlyItsFiles() throws IOException {
+    Inode lost = inode("/new/of-size-70001");
+    Inode other = inode("/new/has-grown");
+    int leaf = body("/new/of-size-70001", Key.Type.INDIRECT) / BLOCK * BLOCK;
+    Arrays.fill(image, leaf, leaf + BLOCK, (byte) 0);
+    FileSystem fileSystem = ReiserImage.open(image);
+    assertThatThrownBy(() -> fileSystem.open(lost)).isInstanceOf(MalformedException.class);
+    assertThat(Survey.content(fileSystem, other)).asString().startsWith("has-grown 0 ");
+  }
+
+  /** The count of free blocks is kept right, so that only the comparison finds it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"boot", "bitmap", "journal", "node", "data"})
+  void usedBlockThatIsCalledFree(String kind) throws IOException {
+    int block =
+        switch (kind) {
+          case "boot" -> 0;
+          case "bitmap" -> BITMAP / BLOCK;
+          case "journal" -> 100;
+          case "node" -> body("/new/a", Key.Type.STAT_DATA) / BLOCK;
+          default -> LittleEndian.i32(image, body("/new/of-size-70001", Key.Type.INDIRECT));
+        };
+    image[BITMAP + block / 8] ^= (byte) (1 << block % 8);
+    LittleEndian.put32(image, SUPERBLOCK + 4, LittleEndian.i32(image, SUPERBLOCK + 4) + 1);
+    assertNothingIsFree("block " + block + " is used but not marked so");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4, 1, counts other free blocks",
+    "50, 2, not unmounted",
+    "62, 1, needs repair",
+    "0, 5000, cut short"
+  })
+  void freeSpaceThatIsNotSound(int field, int value, String message) {
+    LittleEndian.put16(image, SUPERBLOCK + field, value);
+    assertNothingIsFree(message);
+  }
+
+  private void assertNothingIsFree(String message) {
+    assertThatThrownBy(() ->
+            ReiserImage.open(image)
+                .freeSpace((_, _) -> {
+                  throw new AssertionError("a free range");
+                }))
+        .isInstanceOf(MalformedException.class)
+        .hasMessageContaining(message);
+  }
+
+  /** Such a journal is left out as a whole, and the files are read as they stand. */
+  @ParameterizedTest
+  @ValueSource(ints = {70, 1 << 30})
+  void journalThatWouldWriteElsewhere(int target) throws IOException {
+    image = ReiserImage.bytes("first-mount");
+    LittleEndian.put32(image, LittleEndian.i32(image, SUPERBLOCK + 12) * BLOCK + 12, target);
+    FileSystem fileSystem = ReiserImage.open(image);
+    assertThat(fileSystem.notes())
+        .singleElement()
+        .asString()
+        .contains("would write block " + target);
+    assertThat(Survey.inodes(fileSystem)).containsKey("/rewritten");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"blocks-1024", "crashed"})
+  void anyByteOfTheMetadata(String name) throws IOException {
+    image = ReiserImage.bytes(name);
+    List<Integer> blocks = ReiserImage.metadata(image);
+    int blockSize = ReiserImage.open(image).blockSize();
+    Random random = new Random(40);
+    for (int round = 0; round < 100; round++) {
+      int at =
+          blocks.get(random.nextInt(blocks.size()))
+              + random.nextInt(round % 2 == 0 ? 80 : blockSize);
+      byte before = image[at];
+      image[at] = (byte) random.nextInt();
+      HostileWalk.damaged(new ReiserReader(), image, "byte " + at + " is " + image[at]);
+      image[at] = before;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, SUPERBLOCK + 60, SUPERBLOCK + 200, 300_000, 700_000})
+  void cutShort(int length) {
+    HostileWalk.damaged(new ReiserReader(), Arrays.copyOf(image, length));
+  }
+}
