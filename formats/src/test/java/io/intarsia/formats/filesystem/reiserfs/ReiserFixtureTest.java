@@ -138,6 +138,16 @@ class ReiserFixtureTest {
     assertThat(fileSystem.uuid()).isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource({"512, LABELONE................LVM2 001", "4086, SWAPSPACE2"})
+  void superblockThatWasLeftBehindIsNotRead(int at, String signature) throws IOException {
+    byte[] image = ReiserImage.bytes("v35-blank");
+    assertThat(FileSystems.recognise(new MemorySource("image", image))).isPresent();
+    System.arraycopy(
+        signature.getBytes(StandardCharsets.US_ASCII), 0, image, at, signature.length());
+    assertThat(FileSystems.recognise(new MemorySource("image", image))).isEmpty();
+  }
+
   @Test
   void namesReiser4AndDoesNotReadIt() throws IOException {
     byte[] image = new byte[1 << 17];
