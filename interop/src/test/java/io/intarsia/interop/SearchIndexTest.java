@@ -86,6 +86,26 @@ class SearchIndexTest {
         .hasSizeLessThan(6);
   }
 
+  /** Else every later search would read the new versions again. */
+  @Test
+  void indexesThatGrewAreKept() throws IOException {
+    images("search", "first");
+    images("search", "--package", "bash");
+    Path files = cli.store().resolve("search/files-1/000000.files");
+    Path packages = cli.store().resolve("search/packages.index");
+    long filesBytes = Files.size(files);
+    long packagesBytes = Files.size(packages);
+    Path tree = Files.createDirectory(tmp.resolve("large"));
+    for (int i = 0; i < 500; i++) {
+      Files.writeString(tree.resolve("large" + i), "number " + i);
+    }
+    cli.good("checkin", Images.ext(tmp.resolve("large.raw"), "-t ext4", tree, "8M"), "large");
+    images("search", "first");
+    images("search", "--package", "bash");
+    assertThat(Files.size(files)).isGreaterThan(filesBytes);
+    assertThat(Files.size(packages)).isGreaterThan(packagesBytes);
+  }
+
   /** One character for each byte. */
   private String bytesOfWords() throws IOException {
     StringBuilder bytes = new StringBuilder();

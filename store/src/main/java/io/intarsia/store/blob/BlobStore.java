@@ -37,9 +37,10 @@ public interface BlobStore {
 
   /**
    * Begins a blob that the store can do without: when power fails, it may be gone or damaged. So
-   * nothing waits for the disk.
+   * nothing waits for the disk. It replaces a blob of the same key.
    */
   default BlobWriter createLosable(String key) throws IOException {
+    delete(key);
     return create(key);
   }
 

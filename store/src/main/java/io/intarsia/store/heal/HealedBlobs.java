@@ -59,6 +59,11 @@ public final class HealedBlobs implements BlobStore {
         : writer;
   }
 
+  @Override
+  public BlobWriter createLosable(String key) throws IOException {
+    return raw.createLosable(key);
+  }
+
   /** Writes the measurements of a pack that is there. */
   private void keep(String pack, Measuring measured) {
     writing.acquireUninterruptibly();
