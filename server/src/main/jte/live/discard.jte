@@ -11,7 +11,7 @@
 @if(!live.isHere())
 <p class="problem">All that was written on host ${host} since the last commit is lost for good, also if that host comes back. This server does not know how much that is.</p>
 @elseif(live.image().writtenBytes() > 0)
-<p class="problem">${Shown.size(live.image().writtenBytes())} that no version has are lost for good. To keep them, <a href="${live.address().toString()}">commit</a> first.</p>
+<p class="problem">The ${Shown.size(live.image().writtenBytes())} that were written and not committed are lost for good. To keep them, <a href="${live.address().toString()}">commit</a> first.</p>
 @else
 <p>It holds no data of its own: only the live image goes.</p>
 @endif

@@ -3,7 +3,7 @@
 @param ShownLive live
 <dl class="facts">
 <dt>Stands on</dt><dd>@template.live.base(live = live)</dd>
-<dt>Written</dt><dd>@if(live.isHere())${Shown.size(live.image().writtenBytes())} that no version has@else<span class="muted">only its host knows</span>@endif</dd>
+<dt>Written</dt><dd>@if(live.isHere())${Shown.size(live.image().writtenBytes())}, not committed@else<span class="muted">only its host knows</span>@endif</dd>
 <dt>Size</dt><dd>${Shown.size(live.image().virtualBytes())}</dd>
 @if(live.neighbours() != null)
 <dt>Host</dt><dd><a href="${live.neighbours().toString()}">${Shown.name(live.image().host())}</a>@if(live.isHere()), the host of this server@endif</dd>

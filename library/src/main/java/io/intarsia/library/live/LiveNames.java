@@ -5,6 +5,7 @@ import io.intarsia.catalog.LiveEntry;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.ImageRights;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,13 +23,14 @@ record LiveNames(boolean seesAll, Set<String> known, Set<String> taken) {
   private static final Pattern NUMBERED = Pattern.compile("(.+)\\.\\.\\d+");
 
   static LiveNames of(ImageRights rights, Catalog catalog) throws IOException {
+    return of(rights, catalog.liveImages());
+  }
+
+  static LiveNames of(ImageRights rights, List<LiveEntry> all) {
     return new LiveNames(
         rights.seesAll(),
-        catalog.liveImages().stream()
-            .filter(rights::mayUse)
-            .map(LiveEntry::name)
-            .collect(Collectors.toSet()),
-        catalog.liveImages().stream().map(LiveEntry::name).collect(Collectors.toSet()));
+        all.stream().filter(rights::mayUse).map(LiveEntry::name).collect(Collectors.toSet()),
+        all.stream().map(LiveEntry::name).collect(Collectors.toSet()));
   }
 
   /** What the user calls a live image. */

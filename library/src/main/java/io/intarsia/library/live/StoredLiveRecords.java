@@ -6,7 +6,6 @@ import io.intarsia.catalog.CatalogChange.LiveCreated;
 import io.intarsia.catalog.CatalogChange.LiveDiscarded;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
-import io.intarsia.catalog.Image;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.library.error.LibraryException;
@@ -27,9 +26,9 @@ import io.intarsia.store.session.StoreHost;
 import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,52 +45,21 @@ public final class StoredLiveRecords implements LiveRecords {
 
   @Override
   public List<LiveRecord> list() throws IOException {
-    return workspaces.call(workspace -> workspace.read(catalog -> list(workspace, catalog)));
+    return list(_ -> true);
   }
 
-  private static List<LiveRecord> list(Workspace workspace, Catalog catalog) throws IOException {
-    ImageRights rights = workspace.rights();
-    LiveHomes homes = new LiveHomes(workspace, catalog);
-    LiveNames names = LiveNames.of(rights, catalog);
-    List<LiveRecord> records = new ArrayList<>();
-    for (LiveEntry live : catalog.liveImages()) {
-      if (rights.mayUse(live)) {
-        records.add(
-            new LiveRecord(
-                live.id(),
-                names.shown(live),
-                live.owner(),
-                live.virtualBytes(),
-                base(rights, catalog, live.base()),
-                (int) live.firstLayer(),
-                homes.of(live)));
-      }
-    }
-    return records;
-  }
-
-  private static LiveRecord.@Nullable Base base(
-      ImageRights rights, Catalog catalog, @Nullable LiveBase base) throws IOException {
-    if (base == null) {
-      return null;
-    }
-    Image image = catalog.image(base.version().imageId());
-    return new LiveRecord.Base(
-        image == null || !rights.mayRead(image) ? "?" : image.name(),
-        base.version().number(),
-        Fingerprint.read(base.manifest(), 0).toHex(),
-        base.disk());
+  private List<LiveRecord> list(Predicate<String> name) throws IOException {
+    return workspaces.call(
+        workspace -> workspace.read(catalog -> new LiveList(workspace, catalog).named(name)));
   }
 
   @Override
   public LiveRecord find(String name) throws IOException {
-    List<LiveRecord> all = list();
-    for (LiveRecord live : all) {
-      if (live.name().equals(name)) {
-        return live;
-      }
+    List<LiveRecord> found = list(name::equals);
+    if (!found.isEmpty()) {
+      return found.getFirst();
     }
-    String meant = NearestName.question(name, all.stream().map(LiveRecord::name).toList());
+    String meant = NearestName.question(name, list().stream().map(LiveRecord::name).toList());
     throw new NotFoundException(
         "there is no live image '"
             + name

@@ -1,0 +1,82 @@
+package io.intarsia.library.live;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.LiveBase;
+import io.intarsia.catalog.LiveEntry;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One reading of the live images in the catalog, as a user has them. */
+final class LiveList {
+  /** After so many questions for single images, one for all of them is faster. */
+  private static final int MOST_SINGLE_IMAGES = 50;
+
+  private final ImageRights rights;
+  private final Catalog catalog;
+  private final LiveHomes homes;
+
+  /** What the user calls the images that were read so far, by id. */
+  private final Map<Long, String> images = new HashMap<>();
+
+  LiveList(Workspace workspace, Catalog catalog) {
+    this.rights = workspace.rights();
+    this.catalog = catalog;
+    this.homes = new LiveHomes(workspace, catalog);
+  }
+
+  /** Those with such a name, by name. */
+  List<LiveRecord> named(Predicate<String> wanted) throws IOException {
+    List<LiveEntry> all = catalog.liveImages();
+    LiveNames names = LiveNames.of(rights, all);
+    List<LiveRecord> records = new ArrayList<>();
+    for (LiveEntry live : all) {
+      if (rights.mayUse(live) && wanted.test(names.shown(live))) {
+        records.add(
+            new LiveRecord(
+                live.id(),
+                names.shown(live),
+                live.owner(),
+                live.virtualBytes(),
+                base(live.base()),
+                (int) live.firstLayer(),
+                homes.of(live)));
+      }
+    }
+    return records;
+  }
+
+  private LiveRecord.@Nullable Base base(@Nullable LiveBase base) throws IOException {
+    return base == null
+        ? null
+        : new LiveRecord.Base(
+            image(base.version().imageId()),
+            base.version().number(),
+            Fingerprint.read(base.manifest(), 0).toHex(),
+            base.disk());
+  }
+
+  private String image(long id) throws IOException {
+    if (images.size() == MOST_SINGLE_IMAGES && !images.containsKey(id)) {
+      catalog.images().forEach(image -> images.put(image.id(), shown(image)));
+    }
+    String name = images.get(id);
+    if (name == null) {
+      name = shown(catalog.image(id));
+      images.put(id, name);
+    }
+    return name;
+  }
+
+  private String shown(@Nullable Image image) {
+    return image == null || !rights.mayRead(image) ? "?" : image.name();
+  }
+}
