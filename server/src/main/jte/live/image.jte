@@ -22,7 +22,7 @@
 @endif
 @template.live.facts(live = live)
 <div class="bar">
-@if(!live.isHere())
+@if(!live.isHere() && live.record().formerName() == null)
 <a class="${live.image().gone() ? "button" : "button quiet"}" href="${live.address().path("takeover").toString()}">Take over…</a>
 @endif
 @if(live.readableBase() != null)

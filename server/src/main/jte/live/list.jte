@@ -35,7 +35,7 @@
 @endif
 </div>
 @else
-<form class="bar" action="${Address.of("live").toString()}">
+<form class="bar live-filter" action="${Address.of("live").toString()}">
 <input type="search" name="filter" value="${filter.words()}" maxlength="200" aria-label="Filter the live images" placeholder="${hasHosts ? "Name, version, host, owner" : "Name, version, owner"}">
 <select name="state" aria-label="State">
 <option value="">any state</option>

@@ -13,7 +13,7 @@
 @param List<HostedImages> others
 @template.layout(frame = frame, content = @`
 @if(silent > 0)
-<p class="problem">${Shown.count(silent)} of ${Shown.count(nodes.total())} ${silent == 1 ? "does" : "do"} not answer. One that is gone has given no sign for 30 seconds; one that is unreachable gives other nodes no answer. <a href="${Address.of("live").with("state", "gone").toString()}">Live images on hosts that are gone</a> can be taken over.</p>
+<p class="problem">${Shown.count(silent)} of ${Shown.count(nodes.total())} nodes and servers ${silent == 1 ? "does" : "do"} not answer. One that is gone has given no sign for 30 seconds; one that is unreachable gives other nodes no answer. <a href="${Address.of("live").with("state", "gone").toString()}">Live images on hosts that are gone</a> can be taken over.</p>
 @elseif(nodes.total() > 0)
 <p>All nodes and servers answer.</p>
 @endif
@@ -23,7 +23,7 @@
 <tbody>
 @for(StoreNode node : nodes.items())
 <tr>
-<th scope="row" class="name">${Shown.name(node.address())}</th>
+<th scope="row" class="name">${Shown.name(node.address())}@if(hosted.containsKey(node.id())) <a class="host" href="${hosted.get(node.id()).address().toString()}">${Shown.name(hosted.get(node.id()).home().host())}</a>@endif</th>
 <td class="nowrap"><span class="${node.isActive() ? "badge" : "badge problem"}">${node.state()}</span></td>
 <td>${Shown.name(node.kind())}</td>
 <td class="nowrap" data-label="seen">${Shown.duration(node.silence())} ago</td>

@@ -10,15 +10,20 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.live.LiveImages;
+import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,6 +57,41 @@ class ClusterTest {
   void encrypted() throws Exception {
     String key = Files.writeString(home.resolve("key"), KEY).toString();
     spendADay("--encrypt", "--key-file", key);
+  }
+
+  @Test
+  void pagesTakeOverFromAnotherHostAndDoNotWaitForTheDatabase() throws Exception {
+    String store = cluster.create();
+    Path one = cluster.host(store, home.resolve("one"));
+    Path other = cluster.host(store, home.resolve("other"));
+    String[] none = {};
+    run(one, none, "init");
+    run(one, none, "checkin", image().toString(), "web");
+    run(other, none, "clone", "web", "vm");
+    ClusterSettings settings = ClusterSettings.read(one, Map.of(), _ -> {});
+    try (ClusterLocation place = new ClusterLocation(settings);
+        Library library = Libraries.open(place, KeySource.NONE, Principal.ofProcess());
+        PageVisitor visitor = new PageVisitor(library, Principal.ofProcess());
+        Connection database = DriverManager.getConnection(store, "intarsia", "");
+        Statement sql = database.createStatement()) {
+      sql.execute(
+          "insert into intarsia_node (id, address, state, version, cache_bytes, until) values ("
+              + Long.parseUnsignedLong(
+                  Objects.requireNonNull(library.liveRecords().find("vm").home()).id(), 16)
+              + ", '<q>:1', 'active', '', 2048, now() - interval '2 hours')");
+      assertThat(visitor.text("/nodes"))
+          .containsPattern("&lt;q&gt;:1 \\S+ gone node 2 h \\d+ min ago 2.0 KiB vm");
+      String form = visitor.form("/live/vm/takeover");
+      assertThat(visitor.post("/live/vm/commit", form)).contains("intarsia commit vm");
+      assertThat(visitor.post("/live/vm/takeover", form)).isEqualTo("/live/vm");
+      assertThat(visitor.text("/live")).containsPattern("vm closed web@1 .* vm-\\S+ host gone");
+
+      database.setAutoCommit(false);
+      sql.execute("lock table intarsia_node");
+      assertThat(visitor.get("/live").body()).contains("database of the cluster does not answer");
+      database.rollback();
+      visitor.page("/live");
+    }
   }
 
   private void spendADay(String... options) throws Exception {

@@ -46,8 +46,8 @@ final class DatabaseWatch {
           new Failure(
               Failure.Kind.BUSY,
               "the database of the cluster does not answer, so nothing was done; running VMs go"
-                  + " on. Try again when it is back. On a node, 'intarsia nodes' shows what that"
-                  + " knew last"));
+                  + " on. Try again when it is back. On a node, 'intarsia nodes' shows the last"
+                  + " known states"));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the server is stopping", e);

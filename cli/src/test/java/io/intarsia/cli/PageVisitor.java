@@ -1,0 +1,98 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.server.LibraryServer;
+import io.intarsia.server.ServerSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A server, and one user who reads its pages and sends their forms. */
+final class PageVisitor implements AutoCloseable {
+  private static final Pattern HIDDEN =
+      Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\"");
+
+  private final HttpClient client = HttpClient.newHttpClient();
+  private final LibraryServer server;
+
+  PageVisitor(Library library, Principal user) throws IOException {
+    InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    server = LibraryServer.start(library, new ServerSettings(null, any, null), _ -> user, _ -> {});
+  }
+
+  private HttpRequest.Builder request(String address) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + address));
+  }
+
+  /** One try. */
+  HttpResponse<String> get(String address) throws Exception {
+    return client.send(request(address).build(), BodyHandlers.ofString());
+  }
+
+  /** On a busy machine a database may be late, and the server then asks for another try. */
+  private HttpResponse<String> send(HttpRequest request) throws Exception {
+    HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
+    for (int i = 0; i < 30 && answer.statusCode() == 503; i++) {
+      answer = client.send(request, BodyHandlers.ofString());
+    }
+    return answer;
+  }
+
+  String page(String address) throws Exception {
+    HttpResponse<String> answer = send(request(address).build());
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return answer.body();
+  }
+
+  /** What a page says, without markup. */
+  String text(String address) throws Exception {
+    return page(address).replaceAll("(?s)^.*<main|<[^>]*>", " ").replaceAll("\\s+", " ");
+  }
+
+  /** The hidden fields of a page, as a browser sends them. */
+  String form(String address) throws Exception {
+    return HIDDEN
+        .matcher(page(address))
+        .results()
+        .map(field -> field.group(1) + "=" + field.group(2))
+        .collect(Collectors.joining("&"));
+  }
+
+  /** Returns the address that follows, or else the page of the error. */
+  String post(String address, String form) throws Exception {
+    HttpResponse<String> answer =
+        send(
+            request(address)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString(form))
+                .build());
+    return answer.headers().firstValue("Location").orElse(answer.body());
+  }
+
+  /** What the page of a job says when the job has ended. */
+  String ended(String job) throws Exception {
+    String text = text(job);
+    while (text.contains("Cancel this job")) {
+      Thread.sleep(50);
+      text = text(job);
+    }
+    return text;
+  }
+
+  @Override
+  public void close() throws IOException {
+    client.close();
+    server.close();
+  }
+}
