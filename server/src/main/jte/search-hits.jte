@@ -19,14 +19,14 @@
 </table>
 @elseif(found.kind() == Kind.PACKAGES)
 <table class="cards">
-<thead><tr><th scope="col">Package</th><th scope="col">Image</th><th scope="col">Version</th><th scope="col">Manager</th></tr></thead>
+<thead><tr><th scope="col">Package</th><th scope="col">Version</th><th scope="col">Manager</th><th scope="col">Image</th></tr></thead>
 <tbody>
 @for(Answer.PackageHit hit : found.hits(Answer.PackageHit.class))
 <tr>
 <th scope="row" class="name">${Shown.name(hit.each().name())}@if(hit.each().source() != null && !hit.each().source().equals(hit.each().name())) <span class="muted">from ${Shown.name(hit.each().source())}</span>@endif</th>
-<td class="name wide" data-label="in"><a href="${Address.version(hit.first().toString()).toString()}">${hit.first().toString()}</a>@if(hit.versions() > 1) and <a class="nowrap" href="${found.all().with("of", hit.key()).toString()}">${found.others(hit.versions())}</a>@endif</td>
-<td class="name">${Shown.name(hit.each().version())}</td>
+<td class="name version">${Shown.name(hit.each().version())}</td>
 <td>${hit.each().manager()}</td>
+<td class="name wide" data-label="in"><a href="${Address.version(hit.first().toString()).toString()}">${hit.first().toString()}</a>@if(hit.versions() > 1) and <a class="nowrap" href="${found.all().with("of", hit.key()).toString()}">${found.others(hit.versions())}</a>@endif</td>
 </tr>
 @endfor
 </tbody>

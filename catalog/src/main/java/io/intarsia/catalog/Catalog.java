@@ -81,6 +81,14 @@ public interface Catalog extends AutoCloseable {
   /** The versions of an image by number; none if no image has the id. */
   List<Version> versions(long imageId, boolean includeRemoved) throws CatalogException;
 
+  /**
+   * The present versions of all images, by the id of the image and by number. That takes a fraction
+   * of the time of asking image by image.
+   *
+   * @param defaultOnly whether only the default version of each image is wanted
+   */
+  List<Version> presentVersions(boolean defaultOnly) throws CatalogException;
+
   /** A version, present or removed, or null if there never was one. */
   @Nullable Version version(VersionId id) throws CatalogException;
 

@@ -17,6 +17,7 @@ import io.intarsia.catalog.CatalogChange.OwnerChanged;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.CatalogChange.VersionRemoved;
 import io.intarsia.catalog.CatalogChange.VersionReplaced;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -424,6 +425,7 @@ public abstract class CatalogContract {
         assertThat(catalog.lastRecord()).isEqualTo(i + 1);
         long now = 0;
         long present = 0;
+        List<VersionId> defaults = new ArrayList<>();
         for (Image image : catalog.images()) {
           List<Version> all = catalog.versions(image.id(), true);
           for (int n = 0; n < all.size(); n++) {
@@ -433,12 +435,16 @@ public abstract class CatalogContract {
           assertThat(catalog.versions(image.id(), false)).hasSize((int) image.versionCount());
           Long byDefault = image.defaultVersion();
           if (byDefault != null) {
+            defaults.add(new VersionId(image.id(), byDefault));
             assertThat(catalog.version(new VersionId(image.id(), byDefault)))
                 .satisfies(version -> assertThat(version.present()).isTrue());
           }
           now += all.size();
           present += image.versionCount();
         }
+        assertThat(catalog.presentVersions(true).stream().map(Version::id))
+            .containsExactlyInAnyOrderElementsOf(defaults);
+        assertThat(catalog.presentVersions(false)).hasSize((int) present);
         assertThat(now).isGreaterThanOrEqualTo(versions);
         assertThat(catalog.roots()).hasSizeGreaterThanOrEqualTo((int) present);
         assertThat(catalog.totals().versions()).isEqualTo(present);

@@ -198,7 +198,7 @@ class SearchPageTest {
     "openssl<, names no package",
     "lib[ssl, This [ has no ]",
     "sha256:edeaaff3, has 64 hexadecimal digits",
-    "nowhere, 'No image, no package, no file and no file with these words was found.'"
+    "nowhere, 'No image of that name, no package, no file and no file with these words'"
   })
   void whatFindsNothingIsExplained(String text, String message) throws Exception {
     assertThat(search(text, "")).contains(message);

@@ -241,6 +241,13 @@ final class SqliteCatalog implements Catalog {
   }
 
   @Override
+  public synchronized List<Version> presentVersions(boolean defaultOnly) throws CatalogException {
+    return defaultOnly
+        ? Versions.defaults(database)
+        : Versions.select(database, "WHERE v.removed_millis IS NULL ORDER BY v.image_id, v.number");
+  }
+
+  @Override
   public synchronized @Nullable Version version(VersionId id) throws CatalogException {
     return Versions.find(database, id);
   }

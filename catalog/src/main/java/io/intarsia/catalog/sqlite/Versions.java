@@ -60,6 +60,20 @@ final class Versions {
     return found.isEmpty() ? null : found.getFirst();
   }
 
+  /** Of each image the chosen default version, or else the newest. */
+  static List<Version> defaults(Database database) throws CatalogException {
+    return select(
+        database,
+        """
+        WHERE (v.image_id, v.number) IN
+          (SELECT i.id, COALESCE(d.number,
+              (SELECT MAX(n.number) FROM version n
+                WHERE n.image_id = i.id AND n.removed_millis IS NULL))
+            FROM image i LEFT JOIN chosen_default d ON d.image_id = i.id)
+          AND v.removed_millis IS NULL ORDER BY v.image_id\
+        """);
+  }
+
   static List<Version> newestWithFileSystem(Database database, String uuid, long limit)
       throws CatalogException {
     return select(

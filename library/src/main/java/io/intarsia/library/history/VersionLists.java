@@ -25,10 +25,8 @@ public final class VersionLists {
   public static List<ImageSummary> images(ImageRights rights, Catalog catalog, DamageMarks marks)
       throws IOException {
     List<ImageSummary> summaries = new ArrayList<>();
-    for (Image image : catalog.images()) {
-      if (image.versionCount() > 0 && rights.mayRead(image)) {
-        summaries.add(summary(catalog, image, marks));
-      }
+    for (VersionFinder.Found found : VersionFinder.readable(rights, catalog, true)) {
+      summaries.add(summary(catalog, found.image(), found.version(), marks));
     }
     return summaries;
   }
@@ -36,18 +34,18 @@ public final class VersionLists {
   /** One of them. */
   public static ImageSummary image(
       ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
-    return summary(catalog, VersionFinder.image(rights, catalog, name), marks);
+    Image image = VersionFinder.image(rights, catalog, name);
+    VersionId id = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
+    return summary(catalog, image, Objects.requireNonNull(catalog.version(id)), marks);
   }
 
-  private static ImageSummary summary(Catalog catalog, Image image, DamageMarks marks)
-      throws IOException {
-    VersionId id = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
-    Version version = Objects.requireNonNull(catalog.version(id));
+  private static ImageSummary summary(
+      Catalog catalog, Image image, Version version, DamageMarks marks) throws IOException {
     return new ImageSummary(
         image.name(),
         image.owner(),
         (int) image.versionCount(),
-        (int) id.number(),
+        (int) version.id().number(),
         version.sizes().virtualBytes(),
         time(version.created()),
         image.locked(),

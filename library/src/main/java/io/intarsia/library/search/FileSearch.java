@@ -61,9 +61,10 @@ public final class FileSearch {
 
   /** Visits all hits, version by version. */
   public void run() throws IOException {
-    SearchedVersions versions = new SearchedVersions(workspace, query.image(), query.allVersions());
+    List<VersionFinder.Found> versions =
+        SearchedVersions.of(workspace, query.image(), query.allVersions());
     FingerprintSet contents = query.text() == null ? null : contents(query.text());
-    run(IndexFiles.of(workspace, versions.all()), versions.meant(), contents);
+    run(IndexFiles.of(workspace, versions), versions, contents);
   }
 
   private void run(
@@ -91,7 +92,7 @@ public final class FileSearch {
   public static List<ImageReference> withUnreadText(Workspace workspace, SearchQuery query)
       throws IOException {
     return withUnreadText(
-        workspace, new SearchedVersions(workspace, query.image(), query.allVersions()).meant());
+        workspace, SearchedVersions.of(workspace, query.image(), query.allVersions()));
   }
 
   static List<ImageReference> withUnreadText(

@@ -90,10 +90,13 @@ final class JointWalk {
   private void visit(Level level, Visitor visitor) {
     Map<String, Holders> hits = new HashMap<>();
     Map<String, Map<Integer, Holders>> below = new HashMap<>();
+    Map<Integer, Holders> hitsOfEntries = new HashMap<>(); // saves reading a name again
     level.directories.forEach((directory, holders) -> {
       for (int entry : index.list(directory)) {
         if (matches.has(entry)) {
-          hits.computeIfAbsent(name(entry), _ -> new Holders()).add(holders, entry);
+          hitsOfEntries
+              .computeIfAbsent(entry, _ -> hits.computeIfAbsent(name(entry), _ -> new Holders()))
+              .add(holders, entry);
         }
         if (matches.leads(entry)) {
           below

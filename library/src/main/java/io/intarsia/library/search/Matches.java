@@ -17,6 +17,9 @@ final class Matches {
   private final BitSet entries = new BitSet();
   private final BitSet directories = new BitSet();
 
+  /** For each entry the number of its directory, or -1. Thousands of directories list the same. */
+  private final int[] children;
+
   /** What an entry must be. */
   static final class Condition {
     private final @Nullable Glob glob;
@@ -36,8 +39,12 @@ final class Matches {
       this.owner = owner;
     }
 
-    private boolean isNamed(byte[] name) {
-      return glob == null || (glob.isOfPaths() ? glob.mayEndWith(name) : glob.matches(name));
+    private boolean isNamed(FileIndex index, int entry) {
+      if (glob == null) {
+        return true;
+      }
+      byte[] name = index.name(entry);
+      return glob.isOfPaths() ? glob.mayEndWith(name) : glob.matches(name);
     }
 
     private boolean needsEntry() {
@@ -67,8 +74,10 @@ final class Matches {
   Matches(FileIndex index, Condition condition) {
     this.index = index;
     boolean needsEntry = condition.needsEntry();
-    for (int i = 0; i < index.entries(); i++) {
-      if (condition.isNamed(index.name(i)) && (!needsEntry || condition.matches(index.entry(i)))) {
+    children = new int[index.entries()];
+    for (int i = 0; i < children.length; i++) {
+      children[i] = index.child(i);
+      if (condition.isNamed(index, i) && (!needsEntry || condition.matches(index.entry(i)))) {
         entries.set(i);
       }
     }
@@ -100,7 +109,7 @@ final class Matches {
 
   /** Whether an entry is a directory with something below. */
   boolean leads(int entry) {
-    int child = index.child(entry);
+    int child = children[entry];
     return child >= 0 && directories.get(child);
   }
 }

@@ -22,8 +22,9 @@ public final class PackageSearch {
 
   /** Visits what was found, version by version. */
   public void run(PackageVisitor visitor) throws IOException {
-    SearchedVersions versions = new SearchedVersions(workspace, query.image(), query.allVersions());
-    PackageIndex index = PackageIndex.of(workspace, versions.all());
+    List<VersionFinder.Found> versions =
+        SearchedVersions.of(workspace, query.image(), query.allVersions());
+    PackageIndex index = PackageIndex.of(workspace, versions);
     List<InstalledPackage> packages = index.packages();
     List<BitSet> wanted = new ArrayList<>();
     for (PackageCondition condition : query.conditions()) {
@@ -33,7 +34,7 @@ public final class PackageSearch {
       }
       wanted.add(these);
     }
-    for (VersionFinder.Found version : versions.meant()) {
+    for (VersionFinder.Found version : versions) {
       BitSet installed = new BitSet();
       for (int each : index.of(version)) {
         installed.set(each);

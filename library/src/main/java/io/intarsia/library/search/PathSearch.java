@@ -52,8 +52,8 @@ public final class PathSearch {
     if (query.conditions().owner() != null) {
       throw new LibraryException("paths are not ranked by their owner: leave the owner out");
     }
-    SearchedVersions versions = new SearchedVersions(workspace, query.image(), query.allVersions());
-    List<VersionFinder.Found> meant = versions.meant();
+    List<VersionFinder.Found> meant =
+        SearchedVersions.of(workspace, query.image(), query.allVersions());
     FingerprintSet contents = null;
     int unread = 0;
     if (query.text() != null) {
@@ -63,7 +63,7 @@ public final class PathSearch {
       }
       unread = FileSearch.withUnreadText(workspace, meant).size();
     }
-    FileIndex index = IndexFiles.of(workspace, versions.all());
+    FileIndex index = IndexFiles.of(workspace, meant);
     walk(index, meant, contents);
     return new RankedPaths(described(index), total, meant.size(), unread);
   }

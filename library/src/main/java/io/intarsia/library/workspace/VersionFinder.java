@@ -13,7 +13,10 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Finds what a name means. */
 public final class VersionFinder {
@@ -158,6 +161,27 @@ public final class VersionFinder {
       return all.getFirst();
     }
     return version(workspace, catalog, reference);
+  }
+
+  /**
+   * The versions that a user may read, by the names of their images and by number.
+   *
+   * @param defaultOnly whether only the default version of each image is wanted
+   */
+  public static List<Found> readable(ImageRights rights, Catalog catalog, boolean defaultOnly)
+      throws IOException {
+    Map<Long, List<Version>> byImage =
+        catalog.presentVersions(defaultOnly).stream()
+            .collect(Collectors.groupingBy(version -> version.id().imageId()));
+    List<Found> found = new ArrayList<>();
+    for (Image image : catalog.images()) {
+      if (rights.mayRead(image)) {
+        byImage
+            .getOrDefault(image.id(), List.of())
+            .forEach(each -> found.add(new Found(image, each)));
+      }
+    }
+    return found;
   }
 
   /** The versions with that id, or with a disk or image file of that SHA-256, oldest first. */

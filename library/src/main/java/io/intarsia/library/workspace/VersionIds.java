@@ -2,7 +2,6 @@ package io.intarsia.library.workspace;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
-import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
@@ -79,14 +78,7 @@ final class VersionIds {
   }
 
   private void search() throws IOException {
-    List<VersionFinder.Found> all = new ArrayList<>();
-    for (Image image : catalog.images()) {
-      if (workspace.rights().mayRead(image)) {
-        for (Version version : catalog.versions(image.id(), false)) {
-          all.add(new VersionFinder.Found(image, version));
-        }
-      }
-    }
+    List<VersionFinder.Found> all = VersionFinder.readable(workspace.rights(), catalog, false);
     all.sort((a, b) -> Long.compare(a.version().recordNumber(), b.version().recordNumber()));
     all.forEach(each -> test(each.version().manifest(), each));
     if (found.isEmpty()) {

@@ -23,7 +23,7 @@ final class SearchPage {
   private static final int MOST = 10_000;
 
   /** Leaves time to send the page within half a second. */
-  private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(350);
+  private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(333);
 
   private SearchPage() {}
 
@@ -38,8 +38,15 @@ final class SearchPage {
     values.put(
         "found",
         text.typed().isEmpty() || text.isTooLong() ? List.of() : find(visit, text, only, row));
-    visit.show(
-        text.typed().isEmpty() ? "Search" : "Search for " + text.typed(), "search.jte", values);
+    visit.show(title(text), "search.jte", values);
+  }
+
+  private static String title(SearchText text) {
+    String sha256 = text.sha256();
+    if (sha256 != null) {
+      return "Search for SHA-256 " + sha256.substring(0, 12) + "…";
+    }
+    return text.typed().isEmpty() || text.isTooLong() ? "Search" : "Search for " + text.typed();
   }
 
   /** Addresses of later pages of images need not name their kind. */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** What a search finds. */
 public enum Kind {
   VERSIONS("Versions", "version"),
-  IMAGES("Images", "image"),
+  IMAGES("Images", "image of that name"),
   PACKAGES("Packages", "package"),
   FILES("Files", "file"),
   WORDS("Words in files", "file with these words");
