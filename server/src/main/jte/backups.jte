@@ -19,8 +19,8 @@
 @for(BackupStatus vm : vms.items())
 <tr>
 <th scope="row" class="name">${Shown.name(vm.vm())}</th>
-<td class="name" data-label="on">${Shown.name(vm.host())}</td>
-<td><span class="${vm.state(oldest) == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${vm.state(oldest).name().toLowerCase(Locale.ROOT)}</span></td>
+<td class="name host" data-label="on">${Shown.name(vm.host())}</td>
+<td class="nowrap"><span class="${vm.state(oldest) == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${vm.state(oldest).name().toLowerCase(Locale.ROOT)}</span></td>
 <td class="name">@if(vm.lastGood() != null)<a href="${Address.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}">${vm.lastGood().image() + "@" + vm.lastGood().version()}</a> <span class="nowrap">${Shown.time(vm.lastGood().time().toString())}</span>@endif</td>
 <td class="${vm.failed() ? "name wide" : "name wide muted"}">@if(vm.lastError() != null)<span class="nowrap">${Shown.time(vm.lastError().time().toString())}</span> ${Shown.name(vm.lastError().text())}@endif</td>
 </tr>

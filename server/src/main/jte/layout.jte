@@ -19,13 +19,13 @@
 <a class="skip" href="#content">To the content</a>
 <header class="top">
 <nav aria-label="Main">
-<a class="home" href="${Address.of().toString()}"><img src="${Address.of("assets", "icon.svg").toString()}" alt="" width="20" height="20"><span>Intarsia</span></a>
+<a class="home" href="${Address.of().toString()}" aria-current="${frame.path().equals("/") ? "true" : null}"><img src="${Address.of("assets", "icon.svg").toString()}" alt="" width="20" height="20"><span>Intarsia</span></a>
 @for(Navigation.Link link : Navigation.of(frame))
 <a href="${link.address().toString()}" aria-current="${link.holds(frame) ? "true" : null}">${link.label()}</a>
 @endfor
 </nav>
 <form class="search" role="search" action="${Address.of("search").toString()}">
-<input type="search" name="q" value="${frame.search()}" aria-label="Search in all images" placeholder="Search images, files, packages" maxlength="200">
+<input type="search" name="q" value="${frame.search()}" aria-label="Search in all images" placeholder="Images, files, packages" maxlength="200">
 <button class="quiet">Search</button>
 </form>
 <span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Log out</a></span>

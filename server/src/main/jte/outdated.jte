@@ -16,7 +16,7 @@
 <tr>
 <td class="name"><a href="${Address.of("images", each.image()).toString()}">${each.image()}</a></td>
 <td class="name" data-label="made from">${each.base()}</td>
-<td class="name" data-label="newer">${each.newest()} <a href="${OutdatedPage.changes(each).toString()}">What changed</a></td>
+<td class="name" data-label="newer">${each.newest()} <a class="nowrap" href="${OutdatedPage.changes(each).toString()}">What changed</a></td>
 <td class="name wide"><code>intarsia rebase ${each.image()} --onto ${each.newest()}</code></td>
 </tr>
 @endfor

@@ -43,7 +43,7 @@
 @template.first-image(frame = frame)
 @endif
 @if(!groups.isEmpty())
-<p class="muted">The commands need <code>--store</code> with this library. A backup runs on the VM's host.
+<p class="muted">Name this library with <code>--store</code> in each command. A backup runs on the VM's host.
 @if(mayNotify)<a href="${Address.of("notifications").toString()}">Notifications</a> bring these lines by webhook or e-mail.@endif</p>
 @endif
 `)

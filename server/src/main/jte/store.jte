@@ -16,9 +16,9 @@
 @if(!store.damaged().isEmpty() || store.damagedPacks() > 0)
 <div class="problem" role="alert">
 @if(store.damaged().isEmpty())
-<p>Damaged packs: ${store.damagedPacks()}. No version has lost data.</p>
+<p>Damaged packs: ${store.damagedPacks()}. No version needs the damaged part.</p>
 @else
-<p><a href="${Address.of().with("kind", "damage").toString()}">Versions that have lost data</a>: ${store.damaged().size()}.</p>
+<p><a href="${Address.of().with("kind", "damage").toString()}">Damaged versions</a>: ${store.damaged().size()}.</p>
 @endif
 <p><code>intarsia verify</code> says what, and <code>intarsia repair</code> gets back what can be had.</p>
 </div>

@@ -2,12 +2,12 @@ package io.intarsia.library;
 
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.HostFileSystem;
+import io.intarsia.catalog.Image;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NamesakeChange;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
-import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.StoredFindings;
@@ -24,6 +24,7 @@ import io.intarsia.store.error.NoSuchStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +198,7 @@ public final class Libraries {
   }
 
   /**
-   * The images of a library, and their damage.
+   * How a whole library stands: damage, bases and room.
    *
    * @param library was made by this class
    */
@@ -206,12 +207,13 @@ public final class Libraries {
   }
 
   /**
-   * What takes the room of a library's store.
+   * The images of a library as its catalog has them, by name. That is faster than {@link
+   * Library#list}.
    *
-   * @param library was made by this class, for an administrator
+   * @param library was made by this class
    */
-  public static StoreUse use(Library library) throws IOException {
-    return ((LocalLibrary) library).use();
+  public static Map<String, Image> images(Library library) throws IOException {
+    return ((LocalLibrary) library).images();
   }
 
   /** Why there is no store to open. */

@@ -3,6 +3,7 @@ package io.intarsia.library;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.backup.StoredBackups;
@@ -65,7 +66,6 @@ import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.overview.Overview;
-import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.patch.PatchVersions;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.progress.Position;
@@ -130,6 +130,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -172,8 +173,9 @@ final class LocalLibrary implements Library {
     return workspaces.call(Overview::of);
   }
 
-  StoreUse use() throws IOException {
-    return workspaces.call(StoreUse::of);
+  Map<String, Image> images() throws IOException {
+    return workspaces.call(
+        workspace -> workspace.read(catalog -> VersionLists.readable(workspace.rights(), catalog)));
   }
 
   Principal principal() {

@@ -14,6 +14,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 
@@ -25,6 +27,9 @@ final class Database implements AutoCloseable {
   private final String name;
   private final CatalogCipher cipher;
   private final @Nullable Path scratch;
+
+  /** Queries that are not in use, by their text. Preparing one takes longer than reading a row. */
+  private final Map<String, PreparedStatement> idle = new HashMap<>();
 
   /**
    * @param name what error messages call the catalog
@@ -63,16 +68,24 @@ final class Database implements AutoCloseable {
    */
   Rows query(String sql, @Nullable Object... parameters) throws CatalogException {
     try {
-      PreparedStatement statement = connection.prepareStatement(sql);
+      PreparedStatement known = idle.remove(sql);
+      PreparedStatement statement = known == null ? connection.prepareStatement(sql) : known;
       try {
         bind(statement, parameters);
-        return new Rows(this, statement, statement.executeQuery());
+        return new Rows(this, sql, statement, statement.executeQuery());
       } catch (SQLException e) {
         statement.close();
         throw e;
       }
     } catch (SQLException e) {
       throw failure(e);
+    }
+  }
+
+  /** Takes back a query whose results are closed. The connection closes it with itself. */
+  void giveBack(String sql, PreparedStatement statement) throws SQLException {
+    if (!sql.startsWith("SELECT") || idle.putIfAbsent(sql, statement) != null) {
+      statement.close();
     }
   }
 

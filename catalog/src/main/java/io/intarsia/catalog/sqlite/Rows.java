@@ -17,10 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rows implements AutoCloseable {
   private final Database database;
+  private final String sql;
   private final PreparedStatement statement;
   private final ResultSet results;
+  private boolean isClosed;
 
-  Rows(Database database, PreparedStatement statement, ResultSet results) {
+  Rows(Database database, String sql, PreparedStatement statement, ResultSet results) {
+    this.sql = sql;
     this.database = database;
     this.statement = statement;
     this.results = results;
@@ -159,8 +162,13 @@ final class Rows implements AutoCloseable {
 
   @Override
   public void close() throws CatalogException {
+    if (isClosed) {
+      return; // the statement may serve another query already
+    }
+    isClosed = true;
     try {
-      statement.close(); // closes the results, too
+      results.close();
+      database.giveBack(sql, statement);
     } catch (SQLException e) {
       throw database.failure(e);
     }

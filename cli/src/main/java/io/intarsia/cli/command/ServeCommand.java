@@ -16,6 +16,7 @@ import io.intarsia.nbd.TlsIdentity;
 import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
+import io.intarsia.server.attention.Checkup;
 import io.intarsia.server.glance.KeystoneUsers;
 import io.intarsia.server.issuer.IssuerSettings;
 import io.intarsia.server.job.BackgroundText;
@@ -29,6 +30,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -173,6 +175,8 @@ final class ServeCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     System.clearProperty(MoreHeapException.ALLOWED); // others use this process, too
     library.list(); // asks for the key, if one is needed
+    Checkup.of(
+        library, null, Instant.now()); // compiles the work of the start page before its first view
     ListenAddress address = network();
     OutwardConnections outward = new OutwardConnections(program.streams().environment());
     Path path = socket.isAbsent() ? null : socket.get().toAbsolutePath();

@@ -6,16 +6,20 @@ import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.Version;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.rights.ImageRights;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Entries as a user sees them today: images are renamed, removed, damaged and handed on. */
-record BackupView(ImageRights rights, Catalog catalog) {
+record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
+  BackupView(ImageRights rights, Catalog catalog) {
+    this(rights, catalog, new ImagesById(catalog));
+  }
 
   /** The image whose rights hold for an entry. One that does not exist belongs to the reporter. */
   Image image(BackupEntry entry) throws IOException {
-    Image image = entry.imageId() == 0 ? null : catalog.image(entry.imageId());
+    Image image = entry.imageId() == 0 ? null : images.get(entry.imageId());
     return image != null
         ? image
         : new Image(
@@ -55,7 +59,7 @@ record BackupView(ImageRights rights, Catalog catalog) {
     for (BackupEntry.Made made : entry.made()) {
       Version version = catalog.version(made.version());
       if (version != null && version.present() && !marks.versions().containsKey(version.id())) {
-        Image image = catalog.image(version.id().imageId());
+        Image image = images.get(version.id().imageId());
         if (image != null && rights.mayRead(image)) {
           return new GoodBackup(image.name(), (int) version.id().number(), made.time());
         }

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * whenever it reads the image, so a query for each version would cost their square.
  */
 public final class ImagesById {
+  /** A walk that meets so many images reads all of them in one query. */
+  private static final int MANY = 200;
+
   private final Catalog catalog;
   private final Map<Long, @Nullable Image> known = new HashMap<>();
 
@@ -21,6 +24,9 @@ public final class ImagesById {
 
   /** The image with that id, or null. */
   public @Nullable Image get(long id) throws CatalogException {
+    if (known.size() == MANY && !known.containsKey(id)) {
+      catalog.images().forEach(image -> known.putIfAbsent(image.id(), image));
+    }
     if (!known.containsKey(id)) {
       known.put(id, catalog.image(id));
     }

@@ -2,10 +2,12 @@ package io.intarsia.library.history;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.rights.ImageRights;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,20 +41,24 @@ public final class OutdatedImages {
     }
   }
 
-  private OutdatedImages() {}
+  /**
+   * Begins a search, for a caller that walks over all versions anyway.
+   *
+   * @param readable the images that have a version and that the user may read, by name
+   */
+  public OutdatedImages(Collection<Image> readable) {
+    readable.forEach(image -> images.put(image.id(), image));
+  }
 
   /** By name. Where several bases of an image have a newer version, the nearest one counts. */
   public static List<OutdatedImage> of(ImageRights rights, Catalog catalog) throws IOException {
-    return new OutdatedImages().find(rights, catalog);
+    OutdatedImages search = new OutdatedImages(VersionLists.readable(rights, catalog).values());
+    catalog.eachVersion(search::visit);
+    return search.found();
   }
 
-  private List<OutdatedImage> find(ImageRights rights, Catalog catalog) throws IOException {
-    for (Image image : catalog.images()) {
-      if (image.defaultVersion() != null && rights.mayRead(image)) {
-        images.put(image.id(), image);
-      }
-    }
-    catalog.eachVersion(version -> visit(version.id(), version.derivedFrom()));
+  /** The same, once each version was visited. */
+  public List<OutdatedImage> found() {
     List<OutdatedImage> outdated = new ArrayList<>();
     for (Image image : images.values()) {
       long number = defaultOf(image);
@@ -68,7 +74,10 @@ public final class OutdatedImages {
     return outdated;
   }
 
-  private void visit(VersionId version, @Nullable VersionId parent) {
+  /** Takes a version, after the one that it was made from. */
+  public void visit(Version each) {
+    VersionId version = each.id();
+    VersionId parent = each.derivedFrom();
     OldBase bases = parent == null ? null : oldBases.get(parent);
     if (withOldVersions.contains(version.imageId())) {
       bases = without(bases, version.imageId());

@@ -15,6 +15,9 @@ import java.util.Map;
 
 /** Builds the tree of what was derived from what. */
 public final class Provenance {
+  /** A tree with so many versions is read in one query for all versions. */
+  private static final int MANY = 1000;
+
   private Provenance() {}
 
   /** The tree that holds a version, from its oldest ancestor down. */
@@ -41,9 +44,12 @@ public final class Provenance {
     while (!todo.isEmpty()) {
       Version version = todo.pop();
       order.add(version);
-      List<Version> derived = catalog.children(version.id());
-      children.put(version.id(), derived);
-      derived.forEach(todo::push);
+      if (order.size() < MANY) {
+        children.put(version.id(), catalog.children(version.id()));
+      } else if (order.size() == MANY) {
+        addDescendants(catalog, version, todo, children);
+      }
+      children.getOrDefault(version.id(), List.of()).forEach(todo::push);
     }
     ImagesById images = new ImagesById(catalog);
     Map<VersionId, ProvenanceNode> nodes = new HashMap<>();
@@ -67,6 +73,26 @@ public final class Provenance {
       throw new IllegalStateException("the root of the tree is not in it");
     }
     return tree;
+  }
+
+  /** Finds the children of a version, of those that wait, and of all that come from them. */
+  private static void addDescendants(
+      Catalog catalog,
+      Version version,
+      ArrayDeque<Version> waiting,
+      Map<VersionId, List<Version>> children)
+      throws IOException {
+    Map<VersionId, List<Version>> found = new HashMap<>();
+    found.put(version.id(), new ArrayList<>());
+    waiting.forEach(each -> found.put(each.id(), new ArrayList<>()));
+    catalog.eachVersion(each -> {
+      List<Version> siblings = each.derivedFrom() == null ? null : found.get(each.derivedFrom());
+      if (siblings != null) {
+        siblings.add(each);
+        found.put(each.id(), new ArrayList<>());
+      }
+    });
+    children.putAll(found);
   }
 
   /** Hidden versions in a row are one, so that nobody can count them. */

@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,18 @@ public final class VersionLists {
       summaries.add(summary(catalog, found.image(), found.version(), marks));
     }
     return summaries;
+  }
+
+  /** The same as the catalog has them, without their versions. */
+  public static Map<String, Image> readable(ImageRights rights, Catalog catalog)
+      throws IOException {
+    Map<String, Image> images = new LinkedHashMap<>();
+    for (Image image : catalog.images()) {
+      if (image.versionCount() > 0 && rights.mayRead(image)) {
+        images.put(image.name(), image);
+      }
+    }
+    return images;
   }
 
   /** One of them. */

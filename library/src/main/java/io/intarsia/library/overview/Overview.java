@@ -1,52 +1,63 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.Version;
-import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.history.OutdatedImage;
+import io.intarsia.library.history.OutdatedImages;
+import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The images that a user may read, and the damage that the last verification found.
+ * How the images stand that a user may read, from one walk over all versions.
  *
  * @param images those with a version, by name
- * @param damaged versions of them that lost something
- * @param damagedPacks of the whole store; 0 unless the user may know of all images
+ * @param damaged their versions in which the last verification found something lost
+ * @param use of the whole store; null unless the user may know of all images
  */
-public record Overview(Map<String, Image> images, List<ImageReference> damaged, int damagedPacks) {
+public record Overview(
+    Map<String, Image> images,
+    List<ImageReference> damaged,
+    List<OutdatedImage> outdated,
+    @Nullable StoreUse use) {
 
   /** Reads it. */
   public static Overview of(Workspace workspace) throws IOException {
     DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
-    ImageRights rights = workspace.rights();
-    Map<Long, List<VersionId>> marked =
-        marks.versions().keySet().stream()
-            .sorted(Comparator.comparingLong(VersionId::number))
-            .collect(Collectors.groupingBy(VersionId::imageId));
-    return workspace.read(catalog -> {
-      Map<String, Image> images = new LinkedHashMap<>();
-      List<ImageReference> damaged = new ArrayList<>();
-      for (Image image : catalog.images()) {
-        if (image.versionCount() > 0 && rights.mayRead(image)) {
-          images.put(image.name(), image);
-          for (VersionId id : marked.getOrDefault(image.id(), List.of())) {
-            Version version = catalog.version(id);
-            if (version != null && version.present()) {
-              damaged.add(new ImageReference(image.name(), (int) id.number()));
-            }
-          }
+    return workspace.read(catalog -> of(workspace, catalog, marks));
+  }
+
+  private static Overview of(Workspace workspace, Catalog catalog, DamageMarks marks)
+      throws IOException {
+    Map<String, Image> images = VersionLists.readable(workspace.rights(), catalog);
+    Map<Long, String> names =
+        images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
+    OutdatedImages outdated = new OutdatedImages(images.values());
+    List<ImageReference> damaged = new ArrayList<>();
+    List<StoreUse.Added> added = new ArrayList<>();
+    catalog.eachVersion(version -> {
+      outdated.visit(version);
+      if (version.present()) {
+        added.add(StoreUse.Added.by(version));
+        String name = names.get(version.id().imageId());
+        if (name != null && marks.versions().containsKey(version.id())) {
+          damaged.add(new ImageReference(name, (int) version.id().number()));
         }
       }
-      return new Overview(images, damaged, rights.seesAll() ? marks.packs().size() : 0);
     });
+    damaged.sort(Comparator.comparing(ImageReference::name));
+    StoreUse use =
+        workspace.rights().seesAll()
+            ? new StoreUse(added, StoreUse.Disk.of(workspace.location()), marks.packs().size())
+            : null;
+    return new Overview(images, damaged, outdated.found(), use);
   }
 }

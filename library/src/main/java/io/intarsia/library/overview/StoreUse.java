@@ -1,51 +1,40 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionSizes;
-import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What takes the room of a store.
+ * What takes the room of a store, and how sound it is.
  *
  * @param versions all that exist, also those of the live directory
  * @param disk that the store lies on; null for a cluster, whose bucket does not say its size
+ * @param damagedPacks by the last verification, also where no version needs what is damaged
  */
-public record StoreUse(List<Added> versions, @Nullable Disk disk) {
+public record StoreUse(List<Added> versions, @Nullable Disk disk, int damagedPacks) {
   /** What a version has added to the store. */
-  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {}
+  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {
+    static Added by(Version version) {
+      VersionSizes sizes = version.sizes();
+      return new Added(
+          version.id().imageId(), version.created(), sizes.virtualBytes(), sizes.storedBytes());
+    }
+  }
 
   /** The size of a file system. */
-  public record Disk(long freeBytes, long totalBytes) {}
-
-  /** Counts it. Only users who may know of all images may. */
-  public static StoreUse of(Workspace workspace) throws IOException {
-    workspace.rights().requireOverview();
-    List<Added> versions =
-        workspace.read(catalog -> {
-          List<Added> all = new ArrayList<>();
-          catalog.eachVersion(version -> {
-            if (version.present()) {
-              VersionSizes sizes = version.sizes();
-              all.add(
-                  new Added(
-                      version.id().imageId(),
-                      version.created(),
-                      sizes.virtualBytes(),
-                      sizes.storedBytes()));
-            }
-          });
-          return all;
-        });
-    if (workspace.location().host() != null) {
-      return new StoreUse(versions, null);
+  public record Disk(long freeBytes, long totalBytes) {
+    static @Nullable Disk of(StoreLocation location) throws IOException {
+      if (location.host() != null) {
+        return null;
+      }
+      FileStore disk = Files.getFileStore(location.directory());
+      return new Disk(disk.getUsableSpace(), disk.getTotalSpace());
     }
-    FileStore disk = Files.getFileStore(workspace.directory());
-    return new StoreUse(versions, new Disk(disk.getUsableSpace(), disk.getTotalSpace()));
   }
 }

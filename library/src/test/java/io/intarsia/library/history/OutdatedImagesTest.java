@@ -47,6 +47,7 @@ class OutdatedImagesTest {
                   case "images" -> List.copyOf(images.values());
                   case "image" -> images.get((Long) arguments[0]);
                   case "version" -> versions.get((VersionId) arguments[0]);
+                  case "children" -> children((VersionId) arguments[0]);
                   case "eachVersion" -> {
                     versions.values().forEach((Consumer<Version>) arguments[0]);
                     yield null;
@@ -67,6 +68,33 @@ class OutdatedImagesTest {
     VersionId id = new VersionId(image, number);
     VersionSizes sizes = new VersionSizes(0, 0, 0, 0, 0, 0);
     versions.put(id, new Version(id, new byte[32], at, null, parent, sizes, "raw", 1, 1, null));
+    return id;
+  }
+
+  private List<Version> children(VersionId parent) {
+    return versions.values().stream().filter(each -> parent.equals(each.derivedFrom())).toList();
+  }
+
+  /** A large tree is read in another way than a small one. */
+  @Test
+  void aLargeTreeHasEachVersionBelowItsParent() throws IOException {
+    Random random = Seeded.random();
+    List<VersionId> all = new ArrayList<>(List.of(add(1, null, true)));
+    add(500, add(500, null, true), true);
+    while (all.size() < 3000) {
+      all.add(add(1 + random.nextInt(400), all.get(random.nextInt(all.size())), true));
+    }
+    VersionFinder.Found first =
+        new VersionFinder.Found(
+            requireNonNull(images.get(1L)), requireNonNull(versions.get(all.getFirst())));
+    requireChildren(Provenance.tree(RIGHTS, catalog, first));
+    assertThat(queries).hasSizeLessThan(all.size() / 2);
+  }
+
+  private VersionId requireChildren(ProvenanceNode node) {
+    VersionId id = new VersionId(Long.parseLong(node.image().substring(1)), node.version());
+    assertThat(node.derived().stream().map(this::requireChildren))
+        .isEqualTo(children(id).stream().map(Version::id).toList());
     return id;
   }
 

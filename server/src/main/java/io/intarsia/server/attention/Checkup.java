@@ -6,8 +6,10 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.Overview;
-import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.scan.ScanFindings;
+import io.intarsia.library.workspace.Threads;
 import io.intarsia.server.attention.Concern.Kind;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
@@ -16,6 +18,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +46,33 @@ public record Checkup(
    * @param jobs of the server; null outside a server
    */
   public static Checkup of(Library library, @Nullable Jobs jobs, Instant now) throws IOException {
-    return new Taking(library, now).take(jobs);
+    // with thousands of images, the three readings take about as long as each other
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<List<BackupStatus>> vms = threads.submit(() -> library.backups().list());
+      Future<List<ScanFindings>> findings =
+          threads.submit(() -> Libraries.findings(library).list());
+      Principal user = Libraries.principal(library);
+      Overview overview = Libraries.overview(library);
+      StoreUse use = overview.use();
+      Room room = use == null ? null : Room.of(use, now);
+      Parts parts = new Parts(new ArrayList<>(), EnumSet.of(Kind.UNREADABLE));
+      parts.add(Kind.DAMAGE, Concerns.damage(overview));
+      parts.look(
+          Kind.BACKUP, "The list of backups", () -> Concerns.backups(Threads.await(vms), now));
+      parts.look(
+          Kind.SCAN, "The list of findings", () -> Concerns.findings(Threads.await(findings)));
+      parts.add(Kind.OUTDATED, Concerns.outdated(outdated(user, overview), overview));
+      if (use != null) {
+        parts.add(Kind.DISK, room == null ? List.of() : Concerns.disk(room));
+        parts.look(
+            Kind.NODE, "The list of nodes", () -> Concerns.nodes(Libraries.hosts(library).nodes()));
+        if (jobs != null) {
+          parts.look(Kind.JOB, "The list of jobs", () -> Concerns.jobs(jobs.list(user)));
+        }
+      }
+      int backedUp = parts.seen.contains(Kind.BACKUP) ? Threads.await(vms).size() : 0;
+      return new Checkup(parts.concerns, parts.seen, overview.images().size(), backedUp, room);
+    }
   }
 
   @FunctionalInterface
@@ -49,70 +80,25 @@ public record Checkup(
     List<Concern> run() throws IOException;
   }
 
-  private static final class Taking {
-    private final Library library;
-    private final Instant now;
-    private final List<Concern> concerns = new ArrayList<>();
-    private final Set<Kind> seen = EnumSet.of(Kind.UNREADABLE);
-    private int vms;
-    private @Nullable Room room;
-
-    Taking(Library library, Instant now) {
-      this.library = library;
-      this.now = now;
-    }
-
-    Checkup take(@Nullable Jobs jobs) throws IOException {
-      Principal user = Libraries.principal(library);
-      Overview overview = Libraries.overview(library);
-      look(Kind.DAMAGE, "The marks of damage", () -> Concerns.damage(overview));
-      look(Kind.BACKUP, "The list of backups", this::backups);
-      look(
-          Kind.SCAN,
-          "The findings of scans",
-          () -> Concerns.findings(Libraries.findings(library).list()));
-      look(
-          Kind.OUTDATED,
-          "The bases of images",
-          () -> Concerns.outdated(outdated(library, overview), overview));
-      if (new ImageRights(user).seesAll()) {
-        look(Kind.DISK, "The free space", this::disk);
-        look(
-            Kind.NODE, "The list of nodes", () -> Concerns.nodes(Libraries.hosts(library).nodes()));
-        if (jobs != null) {
-          look(Kind.JOB, "The list of jobs", () -> Concerns.jobs(jobs.list(user)));
-        }
-      }
-      return new Checkup(List.copyOf(concerns), seen, overview.images().size(), vms, room);
-    }
-
-    private void look(Kind kind, String part, Look look) {
+  /** A checkup under way. */
+  private record Parts(List<Concern> concerns, Set<Kind> seen) {
+    void look(Kind kind, String part, Look look) {
       try {
-        concerns.addAll(look.run());
-        seen.add(kind);
+        add(kind, look.run());
       } catch (IOException e) {
         concerns.add(Concerns.unreadable(part, e));
       }
     }
 
-    private List<Concern> backups() throws IOException {
-      List<BackupStatus> all = library.backups().list();
-      vms = all.size();
-      return Concerns.backups(all, now);
-    }
-
-    private List<Concern> disk() throws IOException {
-      Room found = Room.of(Libraries.use(library), now);
-      room = found;
-      return found == null ? List.of() : Concerns.disk(found);
+    void add(Kind kind, List<Concern> found) {
+      concerns.addAll(found);
+      seen.add(kind);
     }
   }
 
   /** The outdated images that are a user's to update: the own ones, or all for an administrator. */
-  public static List<OutdatedImage> outdated(Library library, Overview overview)
-      throws IOException {
-    Principal user = Libraries.principal(library);
-    return library.outdated().stream()
+  public static List<OutdatedImage> outdated(Principal user, Overview overview) {
+    return overview.outdated().stream()
         .filter(each -> {
           Image image = overview.images().get(each.image());
           return image != null && (user.administrator() || image.owner().equals(user.name()));

@@ -39,7 +39,7 @@ public record Concern(
 
     /** Sums up so many concerns of this kind. */
     public String headline(int count) {
-      return count == 1 ? one : several.replace("%s", Integer.toString(count));
+      return count == 1 ? one : several.replace("%s", String.format(Locale.ROOT, "%,d", count));
     }
 
     /** Its name in addresses, messages and files. */

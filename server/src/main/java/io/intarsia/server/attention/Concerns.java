@@ -6,6 +6,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.Overview;
+import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanFindings;
 import io.intarsia.remote.protocol.Failure;
@@ -48,19 +49,20 @@ public final class Concerns {
               Kind.DAMAGE,
               id(overview, version.name()) + "@" + version.version(),
               version.toString(),
-              "has lost data. A repair heals it, or takes it from a copy of the store.",
+              "is damaged.",
               List.of("images", version.name(), String.valueOf(version.version())),
               "intarsia repair"));
     }
-    if (concerns.isEmpty() && overview.damagedPacks() > 0) {
+    StoreUse use = overview.use();
+    if (concerns.isEmpty() && use != null && use.damagedPacks() > 0) {
       concerns.add(
           new Concern(
               Kind.DAMAGE,
               "packs",
               "The store",
               "has damage in "
-                  + overview.damagedPacks()
-                  + " of its packs. No version has lost data.",
+                  + use.damagedPacks()
+                  + " of its packs. No version needs the damaged part.",
               List.of("store"),
               "intarsia repair"));
     }

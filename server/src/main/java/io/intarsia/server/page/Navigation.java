@@ -6,7 +6,6 @@ import java.util.List;
 public final class Navigation {
   private static final List<Link> ALL =
       List.of(
-          new Link("Status", "", false),
           new Link("Images", "images", false),
           new Link("Live", "live", false),
           new Link("Backups", "backups", false),
@@ -28,7 +27,7 @@ public final class Navigation {
   public record Link(String label, String first, boolean forAdministrators) {
     /** Where it leads. */
     public Address address() {
-      return first.isEmpty() ? Address.of() : Address.of(first);
+      return Address.of(first);
     }
 
     /** Whether a page belongs to this part. */

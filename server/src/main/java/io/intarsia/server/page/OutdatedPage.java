@@ -1,17 +1,15 @@
 package io.intarsia.server.page;
 
-import io.intarsia.catalog.Image;
 import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.server.attention.Checkup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
@@ -22,18 +20,13 @@ public final class OutdatedPage {
   private OutdatedPage() {}
 
   static void show(Visit visit) throws IOException {
-    Library library = visit.library();
-    List<OutdatedImage> all = Checkup.outdated(library, Libraries.overview(library));
+    List<OutdatedImage> all = Checkup.outdated(visit.user(), Libraries.overview(visit.library()));
     visit.show("Outdated images", "outdated.jte", Map.of("outdated", Part.of(visit, all, MOST)));
   }
 
   private static List<OutdatedImage> own(Visit visit) throws IOException {
-    Set<String> own =
-        Libraries.overview(visit.library()).images().values().stream()
-            .filter(image -> image.owner().equals(visit.user().name()))
-            .map(Image::name)
-            .collect(Collectors.toSet());
-    return visit.library().outdated().stream().filter(each -> own.contains(each.image())).toList();
+    Principal owner = new Principal(visit.user().name(), Set.of(), false);
+    return Checkup.outdated(owner, Libraries.overview(visit.library()));
   }
 
   /** The comparison of the version that an image was made from with the one that is newer. */

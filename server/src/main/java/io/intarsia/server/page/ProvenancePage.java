@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.Libraries;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -12,7 +13,7 @@ final class ProvenancePage {
   static void show(Visit visit) throws IOException {
     ImageReference asked = visit.version();
     ProvenanceNode tree = visit.library().provenance(asked);
-    VersionMarks marks = VersionMarks.of(visit.library(), tree);
+    VersionMarks marks = new VersionMarks(Libraries.images(visit.library()));
     visit.show(
         "Provenance of " + asked,
         "provenance.jte",

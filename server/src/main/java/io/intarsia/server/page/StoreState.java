@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public record StoreState(
   static StoreState of(Library library, Instant now) throws IOException {
     LibraryStats stats = library.stats();
     Overview overview = Libraries.overview(library);
-    StoreUse use = Libraries.use(library);
+    StoreUse use = Objects.requireNonNull(overview.use());
     Map<Long, List<StoreUse.Added>> byImage =
         use.versions().stream().collect(Collectors.groupingBy(StoreUse.Added::imageId));
     List<ImageUse> largest =
@@ -52,7 +53,7 @@ public record StoreState(
         Growth.of(use.versions(), now),
         largest,
         overview.damaged(),
-        overview.damagedPacks());
+        use.damagedPacks());
   }
 
   /** How much less is stored than all disks would take by themselves, in percent. */
