@@ -43,6 +43,7 @@ final class Reencryption {
   ReencryptResult run(Progress progress) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.GC)) {
       packs(progress);
+      dropOlder("search/");
       try (var _ = coordination.lock(Coordination.Lock.INDEX)) {
         all("index/");
         try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
@@ -79,6 +80,29 @@ final class Reencryption {
   private void all(String prefix) throws IOException {
     for (String key : blobs.list(prefix)) {
       one(key);
+    }
+  }
+
+  /**
+   * Deletes derived files if any is under an older key. They have several writers, and are made
+   * again.
+   */
+  private void dropOlder(String prefix) throws IOException {
+    List<String> keys = blobs.list(prefix);
+    boolean hasOlder = false;
+    for (String key : keys) {
+      try {
+        hasOlder |= blobs.epoch(key) < epoch;
+      } catch (NoSuchFileException e) {
+        // gone meanwhile
+      } catch (DamagedException | EOFException e) {
+        hasOlder = true;
+      }
+    }
+    if (hasOlder) {
+      for (String key : keys) {
+        blobs.delete(key);
+      }
     }
   }
 

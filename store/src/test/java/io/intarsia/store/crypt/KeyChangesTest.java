@@ -195,6 +195,7 @@ class KeyChangesTest {
     write(keys, "packs/ab/1.pack", "two");
     write(keys, "index/1.idx", "three");
     write(keys, "condemned", "four");
+    write(keys, "search/text-1/words", "five");
     changes(keys).rotate();
     List<Long> told = new ArrayList<>();
     ReencryptResult done =
@@ -206,7 +207,10 @@ class KeyChangesTest {
       assertThat(blobs.epoch(name)).isEqualTo(2);
     }
     assertThat(read(keys, "condemned")).isEqualTo("four");
+    assertThat(blobs.list("search/")).isEmpty();
+    write(keys, "search/text-1/words", "six");
     assertThat(changes(keys).reencrypt((_, _) -> {}).bytes()).isZero();
+    assertThat(read(keys, "search/text-1/words")).isEqualTo("six");
   }
 
   @Test
