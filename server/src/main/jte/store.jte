@@ -24,7 +24,7 @@
 </div>
 @endif
 <div class="tiles">
-<div class="panel"><b>${SizeText.of(store.stats().storedBytes())}</b> stored for ${store.stats().images()} images with ${store.stats().versions()} versions</div>
+<div class="panel"><b>${SizeText.of(store.stats().storedBytes())}</b> stored for ${store.stats().images()} ${store.stats().images() == 1 ? "image" : "images"} with ${store.stats().versions()} ${store.stats().versions() == 1 ? "version" : "versions"}</div>
 <div class="panel"><b>${store.savedPercent()} %</b> saved of ${SizeText.of(store.stats().virtualBytes())} of disks</div>
 @if(store.room() != null)
 <div class="panel"><b>${SizeText.of(store.room().freeBytes())}</b> free of ${SizeText.of(store.room().totalBytes())}</div>

@@ -15,6 +15,7 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.attention.Concern.Kind;
 import io.intarsia.server.job.Job;
 import io.intarsia.store.crypt.KeySource;
+import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -130,6 +131,15 @@ class CheckupTest {
                 .map(Concern::cause)
                 .collect(Collectors.joining()))
         .isEqualTo(cause);
+  }
+
+  @Test
+  void nodesAndServersCountUnlessTheyAreActive() {
+    List<StoreNode> nodes =
+        Stream.of("active", "unreachable", "gone")
+            .map(state -> new StoreNode(state, "node", "host:1", state, 0, Duration.ZERO))
+            .toList();
+    assertThat(Concerns.nodes(nodes)).map(Concern::cause).containsExactly("unreachable", "gone");
   }
 
   private Job job(String kind, @Nullable String key, @Nullable String error) {
