@@ -41,6 +41,8 @@ class OperationsTest {
           "backups", // a service of its own
           "contents", // a service of its own
           "scan",
+          "searchPaths", // for the pages of the server itself
+          "searchVersions",
           "changeSettings",
           "repair",
           "heal",
