@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 
 /** Sums up a scan for each version, for the library's start page. */
 final class ScanTally {
-  /** So many outcomes fit into a request to a server. */
-  private static final int BATCH = 50;
-
-  private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
+  /** Half of the longest message that a server takes. */
+  private static final int BATCH_BYTES = 512 << 10;
 
   /** The publishers' words for severities, the worst first. */
   private static final List<String> SEVERE =
       List.of("critical", "high", "important", "medium", "moderate");
+
+  private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
 
   /** Takes what advisories say of a version. */
   void add(ImageReference version, Findings.Result result, boolean isWhole) {
@@ -43,6 +43,11 @@ final class ScanTally {
     outcomes.put(version, ScanOutcome.of(version, isWhole, findings));
   }
 
+  /** As JSON: a mark has 12 characters, an escaped character 6, and the rest under 400. */
+  private static int mostBytes(ScanOutcome outcome) {
+    return 12 * outcome.marks().size() + 6 * String.join("", outcome.examples()).length() + 400;
+  }
+
   private static int rank(Advisory advisory) {
     int rank = SEVERE.indexOf(String.valueOf(advisory.severity()).toLowerCase(Locale.ROOT));
     return rank < 0 ? SEVERE.size() : rank;
@@ -54,11 +59,19 @@ final class ScanTally {
    * @param command of the scanner; empty for advisories
    */
   void report(Library library, String command, Consumer<String> note) {
-    List<ScanOutcome> all = List.copyOf(outcomes.values());
     try {
-      for (int from = 0; from < all.size(); from += BATCH) {
-        library.reportScan(command, all.subList(from, Math.min(all.size(), from + BATCH)));
+      List<ScanOutcome> batch = new ArrayList<>();
+      int bytes = 0;
+      for (ScanOutcome outcome : outcomes.values()) {
+        if (bytes >= BATCH_BYTES) {
+          library.reportScan(command, List.copyOf(batch));
+          batch.clear();
+          bytes = 0;
+        }
+        batch.add(outcome);
+        bytes += mostBytes(outcome);
       }
+      library.reportScan(command, batch);
     } catch (IOException e) {
       note.accept("the start page will not show this scan: " + e.getMessage());
     }
