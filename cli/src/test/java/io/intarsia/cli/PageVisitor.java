@@ -18,7 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A server, and one user who reads its pages and sends their forms. */
+/** A server with one user, for tests that read its pages and send their forms. */
 final class PageVisitor implements AutoCloseable {
   private static final Pattern HIDDEN =
       Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)\"");
