@@ -9,26 +9,26 @@
   <description>A library for virtual-machine images: every piece of every image stored once, every disk given back bit for bit.</description>
 
   <modules>
-    <module>bytes</module>
-    <module>formats</module>
-    <module>store</module>
-    <module>sqlite</module>
-    <module>catalog</module>
-    <module>packages</module>
-    <module>library</module>
-    <module>live</module>
-    <module>nbd</module>
-    <module>backup</module>
-    <module>fuse</module>
-    <module>directory</module>
-    <module>pictures</module>
-    <module>maintain</module>
-    <module>text</module>
-    <module>remote</module>
-    <module>command</module>
-    <module>server</module>
-    <module>cluster</module>
-    <module>cli</module>
+    <module>core/bytes</module>
+    <module>core/formats</module>
+    <module>core/store</module>
+    <module>core/sqlite</module>
+    <module>core/catalog</module>
+    <module>core/packages</module>
+    <module>core/library</module>
+    <module>vm/live</module>
+    <module>vm/nbd</module>
+    <module>vm/backup</module>
+    <module>vm/fuse</module>
+    <module>vm/directory</module>
+    <module>extras/pictures</module>
+    <module>vm/maintain</module>
+    <module>core/text</module>
+    <module>app/remote</module>
+    <module>app/command</module>
+    <module>app/server</module>
+    <module>core/cluster</module>
+    <module>app/cli</module>
     <module>interop</module>
     <module>benchmarks</module>
     <module>examples/embedding</module>
@@ -180,7 +180,7 @@
           <configuration>
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <!-- Two processes share the test classes of a module: most tests have one thread, and some wait for the disk or for a tool. -->
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>

@@ -4,7 +4,7 @@
 # With --profile also where the time of reading goes: the methods that most samples of the processor's time were taken in.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/cli/src/build/toolchain.sh"
+. "$home/app/cli/src/build/toolchain.sh"
 find_jdk
 
 dir=
@@ -68,7 +68,7 @@ cd "$home"
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package
 classes=$home/benchmarks/target/classes:$home/benchmarks/target/lib/*
 # Collector and heap of the command: touching new memory would otherwise take most of the time on some machines.
-heap="-XX:+UseSerialGC $(grep '^-Xm' cli/src/build/build.sh | tr '\n' ' ')"
+heap="-XX:+UseSerialGC $(grep '^-Xm' app/cli/src/build/build.sh | tr '\n' ' ')"
 "$JAVA_HOME/bin/java" $heap -cp "$classes" io.intarsia.benchmarks.Metadata "$dir/ext4.img" "$dir/xfs.img" "$dir/btrfs.img" "$dir/ntfs.img"
 [ -n "$profile" ] || exit 0
 for type in ext4 xfs btrfs ntfs; do

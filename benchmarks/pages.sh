@@ -3,7 +3,7 @@
 # Each image is outdated, takes the backups of a VM and has findings. All have the same small disk. The store is made in /dev/shm.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
-. "$home/cli/src/build/toolchain.sh"
+. "$home/app/cli/src/build/toolchain.sh"
 find_jdk
 cd "$home"
 mvn -B -q -Dmaven.test.skip=true -pl benchmarks -am package

@@ -4,6 +4,6 @@
 # Each round prints its seed; -Dintarsia.seed=N, among Maven's words below, repeats its choices.
 set -eu
 cd -- "$(dirname -- "$0")/.."
-. cli/src/build/toolchain.sh
+. app/cli/src/build/toolchain.sh
 find_jdk
 exec mvn -B -ntp -pl interop -am -Dtest=SoakTest -Dsurefire.failIfNoSpecifiedTests=false -Dintarsia.soak="${1:-20}" verify

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  */
 class ReiserListingTest {
   private static final Path FIXTURES =
-      Path.of("../formats/src/test/resources/io/intarsia/formats/filesystem/reiserfs");
+      Path.of("../core/formats/src/test/resources/io/intarsia/formats/filesystem/reiserfs");
 
   @TempDir static Path directory = Path.of("");
   private static Cli cli = Cli.at(Path.of(""));

@@ -1,0 +1,65 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>intarsia-cli</artifactId>
+  <name>Intarsia: cli</name>
+  <description>The command line; the only place that puts everything together</description>
+  <dependencies>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nbd</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-backup</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-fuse</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-directory</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-command</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-maintain</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-text</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-server</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <!-- SQLite's driver logs through slf4j, which says so on standard error when nobody listens. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+  </dependencies>
+  <properties>
+    <intarsia.commit>unknown commit</intarsia.commit>
+  </properties>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory><filtering>true</filtering><includes><include>**/*.properties</include></includes></resource>
+      <resource><directory>src/main/resources</directory><excludes><exclude>**/*.properties</exclude></excludes></resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>class-path-of-the-launcher</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/app</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <!-- The cluster that the tests use is in the tests of its module, which are not there when tests are left out. -->
+      <id>tests</id>
+      <activation><property><name>!maven.test.skip</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,47 @@
+#!/bin/sh
+# build.sh HOME: builds the program into HOME/.build, for the launcher.
+#
+#   .build/app.<time>/  the program, as app.sh makes it
+#   .build/current      names this directory, the JVM and HOME; written last
+set -eu
+home=$1
+cd "$home"
+. app/cli/src/build/toolchain.sh
+
+find_jdk
+need_packages maven:mvn
+mkdir -p .build
+exec 9>.build/lock
+if ! flock -n 9; then
+  echo "intarsia: another process is building it, waiting" >&2
+  flock 9
+  # Where it succeeded, it has built what this one wanted: both files have one time then.
+  [ ! -e .build/current ] || [ .build/current -ot .build/started ] || exit 0
+fi
+touch .build/started
+log=$home/.build/build.log
+app=$home/.build/app.$(date +%s).$$
+started=$(date +%s)
+
+fail() {
+  grep -m 20 -F ERROR "$log" >&2 || tail -n 20 "$log" >&2
+  echo "intarsia: the build failed; the whole log is in $log" >&2
+  rm -rf "$app"
+  exit 1
+}
+
+echo "intarsia: building, which takes a minute or two" >&2
+build_jars >"$log" 2>&1 9>&- || fail
+
+echo "intarsia: rehearsing, so that it starts fast" >&2
+sh app/cli/src/build/app.sh "$app" "$JAVA_HOME/bin/java" "$home"/app/cli/target/program/intarsia-cli-*.jar "$home"/app/cli/target/program/app/*.jar >>"$log" 2>&1 9>&- || fail
+
+printf '%s\n%s\n%s\n' "$app" "$JAVA_HOME/bin/java" "$home" >.build/current.new
+touch -r .build/started .build/current.new
+previous=$(head -n 1 .build/current 2>/dev/null || true)
+mv .build/current.new .build/current
+# What ran before may still be running; what is older is not.
+for old in .build/app.*; do
+  [ "$home/$old" = "$app" ] || [ "$home/$old" = "$previous" ] || rm -rf "$old"
+done
+echo "intarsia: built in $(($(date +%s) - started)) s" >&2

@@ -1,0 +1,62 @@
+# Finds the JDK and other tools, and compiles the program; read in by build.sh, check, mvn and package.
+
+# Prints the major version of the JDK in $1, or nothing when it is none.
+jdk_major() {
+  [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 0
+  sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release"
+}
+
+# Sets JAVA_HOME to a JDK 25 or newer, or fails and says how to get one.
+find_jdk() {
+  for candidate in "${JAVA_HOME:-}" /usr/lib/jvm/*25* /usr/lib/jvm/* /opt/*jdk*; do
+    major=$(jdk_major "$candidate")
+    if [ "${major:-0}" -ge 25 ]; then
+      JAVA_HOME=$candidate
+      export JAVA_HOME
+      return 0
+    fi
+  done
+  cat >&2 <<'END'
+intarsia: needs JDK 25 or newer, and finds none in JAVA_HOME or /usr/lib/jvm.
+On Debian and Ubuntu, Temurin's package is in https://packages.adoptium.net/artifactory/deb (see https://adoptium.net/installation/linux):
+  apt-get install temurin-25-jdk
+END
+  return 1
+}
+
+# Sets missing to the packages whose commands or files are not there: arguments are package:command or package:/file.
+find_missing() {
+  missing=
+  for pair in "$@"; do
+    PATH=$PATH:/usr/sbin:/sbin command -v "${pair#*:}" >/dev/null 2>&1 || [ -e "/${pair#*:/}" ] || missing="$missing ${pair%%:*}"
+  done
+}
+
+# Makes sure that packages are there, or fails and says which ones are not. Root gets the missing ones installed.
+need_packages() {
+  find_missing "$@"
+  if [ -n "$missing" ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
+    echo "intarsia: installing$missing" >&2
+    # shellcheck disable=SC2086
+    { DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $missing ||
+      { apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $missing; }; } >&2 && return 0
+  fi
+  refuse_missing
+}
+
+# Fails where packages are missing.
+refuse_missing() {
+  [ -z "$missing" ] || {
+    echo "intarsia: these packages are missing:$missing (as root: apt-get install$missing)" >&2
+    return 1
+  }
+}
+
+# Compiles the program into app/cli/target/program/intarsia-cli-*.jar, with its libraries in app/cli/target/program/app.
+build_jars() {
+  # An older build may have left jars of other versions there.
+  rm -rf app/cli/target/program/app app/cli/target/program/*.jar
+  commit=$(git describe --always --dirty --abbrev=12 2>/dev/null || echo unknown)
+  MAVEN_OPTS=${MAVEN_OPTS:--XX:+UseSerialGC -XX:TieredStopAtLevel=1} \
+    mvn -B -q -P program -Dmaven.test.skip=true -Dintarsia.commit="$commit" -pl app/cli -am package
+}

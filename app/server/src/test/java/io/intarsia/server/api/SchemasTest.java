@@ -1,0 +1,106 @@
+package io.intarsia.server.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The schemas that the API shows are what docs/JSON.md says. Where they are not, the test writes
+ * them anew: look at the difference, and commit it.
+ */
+class SchemasTest {
+  private static final Path SCHEMAS =
+      Path.of("src/main/resources/io/intarsia/server/api/schemas.json");
+
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+  private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");
+  private static final Pattern CODE = Pattern.compile("`([^`]+)`");
+  private static final String LIST = "list of ";
+
+  private final ObjectNode schemas = MAPPER.createObjectNode();
+
+  @Test
+  void areThoseOfTheDocument() throws IOException {
+    readDocument();
+    String expected =
+        schemas.properties().stream()
+            .map(each -> "\"" + each.getKey() + "\":" + each.getValue())
+            .collect(Collectors.joining(",\n", "{\n", "\n}\n"));
+    String found = Files.exists(SCHEMAS) ? Files.readString(SCHEMAS) : "";
+    if (!found.equals(expected)) {
+      Files.writeString(SCHEMAS, expected);
+    }
+    assertThat(found.equals(expected))
+        .as("%s was as docs/JSON.md says; it is written anew now", SCHEMAS)
+        .isTrue();
+  }
+
+  private void readDocument() throws IOException {
+    String section = "";
+    for (String line : Files.readAllLines(Path.of("../../docs/JSON.md"))) {
+      if (line.startsWith("## ")) {
+        section = line.substring(3);
+      } else if (line.startsWith("All keys of ")) {
+        schemas.set(section, schemas.get(section(line)).deepCopy());
+      } else if (line.startsWith("| `")) {
+        String[] cells = line.split(" *\\| *", -1);
+        List<String> names = CODE.matcher(cells[1]).results().map(name -> name.group(1)).toList();
+        boolean isAnswer = section.isEmpty() || section.equals("http");
+        for (String name : names) {
+          if (isAnswer) {
+            schemas.set(
+                "answer." + name.replace(" --", "-").replace("--", "").replace(' ', '-'),
+                schema(cells[2]));
+          } else if (!section.contains(" ")) {
+            key(section, name, cells[2]);
+          }
+        }
+      }
+    }
+  }
+
+  private void key(String section, String name, String type) {
+    ObjectNode object = schemas.withObject("/" + section);
+    object.put("type", "object");
+    ObjectNode properties = object.withObject("/properties");
+    properties.set(name, schema(type));
+    if (type.startsWith("text") && !properties.has(name + "Bytes")) {
+      properties.putObject(name + "Bytes").put("type", "string").put("contentEncoding", "base64");
+    }
+    if (!type.contains("or missing")) {
+      ArrayNode required = object.withArray("/required");
+      required.add(name);
+    }
+  }
+
+  private static String section(String text) {
+    Matcher link = LINK.matcher(text);
+    assertThat(link.find()).as(text).isTrue();
+    return link.group(1);
+  }
+
+  private static ObjectNode schema(String text) {
+    ObjectNode schema = MAPPER.createObjectNode();
+    String type = text.split("[,;] ", 2)[0];
+    if (text.contains("or null")) {
+      schema.putArray("anyOf").add(schema(type)).addObject().put("type", "null");
+    } else if (type.startsWith(LIST)) {
+      schema.put("type", "array").set("items", schema(type.substring(LIST.length())));
+    } else if (type.startsWith("[")) {
+      schema.put("$ref", "#/components/schemas/" + section(type));
+    } else if (!type.equals("document")) {
+      schema.put("type", type.equals("text") ? "string" : type);
+    }
+    return schema;
+  }
+}
