@@ -5,7 +5,7 @@
 
 # File names are UTF-8 to the JVM only in a UTF-8 locale; the user's own locale decides nothing that we print.
 export LC_ALL=C.UTF-8
-# Native memory that was given back is kept for the next frame instead of being returned to the system (docs/decisions/0016).
+# Native memory that was given back is kept for the next frame instead of being returned to the system (docs/internals/decisions/0016).
 export MALLOC_TRIM_THRESHOLD_=268435456 MALLOC_MMAP_THRESHOLD_=67108864
 
 # jvm OPTION... CLASS ARGUMENT...

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SQLite answers the questions of docs/search.md as they are written there. */
+/** SQLite answers the questions of docs/guides/search.md as they are written there. */
 class FiveQuestionsTest {
   /** What only {@code web@1} has must not count where default versions are asked about. */
   private static final String DISKS =
@@ -39,7 +39,7 @@ class FiveQuestionsTest {
 
   private static List<String> blocks(String language) throws IOException {
     return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-        .matcher(Files.readString(Path.of("../docs/search.md")))
+        .matcher(Files.readString(Path.of("../docs/guides/search.md")))
         .results()
         .map(block -> block.group(1))
         .toList();

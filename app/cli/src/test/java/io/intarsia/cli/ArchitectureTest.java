@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The house of docs/ARCHITECTURE.md: which module and package may know which. */
+/** The house of docs/internals/architecture.md: which module and package may know which. */
 class ArchitectureTest {
   private static final JavaClasses ALL =
       new ClassFileImporter()

@@ -289,7 +289,7 @@ class FailuresTest {
   void aStoreOfANewerVersion() throws IOException {
     Path header = home.resolve(".intarsia/store");
     byte[] bytes = Files.readAllBytes(header);
-    // docs/formats/store.md: the version stands behind the magic of 8 bytes.
+    // docs/internals/formats/store.md: the version stands behind the magic of 8 bytes.
     bytes[8] = (byte) 200;
     Files.write(header, bytes);
     Run run = Run.at(home, "list");

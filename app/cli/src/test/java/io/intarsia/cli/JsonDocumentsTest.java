@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the commands print is what docs/JSON.md says: each key, its type, and no other key. */
+/**
+ * What the commands print is what docs/reference/json.md says: each key, its type, and no other
+ * key.
+ */
 class JsonDocumentsTest {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");
@@ -50,7 +53,7 @@ class JsonDocumentsTest {
 
   private void readDocument() throws IOException {
     Map<String, String> section = commands;
-    for (String line : Files.readAllLines(Path.of("../../docs/JSON.md"))) {
+    for (String line : Files.readAllLines(Path.of("../../docs/reference/json.md"))) {
       if (line.startsWith("## ")) {
         section = new LinkedHashMap<>();
         sections.put(line.substring(3), section);

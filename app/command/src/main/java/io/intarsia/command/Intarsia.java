@@ -37,7 +37,7 @@ import picocli.CommandLine.ScopeType;
 
 /** The program's own options, and what they give to every command. */
 public final class Intarsia extends Command {
-  /** Bytes; measured in docs/decisions. */
+  /** Bytes; measured in docs/internals/decisions. */
   static final int DEFAULT_CHUNK_SIZE = 64 << 10;
 
   private final Word<Path> store =

@@ -20,7 +20,7 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * What the file of a cluster says. It is documented in docs/cluster.md.
+ * What the file of a cluster says. It is documented in docs/guides/cluster.md.
  *
  * @param endpoint of the S3 service; null for Amazon's own
  * @param pathStyle whether the bucket is named behind the host of the service, not before it
@@ -96,7 +96,8 @@ public record ClusterSettings(
     Entries entries = new Entries(file, toml, environment, new HashSet<>());
     ClusterSettings settings = of(entries);
     for (String unknown : entries.unknown()) {
-      people.accept(file + ": " + unknown + " means nothing: docs/cluster.md lists all entries");
+      people.accept(
+          file + ": " + unknown + " means nothing: docs/guides/cluster.md lists all entries");
     }
     return settings;
   }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster whose database goes back to an earlier time, as docs/backup-library.md says. */
+/** A cluster whose database goes back to an earlier time, as docs/guides/backup-library.md says. */
 class RestoredDatabaseTest {
   private static final int DISK_BYTES = 3 << 20;
   private static final String IMAGE = "image";

@@ -1,4 +1,4 @@
-/** See docs/ARCHITECTURE.md. */
+/** See docs/internals/architecture.md. */
 @NullMarked
 package io.intarsia.library;
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Packs that a dead session sealed but did not publish. Those of chunks are published, so that a
  * check-in run again finds what was stored already; those of objects are not, see
- * docs/formats/session.md.
+ * docs/internals/formats/session.md.
  */
 final class OrphanPacks {
   private static final int MAX_PENDING = 1 << 19;

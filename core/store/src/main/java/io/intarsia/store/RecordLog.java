@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /**
  * The version records, numbered from 1 without gaps. Each stands in a file of its own, specified in
- * docs/formats/record.md. Thread-safe.
+ * docs/internals/formats/record.md. Thread-safe.
  */
 public interface RecordLog {
   /** The longest payload, in bytes. */

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store header says. Specified in docs/formats/store.md.
+ * What the store header says. Specified in docs/internals/formats/store.md.
  *
  * @param id random, given at creation; 32 hexadecimal digits
  * @param options what was chosen at creation

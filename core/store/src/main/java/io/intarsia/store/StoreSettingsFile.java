@@ -10,7 +10,7 @@ import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
-/** The bytes of the settings. Specified in docs/formats/store.md. */
+/** The bytes of the settings. Specified in docs/internals/formats/store.md. */
 final class StoreSettingsFile {
   static final String KEY = "settings";
   static final int LENGTH = 48;

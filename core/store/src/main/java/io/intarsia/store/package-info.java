@@ -1,6 +1,6 @@
 /**
- * The store: what lies where, durably. See docs/ARCHITECTURE.md; the bytes on disk are specified in
- * docs/formats/.
+ * The store: what lies where, durably. See docs/internals/architecture.md; the bytes on disk are
+ * specified in docs/internals/formats/.
  */
 @NullMarked
 package io.intarsia.store;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** Writes the store's files from docs/formats alone, without the code under test. */
+/** Writes the store's files from docs/internals/formats alone, without the code under test. */
 @SuppressWarnings("ByteBufferBackingArray") // all of them are allocated here
 final class PinnedFormats {
   private PinnedFormats() {}

@@ -4,8 +4,9 @@ import java.util.Arrays;
 
 /**
  * Whole numbers in few bits: an adaptive arithmetic coder, the same on every machine. A number is
- * its length in bits, the bits below its highest one, and its sign; docs/formats/picture.md has the
- * details. Writer and reader narrow one range, each in its own way.
+ * its length in bits, the bits below its highest one, and its sign;
+ * docs/internals/formats/picture.md has the details. Writer and reader narrow one range, each in
+ * its own way.
  */
 abstract sealed class NumberCoder permits NumberWriter, NumberReader {
   /** The longest number, without its sign. */

@@ -1,7 +1,7 @@
 /**
  * Pictures of which a server rebuilds the details without seeing them: {@link
  * io.intarsia.pictures.Owner} senses and recovers them, {@link io.intarsia.pictures.Solver} is the
- * server's part. See docs/pictures.md and docs/formats/picture.md.
+ * server's part. See docs/guides/pictures.md and docs/internals/formats/picture.md.
  */
 @NullMarked
 package io.intarsia.pictures;

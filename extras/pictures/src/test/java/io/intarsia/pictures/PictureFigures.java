@@ -14,9 +14,9 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 
 /**
- * Prints the figures of docs/pictures.md: {@code PictureFigures PHOTOGRAPH...}. The photographs are
- * halved first, so that little is left of their own compression. Times are processor time of one
- * thread, the least of three runs.
+ * Prints the figures of docs/guides/pictures.md: {@code PictureFigures PHOTOGRAPH...}. The
+ * photographs are halved first, so that little is left of their own compression. Times are
+ * processor time of one thread, the least of three runs.
  */
 final class PictureFigures {
   private static final int[] SHARES = {10, 25, 50, 100};

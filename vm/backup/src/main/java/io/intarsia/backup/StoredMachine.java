@@ -20,7 +20,8 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup has beside its disks, as attachments of its version (docs/formats/backup.md).
+ * What a backup has beside its disks, as attachments of its version
+ * (docs/internals/formats/backup.md).
  *
  * @param definition libvirt's document of the VM
  * @param checkpoint its bitmaps record what was written after this backup; empty for none

@@ -24,7 +24,7 @@ public final class StorePlace {
     }
     if (named.toString().endsWith(".toml") && !Files.exists(named)) {
       throw new LibraryException(
-          "'" + named + "' does not exist; docs/cluster.md shows such a file");
+          "'" + named + "' does not exist; docs/guides/cluster.md shows such a file");
     }
     return StoreLocation.of(named);
   }
@@ -40,7 +40,7 @@ public final class StorePlace {
       throw new LibraryException(
           "nodes need a store of many hosts, and '"
               + named
-              + "' is no file that describes one: docs/cluster.md shows how to make it");
+              + "' is no file that describes one: docs/guides/cluster.md shows how to make it");
     }
     return settings(named, program);
   }

@@ -128,7 +128,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
         MAY_BE_JOBS.contains(command.name()));
   }
 
-  /** As docs/JSON.md names it: with the word or option that makes it another one. */
+  /** As docs/reference/json.md names it: with the word or option that makes it another one. */
   private String documentName() {
     StringBuilder name = new StringBuilder(command.name());
     for (String word : command.template().subList(1, command.template().size())) {

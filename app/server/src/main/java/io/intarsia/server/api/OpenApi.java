@@ -73,7 +73,7 @@ final class OpenApi {
     return "/api/" + String.join("/", route.path().parts()).replace("...}", "}");
   }
 
-  /** Made from docs/JSON.md by the test that compares the two. */
+  /** Made from docs/reference/json.md by the test that compares the two. */
   private static String schemas() throws IOException {
     try (InputStream in = OpenApi.class.getResourceAsStream("schemas.json")) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);

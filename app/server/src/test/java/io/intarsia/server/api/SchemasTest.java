@@ -15,8 +15,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The schemas that the API shows are what docs/JSON.md says. Where they are not, the test writes
- * them anew: look at the difference, and commit it.
+ * The schemas that the API shows are what docs/reference/json.md says. Where they are not, the test
+ * writes them anew: look at the difference, and commit it.
  */
 class SchemasTest {
   private static final Path SCHEMAS =
@@ -41,13 +41,13 @@ class SchemasTest {
       Files.writeString(SCHEMAS, expected);
     }
     assertThat(found.equals(expected))
-        .as("%s was as docs/JSON.md says; it is written anew now", SCHEMAS)
+        .as("%s was as docs/reference/json.md says; it is written anew now", SCHEMAS)
         .isTrue();
   }
 
   private void readDocument() throws IOException {
     String section = "";
-    for (String line : Files.readAllLines(Path.of("../../docs/JSON.md"))) {
+    for (String line : Files.readAllLines(Path.of("../../docs/reference/json.md"))) {
       if (line.startsWith("## ")) {
         section = line.substring(3);
       } else if (line.startsWith("All keys of ")) {

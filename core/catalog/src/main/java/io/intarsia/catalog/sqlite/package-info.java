@@ -1,4 +1,4 @@
-/** The catalog in a file of SQLite. See docs/formats/catalog.md. */
+/** The catalog in a file of SQLite. See docs/internals/formats/catalog.md. */
 @NullMarked
 package io.intarsia.catalog.sqlite;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store keeps of the backups of one VM. Specified in docs/formats/service.md.
+ * What the store keeps of the backups of one VM. Specified in docs/internals/formats/service.md.
  *
  * @param image its name at the latest try
  * @param imageId follows the image when that is renamed; 0 if there was none at the latest try

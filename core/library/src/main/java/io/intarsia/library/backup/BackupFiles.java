@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * The entries of all VMs, spread over 256 service files. So a report writes little, a list reads
- * few files, and no file's name shows a VM. Specified in docs/formats/service.md.
+ * few files, and no file's name shows a VM. Specified in docs/internals/formats/service.md.
  */
 final class BackupFiles {
   private static final String FOLDER = "backups/";

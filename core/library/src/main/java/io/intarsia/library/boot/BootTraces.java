@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The traces in a store. Specified in docs/formats/service.md. */
+/** The traces in a store. Specified in docs/internals/formats/service.md. */
 public final class BootTraces {
   private static final String FOLDER = "boot/";
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The filled contents in a cache of {@code deploy}: a parcel in each file. Specified in
- * docs/formats/cache.md. Used by one thread; other processes may read and fill meanwhile.
+ * docs/internals/formats/cache.md. Used by one thread; other processes may read and fill meanwhile.
  */
 public final class CacheFiles {
   private static final String FOLDER = "intarsia-contents";

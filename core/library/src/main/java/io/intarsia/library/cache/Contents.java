@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The contents of a library, for a host that caches them or deploys from another machine. Versions
  * are named by their ids, chunks and objects as the store names them. Any call may be repeated. The
- * streams are specified in docs/formats/cache.md.
+ * streams are specified in docs/internals/formats/cache.md.
  *
  * <p>Rights: only versions that the user may read are counted, named and sent.
  */

@@ -22,7 +22,7 @@ import java.util.Set;
 
 /**
  * What the last verification or repair found damaged: the file {@code damage} of
- * docs/formats/damage.md. Any verification makes it anew.
+ * docs/internals/formats/damage.md. Any verification makes it anew.
  *
  * @param packs that are damaged
  * @param versions that cannot be read in full, with the number of their chunks and objects that are

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The note beside a disk image file that says which stored disk lies there: see {@code
- * docs/formats/deployed.md}. It is believed while the file has the size, the inode and the times of
- * the last changes that it states.
+ * docs/internals/formats/deployed.md}. It is believed while the file has the size, the inode and
+ * the times of the last changes that it states.
  *
  * @param kind what the file is
  * @param version {@code NAME@V}, for people

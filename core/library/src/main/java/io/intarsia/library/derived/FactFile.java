@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * A file of facts, which never changes. Its table is in memory, its facts are read when they are
- * asked for. Specified in docs/formats/search.md.
+ * asked for. Specified in docs/internals/formats/search.md.
  */
 final class FactFile {
   /** What is larger is not kept. */

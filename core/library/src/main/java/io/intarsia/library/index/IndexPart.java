@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Some versions of the index with the entries and directories that are new in them. Numbers go on
- * from those of the part before. Specified in docs/formats/search.md.
+ * from those of the part before. Specified in docs/internals/formats/search.md.
  */
 final class IndexPart {
   static final int HEADER_LENGTH = 64;

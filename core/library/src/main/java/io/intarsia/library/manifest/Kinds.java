@@ -1,6 +1,6 @@
 package io.intarsia.library.manifest;
 
-/** Kinds of objects, see docs/formats/manifests.md. Append only. */
+/** Kinds of objects, see docs/internals/formats/manifests.md. Append only. */
 public final class Kinds {
   public static final char IMAGE = 'I';
   public static final char DISK = 'K';

@@ -1,4 +1,6 @@
-/** The objects that describe an image; each kind's encoding is specified in docs/formats/. */
+/**
+ * The objects that describe an image; each kind's encoding is specified in docs/internals/formats/.
+ */
 @NullMarked
 package io.intarsia.library.manifest;
 

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of version records, specified in docs/formats/record.md. */
+/** The bytes of version records, specified in docs/internals/formats/record.md. */
 public final class VersionRecordCodec {
   /** Before the kind: the record says who made it. */
   private static final int AUTHORED = 0;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the store keeps of one scanner's findings in one image. Specified in
- * docs/formats/service.md.
+ * docs/internals/formats/service.md.
  *
  * @param scanner the mark of its whole command
  * @param program the first word of that command: the others may be secrets

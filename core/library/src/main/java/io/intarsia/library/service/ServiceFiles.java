@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Small texts that a service keeps in the store beside the images, such as its accounts. Each is
  * replaced as a whole and durable then. An encrypted store encrypts them. Thread-safe, also among
- * processes. Specified in docs/formats/service.md.
+ * processes. Specified in docs/internals/formats/service.md.
  */
 public final class ServiceFiles {
   /** The longest text, in bytes. */

@@ -24,7 +24,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies of a store's directory while check-ins go on, in the order of docs/backup-library.md. */
+/**
+ * Copies of a store's directory while check-ins go on, in the order of
+ * docs/guides/backup-library.md.
+ */
 class CopiedStoreTest {
   private static final int COPIES = 3;
   private static final String FIRST = "records";

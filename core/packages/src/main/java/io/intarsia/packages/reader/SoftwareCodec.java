@@ -14,7 +14,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Software as bytes, to be kept as a fact. Specified in docs/formats/search.md. */
+/** Software as bytes, to be kept as a fact. Specified in docs/internals/formats/search.md. */
 public final class SoftwareCodec {
   private SoftwareCodec() {}
 

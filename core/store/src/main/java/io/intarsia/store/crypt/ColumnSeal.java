@@ -12,7 +12,7 @@ import javax.crypto.Mac;
 /**
  * Seals values of a database that are looked up: AES-256-GCM under a nonce that is the HMAC of
  * context and value, so that equal values give equal results and no two values share a nonce.
- * Specified in docs/formats/encryption.md. Not thread-safe.
+ * Specified in docs/internals/formats/encryption.md. Not thread-safe.
  */
 public final class ColumnSeal {
   private static final byte[] NO_SALT = new byte[0];

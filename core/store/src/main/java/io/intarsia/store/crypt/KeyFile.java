@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file of keys: slots, and the keys of the data under the master key. Specified in
- * docs/formats/encryption.md.
+ * docs/internals/formats/encryption.md.
  *
  * @param storeId 16 bytes
  * @param generation counts the changes of the file

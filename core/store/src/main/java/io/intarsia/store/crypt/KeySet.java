@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * All keys that data is under. Specified in docs/formats/encryption.md.
+ * All keys that data is under. Specified in docs/internals/formats/encryption.md.
  *
  * @param fingerprintKey names chunks and objects; never changes
  * @param anchorKey makes anchors; never changes

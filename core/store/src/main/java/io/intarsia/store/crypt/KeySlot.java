@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * One way into a store: the master key, wrapped for one secret. Specified in
- * docs/formats/encryption.md.
+ * docs/internals/formats/encryption.md.
  *
  * @param id from 1, never used twice in a store
  * @param stretch how a passphrase is stretched; not used for random keys

@@ -11,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Header, lengths and nonces of a sealed file. Specified in docs/formats/encryption.md. */
+/**
+ * Header, lengths and nonces of a sealed file. Specified in docs/internals/formats/encryption.md.
+ */
 final class SealedLayout {
   static final int HEADER_LENGTH = 64;
 

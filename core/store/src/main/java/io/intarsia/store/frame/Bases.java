@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Which chunks a frame was compressed after: the head of its stored bytes, see
- * docs/formats/pack.md.
+ * docs/internals/formats/pack.md.
  */
 public final class Bases {
   /** The most chunks that a frame names. */

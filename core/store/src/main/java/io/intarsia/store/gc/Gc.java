@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Garbage collection: a plan, and its execution. See docs/gc.md. */
+/** Garbage collection: a plan, and its execution. See docs/guides/gc.md. */
 public final class Gc {
   private Gc() {}
 

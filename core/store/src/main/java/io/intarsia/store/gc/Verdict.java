@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which packs get another state. Under the commit lock; see docs/formats/session.md. */
+/** Which packs get another state. Under the commit lock; see docs/internals/formats/session.md. */
 final class Verdict {
   private final Map<PackId, PackUse> uses;
   private final Condemned condemned;

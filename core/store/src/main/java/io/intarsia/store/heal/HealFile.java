@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of one pack, open. Specified in docs/formats/heal.md. Header and table are there
- * twice, and one of each is enough.
+ * The measurements of one pack, open. Specified in docs/internals/formats/heal.md. Header and table
+ * are there twice, and one of each is enough.
  */
 final class HealFile implements Closeable {
   private static final String MAGIC = "INTHEAL\n";

@@ -1,4 +1,6 @@
-/** Measurements of packs, from which damaged ones are healed. See docs/formats/heal.md. */
+/**
+ * Measurements of packs, from which damaged ones are healed. See docs/internals/formats/heal.md.
+ */
 @NullMarked
 package io.intarsia.store.heal;
 

@@ -1,6 +1,6 @@
 package io.intarsia.store.index;
 
-/** Offsets, lengths and limits of docs/formats/index.md. */
+/** Offsets, lengths and limits of docs/internals/formats/index.md. */
 public final class IndexLayout {
   public static final int VERSION = 3;
   public static final int PAGE_LENGTH = 4096;

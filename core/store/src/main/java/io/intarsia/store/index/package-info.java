@@ -1,4 +1,4 @@
-/** The index: from fingerprint to place. Specified in docs/formats/index.md. */
+/** The index: from fingerprint to place. Specified in docs/internals/formats/index.md. */
 @NullMarked
 package io.intarsia.store.index;
 

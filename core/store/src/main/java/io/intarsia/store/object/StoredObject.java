@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * An object: what it references, a body in the encoding of its kind, and attributes. Specified in
- * docs/formats/object.md. The arrays are not copied and must not be changed.
+ * docs/internals/formats/object.md. The arrays are not copied and must not be changed.
  *
  * @param kind which kind, an ASCII letter
  * @param objectRefs objects that this one references, each once, in order of first use

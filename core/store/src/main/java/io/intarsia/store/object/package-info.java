@@ -1,4 +1,7 @@
-/** Objects: everything stored that is not image bytes. Specified in docs/formats/object.md. */
+/**
+ * Objects: everything stored that is not image bytes. Specified in
+ * docs/internals/formats/object.md.
+ */
 @NullMarked
 package io.intarsia.store.object;
 

@@ -4,7 +4,7 @@ import io.intarsia.store.PackId;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Offsets, lengths and limits of docs/formats/pack.md, and the names of packs. */
+/** Offsets, lengths and limits of docs/internals/formats/pack.md, and the names of packs. */
 public final class PackLayout {
   public static final int VERSION = 3;
 

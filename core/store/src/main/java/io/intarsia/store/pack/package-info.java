@@ -1,4 +1,4 @@
-/** Packs: files of frames with a table of contents. Specified in docs/formats/pack.md. */
+/** Packs: files of frames with a table of contents. Specified in docs/internals/formats/pack.md. */
 @NullMarked
 package io.intarsia.store.pack;
 

@@ -1,4 +1,4 @@
-/** Version records. Specified in docs/formats/record.md. */
+/** Version records. Specified in docs/internals/formats/record.md. */
 @NullMarked
 package io.intarsia.store.record;
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Puts intact copies of what damaged packs hold into new packs, and condemns the damaged ones. No
  * garbage is collected meanwhile. Check-ins go on, and treat the contents of the damaged packs as
- * unknown. For one thread. See docs/formats/session.md.
+ * unknown. For one thread. See docs/internals/formats/session.md.
  */
 public final class Restoration implements AutoCloseable {
   private final StoreParts parts;

@@ -17,7 +17,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The packs that gc has retired or condemned. Immutable. Specified in docs/formats/session.md.
+ * The packs that gc has retired or condemned. Immutable. Specified in
+ * docs/internals/formats/session.md.
  *
  * @param epoch grows with each change of a state
  * @param packs state of each pack that is not live

@@ -1,4 +1,4 @@
-/** Sessions, locks, condemned packs. Specified in docs/formats/session.md. */
+/** Sessions, locks, condemned packs. Specified in docs/internals/formats/session.md. */
 @NullMarked
 package io.intarsia.store.session;
 

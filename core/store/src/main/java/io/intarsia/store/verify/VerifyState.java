@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * How far verifications have come: the file {@code verified} of docs/formats/verified.md. Nothing
- * depends on it but what the next verification reads. Thread-safe.
+ * How far verifications have come: the file {@code verified} of docs/internals/formats/verified.md.
+ * Nothing depends on it but what the next verification reads. Thread-safe.
  */
 final class VerifyState {
   static final String KEY = "verified";

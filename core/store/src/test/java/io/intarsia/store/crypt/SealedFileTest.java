@@ -158,7 +158,7 @@ class SealedFileTest {
     assertThat(stored()).isNotEqualTo(first);
   }
 
-  /** Written here from docs/formats/encryption.md, without the code under test. */
+  /** Written here from docs/internals/formats/encryption.md, without the code under test. */
   @Test
   void theFormatIsTheDocumentedOne() throws IOException, GeneralSecurityException {
     byte[] plain = bytes(UNIT + 100);

@@ -119,7 +119,7 @@ final class Disk {
     }
   }
 
-  /** Power fails: what was not synced remains in part, see docs/FAULTS.md. */
+  /** Power fails: what was not synced remains in part, see docs/internals/fault-model.md. */
   void failPower(Random random) {
     BitSet kept = new BitSet();
     int count = unsynced.size();

@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** The store under faults: see docs/FAULTS.md. */
+/** The store under faults: see docs/internals/fault-model.md. */
 class SimulationTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final int RUNS = Integer.getInteger("intarsia.runs", LONG ? 12_000 : 200);

@@ -1,4 +1,4 @@
-/** The store under simulated faults. See docs/FAULTS.md. */
+/** The store under simulated faults. See docs/internals/fault-model.md. */
 @NullMarked
 package io.intarsia.store.simulation;
 

@@ -34,7 +34,7 @@ public record Restore(
   private static final int MAX_VARIABLES_BYTES = 128 << 20;
 
   private static final String CONFINED =
-      "AppArmor or SELinux must admit QEMU to the socket of the live images: docs/restore.md has"
+      "AppArmor or SELinux must admit QEMU to the socket of the live images: docs/guides/restore.md has"
           + " the rule, and --copy DIR needs none";
 
   public Restored run(RestoreRequest request, Progress progress) throws IOException {

@@ -15,7 +15,8 @@ import java.util.Map;
 
 /**
  * One layer of an overlay: the blocks that were written while it was the uppermost. Specified in
- * docs/formats/overlay.md. Thread-safe but for closing; whoever changes blocks has claimed them.
+ * docs/internals/formats/overlay.md. Thread-safe but for closing; whoever changes blocks has
+ * claimed them.
  */
 final class Layer implements Closeable {
   static final int BLOCK = 4096;

@@ -1,4 +1,7 @@
-/** What was written to a live image: layers of blocks. Specified in docs/formats/overlay.md. */
+/**
+ * What was written to a live image: layers of blocks. Specified in
+ * docs/internals/formats/overlay.md.
+ */
 @NullMarked
 package io.intarsia.live.overlay;
 

@@ -1,4 +1,4 @@
--- See docs/formats/catalog.md. A millis column is milliseconds since 1970-01-01T00:00:00Z; row_check is the CRC-32C of
+-- See docs/internals/formats/catalog.md. A millis column is milliseconds since 1970-01-01T00:00:00Z; row_check is the CRC-32C of
 -- the row's line in a dump.
 
 CREATE TABLE applied (
