@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What the commands print is what docs/reference/json.md says: each key, its type, and no other
@@ -133,7 +134,11 @@ class JsonDocumentsTest {
 
   private void check(String command, byte[] out) {
     seen.add(command);
-    check(MAPPER.readTree(out), Objects.requireNonNull(commands.get(command), command), command);
+    JsonNode document = MAPPER.readTree(out);
+    if (document instanceof ObjectNode object && object.has("warnings")) {
+      check(object.remove("warnings"), LIST + "text", command + ".warnings");
+    }
+    check(document, Objects.requireNonNull(commands.get(command), command), command);
   }
 
   private final List<String> seen = new ArrayList<>();

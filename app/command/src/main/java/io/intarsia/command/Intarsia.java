@@ -1,7 +1,8 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
-import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.Messages;
 import io.intarsia.command.terminal.ProgressBar;
 import io.intarsia.command.terminal.ProgressLines;
 import io.intarsia.command.terminal.Streams;
@@ -27,6 +28,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -78,7 +80,7 @@ public final class Intarsia extends Command {
   private final Places places;
   private final @Nullable Given given;
   private @Nullable CommandLine line;
-  private @Nullable Progress shown;
+  private @Nullable Messages messages;
 
   /** Finds stores in directories only. */
   public Intarsia(Streams streams) {
@@ -168,29 +170,42 @@ public final class Intarsia extends Command {
     }
   }
 
-  /** What a command tells of a long operation. */
+  /** Receives the progress and the warnings of a long operation. */
   public Progress progress() {
-    if (given != null && given.progress() != null) {
-      return given.progress();
-    }
-    if (shown == null) {
-      shown = newProgress();
-    }
-    return shown;
+    return messages();
   }
 
-  /** Takes the bar of work that failed off the line, where the reason is to stand. */
+  /** Removes the progress bar of work that failed. */
   void endProgress() {
-    if (shown instanceof ProgressBar bar) {
-      bar.end();
-    }
+    messages().clear();
   }
 
-  private Progress newProgress() {
-    if (isVerbose()) {
-      return new ProgressLines(streams.err());
+  private synchronized Messages messages() {
+    if (messages == null) {
+      messages = newMessages();
     }
-    return streams.errIsTerminal() && !isQuiet() ? new ProgressBar(streams.err()) : Progress.none();
+    return messages;
+  }
+
+  private Messages newMessages() {
+    if (given != null && given.progress() != null) {
+      return Messages.to(given.progress());
+    }
+    if (isVerbose()) {
+      return Messages.to(new ProgressLines(streams.err()));
+    }
+    return streams.errIsTerminal() && !isQuiet()
+        ? Messages.to(new ProgressBar(streams.err()))
+        : Messages.withoutProgress(streams.err());
+  }
+
+  /** The JSON document on standard output. If it is an object, it ends with the warnings. */
+  public JsonOutput jsonOutput() {
+    return new JsonOutput(streams.out(), this::warnings);
+  }
+
+  List<String> warnings() {
+    return messages().warnings();
   }
 
   /** Whether reports of work that went well are left out. */
@@ -207,7 +222,7 @@ public final class Intarsia extends Command {
   void nameStore() {
     if (isVerbose()) {
       ServerAddress server = server();
-      note("the store is " + (server == null ? storeDirectory() : server));
+      messages().inform("the store is " + (server == null ? storeDirectory() : server));
     }
   }
 
@@ -220,7 +235,7 @@ public final class Intarsia extends Command {
   /** A note that is no warning, so {@code -q} leaves it out. */
   public void hint(String message) {
     if (!isQuiet()) {
-      note(message);
+      messages().inform(message);
     }
   }
 
@@ -231,20 +246,9 @@ public final class Intarsia extends Command {
         : given.checkIn(request, progress());
   }
 
-  /** Tells people something that is no result. */
+  /** Prints a warning, even with {@code -q}, and adds it to the JSON document. */
   public void note(String message) {
-    if (given != null && given.progress() != null) {
-      given.progress().note(MessageLine.safe(message));
-    }
-    streams.err().println("intarsia: " + MessageLine.safe(message));
-  }
-
-  /** The same in the middle of a command, whose progress may stand in the line. */
-  public void interject(String message) {
-    if (streams.errIsTerminal()) {
-      streams.err().print(ProgressBar.CLEAR_LINE);
-    }
-    note(message);
+    messages().note(message);
   }
 
   /**

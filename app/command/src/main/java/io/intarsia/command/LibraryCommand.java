@@ -12,6 +12,8 @@ import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,8 @@ public abstract class LibraryCommand extends Command {
           "rebuild");
 
   protected final Intarsia program;
+  private final Set<String> notedDamage = new HashSet<>();
+  private @Nullable Library opened;
 
   protected LibraryCommand(Intarsia program, String name, String... description) {
     super(name, description);
@@ -128,16 +132,23 @@ public abstract class LibraryCommand extends Command {
     check();
     program.nameStore();
     try (Library library = open()) {
+      opened = library;
       noteSharedStore(library);
       int status = run(library);
-      for (String damage : library.damages()) {
-        program.note("worked around damage, which 'intarsia repair' mends: " + damage);
-      }
+      noteDamage();
       return status;
     } finally {
       program.endProgress();
       if (program.server() == null) {
         DirectoryOwner.giveAll(program.storeDirectory());
+      }
+    }
+  }
+
+  private void noteDamage() {
+    for (String damage : opened == null ? List.<String>of() : opened.damages()) {
+      if (notedDamage.add(damage)) {
+        program.note("worked around damage, which 'intarsia repair' mends: " + damage);
       }
     }
   }
@@ -170,7 +181,12 @@ public abstract class LibraryCommand extends Command {
   protected abstract int run(Library library) throws IOException;
 
   protected final JsonOutput json() {
-    return new JsonOutput(program.streams().out());
+    return new JsonOutput(
+        program.streams().out(),
+        () -> {
+          noteDamage();
+          return program.warnings();
+        });
   }
 
   /** For a report of work that went well, which {@code -q} leaves out. */

@@ -125,7 +125,7 @@ final class PictureSteps {
     long bytes = Files.size(output);
     double seconds = (System.nanoTime() - started) / NANOS;
     if (program.json()) {
-      try (JsonOutput json = new JsonOutput(program.streams().out())) {
+      try (JsonOutput json = program.jsonOutput()) {
         json.object().put("file", output.toString()).put("bytes", bytes);
         if (picture != null) {
           json.put("width", picture.width()).put("height", picture.height());

@@ -131,7 +131,7 @@ final class NodeCommand extends Command {
 
   private void tell(Node node, ListenAddress address, List<String> names) throws IOException {
     if (program.json()) {
-      try (JsonOutput json = new JsonOutput(program.streams().out())) {
+      try (JsonOutput json = program.jsonOutput()) {
         json.object()
             .put("node", node.address())
             .put("listen", address.toString())

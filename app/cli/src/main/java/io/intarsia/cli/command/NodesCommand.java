@@ -70,7 +70,7 @@ final class NodesCommand extends Command {
       }
     }
     if (program.json()) {
-      try (JsonOutput json = new JsonOutput(program.streams().out())) {
+      try (JsonOutput json = program.jsonOutput()) {
         json.array();
         for (NodeRows.Row node : nodes) {
           json.object()

@@ -95,7 +95,7 @@ final class RestoreCommand extends LibraryCommand {
     RestoreRequest request =
         new RestoreRequest(image.get(), name.orNull(), disks, !noStart.get(), trust.get());
     Restored restored =
-        new Restore(library, virsh, program.streams().environment(), program::interject)
+        new Restore(library, virsh, program.streams().environment(), program::note)
             .run(request, program.progress());
     RestoreReport report = new RestoreReport(restored, request.start(), virsh.uri());
     if (program.json()) {

@@ -19,8 +19,7 @@ public final class StorePlace {
    */
   public static StoreLocation of(Path named, Intarsia program) throws IOException {
     if (Files.isRegularFile(named)) {
-      return new ClusterLocation(
-          NodeCacheSize.follow(settings(named, program)), program::interject);
+      return new ClusterLocation(NodeCacheSize.follow(settings(named, program)), program::note);
     }
     if (named.toString().endsWith(".toml") && !Files.exists(named)) {
       throw new LibraryException(
@@ -46,6 +45,6 @@ public final class StorePlace {
   }
 
   private static ClusterSettings settings(Path named, Intarsia program) throws IOException {
-    return ClusterSettings.read(named, program.streams().environment(), program::interject);
+    return ClusterSettings.read(named, program.streams().environment(), program::note);
   }
 }

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -20,13 +21,25 @@ import tools.jackson.core.json.JsonFactory;
  */
 public final class JsonOutput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
+  private static final String WARNINGS = "warnings";
 
   private final OutputStream out;
   private final JsonGenerator generator;
+  private final Supplier<List<String>> warnings;
+  private boolean hasWarnings;
   private boolean arrayIsDue;
   private boolean begun;
 
   public JsonOutput(OutputStream out) {
+    this(out, List::of);
+  }
+
+  /**
+   * @param warnings become the last key of a document that is an object, unless there are none or
+   *     the caller has written that key
+   */
+  public JsonOutput(OutputStream out, Supplier<List<String>> warnings) {
+    this.warnings = warnings;
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
     this.generator =
         JsonFactory.builder()
@@ -72,13 +85,22 @@ public final class JsonOutput implements AutoCloseable {
 
   /** Begins an array under a key. */
   public JsonOutput array(String key) {
+    hasWarnings |= key.equals(WARNINGS) && isAtTopLevel();
     generator.writeArrayPropertyStart(key);
     return this;
   }
 
   public JsonOutput endObject() {
+    List<String> due = isAtTopLevel() && !hasWarnings ? warnings.get() : List.of();
+    if (!due.isEmpty()) {
+      put(WARNINGS, due);
+    }
     generator.writeEndObject();
     return this;
+  }
+
+  private boolean isAtTopLevel() {
+    return generator.streamWriteContext().getNestingDepth() == 1;
   }
 
   public JsonOutput endArray() {

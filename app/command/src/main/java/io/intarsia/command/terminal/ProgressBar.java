@@ -17,7 +17,7 @@ public final class ProgressBar implements Progress {
   private static final int WHAT_CELLS = 24;
 
   /** Empties the line, so that something else can stand there. */
-  public static final String CLEAR_LINE = "\r\u001b[K";
+  private static final String CLEAR_LINE = "\r\u001b[K";
 
   private final PrintStream terminal;
   private final LongAdder done = new LongAdder();
@@ -60,14 +60,23 @@ public final class ProgressBar implements Progress {
     terminal.flush();
   }
 
+  /** Prints the text in place of the bar, which is then redrawn below it. */
+  @Override
+  public synchronized void note(String text) {
+    terminal.print(
+        (painter == null ? "" : CLEAR_LINE) + "intarsia: " + MessageLine.safe(text) + "\n");
+    terminal.flush();
+  }
+
   private void paint(String what, long totalBytes) {
     long start = System.nanoTime();
     try {
       while (true) {
         Thread.sleep(REFRESH_MILLIS);
         long sum = done.sum();
-        terminal.print(CLEAR_LINE + shortened(what) + " " + bar(sum, totalBytes));
-        terminal.print(figures(sum, totalBytes, System.nanoTime() - start));
+        String figures = figures(sum, totalBytes, System.nanoTime() - start);
+        // A single write, so that no note ends up in the middle of the line.
+        terminal.print(CLEAR_LINE + shortened(what) + " " + bar(sum, totalBytes) + figures);
         terminal.flush();
       }
     } catch (InterruptedException e) {

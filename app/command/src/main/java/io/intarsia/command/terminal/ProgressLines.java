@@ -50,6 +50,11 @@ public final class ProgressLines implements Progress {
     next.set(System.nanoTime() + PERIOD_NANOS);
   }
 
+  @Override
+  public void note(String text) {
+    log.println("intarsia: " + MessageLine.safe(text));
+  }
+
   private void say(String figures) {
     log.println("intarsia: " + what + ": " + figures);
   }

@@ -155,8 +155,11 @@ final class RemoteCall {
           return kind;
         }
         case Failure.MESSAGE -> throw failure(exchange);
-        case Operation.DAMAGES ->
-            damages.add((MetDamage) Objects.requireNonNull(wire.value(MetDamage.class)));
+        case Operation.DAMAGES -> {
+          MetDamage met = (MetDamage) Objects.requireNonNull(wire.value(MetDamage.class));
+          damages.add(met);
+          met.warnings().forEach(progress::note);
+        }
         case Operation.ITEM -> item(wire);
         case Operation.BEGIN -> {
           @Nullable Object[] work = wire.values(String.class, long.class);

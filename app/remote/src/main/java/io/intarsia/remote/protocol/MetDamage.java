@@ -3,8 +3,14 @@ package io.intarsia.remote.protocol;
 import java.util.List;
 
 /**
- * Damage of the store that a call met and did without.
+ * Problems that a call worked around. Warnings share this message because older clients reject an
+ * unknown kind of message, but ignore an unknown key.
  *
- * @param messages for people
+ * @param messages describe damage in the store
+ * @param warnings other problems, for the caller's {@code Progress}
  */
-public record MetDamage(List<String> messages) {}
+public record MetDamage(List<String> messages, List<String> warnings) {
+  public MetDamage(List<String> messages) {
+    this(messages, List.of());
+  }
+}

@@ -98,5 +98,10 @@ public final class BackgroundText implements AutoCloseable {
 
     @Override
     public void end() {}
+
+    @Override
+    public void note(String text) {
+      log.accept(text);
+    }
   }
 }

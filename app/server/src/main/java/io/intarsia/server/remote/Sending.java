@@ -1,6 +1,7 @@
 package io.intarsia.server.remote;
 
 import io.intarsia.library.progress.Progress;
+import io.intarsia.remote.protocol.MetDamage;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
@@ -76,6 +77,11 @@ final class Sending {
             tellAdvance();
           }
         }
+      }
+
+      @Override
+      public void note(String text) {
+        tell(Operation.DAMAGES, new MetDamage(List.of(), List.of(text)));
       }
 
       @Override

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,9 +32,12 @@ class SchemasTest {
 
   private final ObjectNode schemas = MAPPER.createObjectNode();
 
+  private final Set<String> commands = new HashSet<>();
+
   @Test
   void areThoseOfTheDocument() throws IOException {
     readDocument();
+    addWarnings();
     String expected =
         schemas.properties().stream()
             .map(each -> "\"" + each.getKey() + "\":" + each.getValue())
@@ -58,13 +64,30 @@ class SchemasTest {
         boolean isAnswer = section.isEmpty() || section.equals("http");
         for (String name : names) {
           if (isAnswer) {
-            schemas.set(
-                "answer." + name.replace(" --", "-").replace("--", "").replace(' ', '-'),
-                schema(cells[2]));
+            String answer =
+                "answer." + name.replace(" --", "-").replace("--", "").replace(' ', '-');
+            schemas.set(answer, schema(cells[2]));
+            if (section.isEmpty()) {
+              commands.add(answer);
+            }
           } else if (!section.contains(" ")) {
             key(section, name, cells[2]);
           }
         }
+      }
+    }
+  }
+
+  /** Any command whose document is an object may add its warnings. */
+  private void addWarnings() {
+    for (String name : commands) {
+      JsonNode answer = schemas.get(name);
+      String target =
+          (answer.has("anyOf") ? answer.at("/anyOf/0") : answer).path("$ref").asString("");
+      if (!target.isEmpty()) {
+        schemas
+            .withObject(target.substring(target.lastIndexOf('/')) + "/properties")
+            .set("warnings", schema("list of text"));
       }
     }
   }

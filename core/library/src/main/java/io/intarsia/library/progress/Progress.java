@@ -15,7 +15,10 @@ public interface Progress {
 
   void end();
 
-  /** Something that people should know of the work, and that is no piece of it. */
+  /**
+   * Reports a warning: the work continues, but the user should know. An implementation that wraps
+   * another one must forward it.
+   */
   default void note(String text) {}
 
   /** Tells nobody. */

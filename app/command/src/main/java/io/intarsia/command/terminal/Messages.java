@@ -1,0 +1,76 @@
+package io.intarsia.command.terminal;
+
+import io.intarsia.library.progress.Progress;
+import java.io.PrintStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Shows the progress and the warnings of a command, and keeps the warnings for its JSON output. */
+public final class Messages implements Progress {
+  /** A server keeps warning for as long as it runs. */
+  private static final int MAX_KEPT = 1000;
+
+  private final Progress steps;
+  private final Progress lines;
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private Messages(Progress steps, Progress lines) {
+    this.steps = steps;
+    this.lines = lines;
+  }
+
+  /** Sends everything to one place. */
+  public static Messages to(Progress display) {
+    return new Messages(display, display);
+  }
+
+  /** Prints messages, but no progress. */
+  public static Messages withoutProgress(PrintStream log) {
+    return new Messages(Progress.none(), new ProgressLines(log));
+  }
+
+  @Override
+  public void begin(String what, long totalBytes) {
+    steps.begin(what, totalBytes);
+  }
+
+  @Override
+  public void advance(long bytes) {
+    steps.advance(bytes);
+  }
+
+  @Override
+  public void end() {
+    steps.end();
+  }
+
+  @Override
+  public void note(String text) {
+    synchronized (warnings) {
+      if (warnings.size() < MAX_KEPT) {
+        warnings.add(text);
+      }
+    }
+    inform(text);
+  }
+
+  /** Prints a message that is not a warning. */
+  public void inform(String text) {
+    lines.note(MessageLine.safe(text));
+  }
+
+  /** The distinct warnings so far, oldest first. */
+  public List<String> warnings() {
+    synchronized (warnings) {
+      return List.copyOf(warnings);
+    }
+  }
+
+  /** Removes the progress bar of work that failed, to make way for the error message. */
+  public void clear() {
+    if (steps instanceof ProgressBar bar) {
+      bar.end();
+    }
+  }
+}
