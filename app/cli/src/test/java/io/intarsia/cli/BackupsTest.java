@@ -8,6 +8,7 @@ import io.intarsia.library.backup.BackupAttempt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,11 @@ class BackupsTest {
   private void report(@Nullable Integer version, @Nullable String error) throws IOException {
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       String uuid = new UUID(0, 1).toString();
-      library.backups().report(new BackupAttempt("my vm", uuid, "kvm1", "web", version, error));
+      library
+          .backups()
+          .report(
+              new BackupAttempt(
+                  "my vm", uuid, "kvm1", "web", version, error, List.of("no TPM"), "frozen"));
     }
   }
 
@@ -36,7 +41,8 @@ class BackupsTest {
 
     report(1, null);
     assertThat(Run.good(home, "backups", "--max-age", "1h").text())
-        .containsSubsequence("my vm", "good", "web@1", "is gone");
+        .containsSubsequence(
+            "my vm", "good", "web@1", "frozen", "is gone", "warning: my vm: no TPM");
 
     Run.good(home, "remove", "web@1");
     Run missing = Run.at(home, "--json", "backups");
@@ -44,6 +50,8 @@ class BackupsTest {
     assertThat(missing.text()).contains("\"state\":\"missing\"", "\"good\":null");
 
     Run.good(home, "backups", "--forget", "my vm");
-    assertThat(Run.good(home, "backups").err()).contains("no VM has been backed up");
+    Run none = Run.at(home, "--json", "backups");
+    assertThat(none.status()).isOne();
+    assertThat(none.err()).contains("no VM has been backed up");
   }
 }

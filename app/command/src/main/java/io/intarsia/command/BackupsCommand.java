@@ -10,7 +10,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 
 /** {@code intarsia backups}. */
@@ -20,27 +19,25 @@ final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "How old the last good backup may be, such as 12h, 8d or 2w; else 36h.");
+          "Maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
   private final Word<String> forget =
-      option(
-          "--forget",
-          "VM",
-          "Take a VM that is gone off the list, by its name or UUID. Its backups stay.");
+      option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
 
   BackupsCommand(Intarsia program) {
     super(
         program,
         "backups",
-        "Lists each VM with its last good backup and its last error.",
-        "The status is 1 if the latest try of any VM failed, or its last good backup is missing or"
-            + " too old. A removed or damaged version is not good.");
+        "Lists each VM with its last good backup, last error and warnings.",
+        "The exit status is 1 if the latest backup of any VM failed, if its last good backup is"
+            + " missing or too old, or if no VM has been backed up. A removed or damaged version"
+            + " does not count as good.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 
   @Override
   protected void check() {
     if (!forget.isAbsent() && !maxAge.isAbsent()) {
-      throw program.wrongUsage("--max-age goes with the list: leave it out beside --forget");
+      throw program.wrongUsage("--max-age cannot be used with --forget");
     }
   }
 
@@ -50,20 +47,22 @@ final class BackupsCommand extends LibraryCommand {
   }
 
   private int list(List<BackupStatus> vms) throws IOException {
-    Instant oldest = Instant.now().minus(maxAge.orElse(BackupStatus.USUAL_MAX_AGE));
-    BackupsReport report = new BackupsReport(vms, oldest);
+    Duration limit = maxAge.orElse(BackupStatus.USUAL_MAX_AGE);
+    BackupsReport report = new BackupsReport(vms, limit);
     if (program.json()) {
       try (JsonOutput json = json()) {
         report.json(json);
       }
-    } else if (vms.isEmpty()) {
-      program.note("no VM has been backed up yet; 'intarsia backup --all' does that");
-    } else {
+    } else if (!vms.isEmpty()) {
       try (TextOutput text = text()) {
         report.text(text);
       }
     }
-    long bad = vms.stream().filter(vm -> vm.state(oldest) != BackupStatus.State.GOOD).count();
+    if (vms.isEmpty()) {
+      program.note("no VM has been backed up to this store; run 'intarsia backup --all'");
+      return ExitStatus.FAILED;
+    }
+    long bad = vms.stream().filter(vm -> vm.state(limit) != BackupStatus.State.GOOD).count();
     if (bad > 0) {
       program.note("VMs whose backup needs attention: " + bad + " of " + vms.size());
     }
@@ -78,7 +77,7 @@ final class BackupsCommand extends LibraryCommand {
       }
     } else {
       try (TextOutput text = text()) {
-        text.line("forgot " + MessageLine.of(vm) + "; its backups stay");
+        text.line("forgot " + MessageLine.of(vm) + "; its backups are kept");
       }
     }
     return ExitStatus.DONE;

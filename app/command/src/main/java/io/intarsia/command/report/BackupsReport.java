@@ -8,21 +8,23 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import java.io.IOException;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
- * How the backups of VMs stand, as text and as JSON.
+ * The backup list as text and as JSON.
  *
- * @param oldest a backup from before that time is too old
+ * @param maxAge the age at which a backup becomes too old
  */
-public record BackupsReport(List<BackupStatus> vms, Instant oldest) {
+public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
 
   public void text(TextOutput text) throws IOException {
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"VM", "HOST", "STATE", "LAST GOOD", "TIME", "LAST ERROR"});
+    rows.add(
+        new String[] {"VM", "HOST", "STATE", "LAST GOOD", "TIME", "CONSISTENCY", "LAST ERROR"});
     for (BackupStatus vm : vms) {
       GoodBackup good = vm.lastGood();
       BackupError error = vm.lastError();
@@ -33,10 +35,16 @@ public record BackupsReport(List<BackupStatus> vms, Instant oldest) {
             state(vm),
             good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version(),
             good == null ? "-" : Times.text(good.time()),
+            MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")),
             error == null ? "-" : Times.text(error.time()) + "  " + MessageLine.of(error.text())
           });
     }
-    text.table(rows, "llllll");
+    text.table(rows, "lllllll");
+    for (BackupStatus vm : vms) {
+      for (String warning : vm.warnings()) {
+        text.line(MessageLine.of("warning: " + vm.vm() + ": " + warning));
+      }
+    }
   }
 
   public void json(JsonOutput json) {
@@ -59,10 +67,12 @@ public record BackupsReport(List<BackupStatus> vms, Instant oldest) {
         .put("goodTime", good == null ? null : good.time().toString())
         .put("error", error == null ? null : error.text())
         .put("errorTime", error == null ? null : error.time().toString())
+        .put("consistency", vm.consistency())
+        .put("warnings", vm.warnings())
         .endObject();
   }
 
   private String state(BackupStatus vm) {
-    return vm.state(oldest).name().toLowerCase(Locale.ROOT);
+    return vm.state(maxAge).name().toLowerCase(Locale.ROOT);
   }
 }

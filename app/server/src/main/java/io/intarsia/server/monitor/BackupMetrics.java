@@ -16,13 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How the backups of each VM stand. */
+/** Metrics for the backups of each VM. */
 final class BackupMetrics implements MultiCollector {
   private final Library library;
   private List<BackupStatus> known = List.of();
 
   /**
-   * @param library of an administrator
+   * @param library opened with an administrator's permissions
    */
   BackupMetrics(Library library) {
     this.library = library;
@@ -33,11 +33,14 @@ final class BackupMetrics implements MultiCollector {
     Map<Labels, Double> good = new HashMap<>();
     Map<Labels, Double> errors = new HashMap<>();
     Map<Labels, Double> failed = new HashMap<>();
-    // Two users may report the same VM. A series can stand only once: the worse value counts.
+    // Two users may report the same VM. A series must be unique, so the worse value wins.
     for (BackupStatus vm : list()) {
       Labels labels = Labels.of("vm", vm.vm(), "uuid", vm.uuid(), "host", vm.host());
       GoodBackup backup = vm.lastGood();
-      good.merge(labels, backup == null ? Double.POSITIVE_INFINITY : age(backup.time()), Math::max);
+      good.merge(
+          labels,
+          backup == null || vm.isDatedInFuture() ? Double.POSITIVE_INFINITY : age(backup.time()),
+          Math::max);
       failed.merge(labels, vm.failed() ? 1.0 : 0.0, Math::max);
       BackupError error = vm.lastError();
       if (error != null) {
@@ -45,12 +48,15 @@ final class BackupMetrics implements MultiCollector {
       }
     }
     return MetricSnapshots.of(
-        gauge("intarsia_backup_age_seconds", "Age of a VM's last good backup; +Inf for none", good),
-        gauge("intarsia_backup_error_age_seconds", "Age of a VM's last error of a backup", errors),
-        gauge("intarsia_backup_failed", "1 if the latest try to back up a VM failed", failed));
+        gauge(
+            "intarsia_backup_age_seconds",
+            "Age of a VM's last good backup; +Inf if none or unknown",
+            good),
+        gauge("intarsia_backup_error_age_seconds", "Age of a VM's last backup error", errors),
+        gauge("intarsia_backup_failed", "1 if the latest attempt to back up a VM failed", failed));
   }
 
-  /** While the store cannot be read, the backups that were known grow older. */
+  /** While the store cannot be read, the last known backups keep aging. */
   private synchronized List<BackupStatus> list() {
     try {
       known = library.backups().list();

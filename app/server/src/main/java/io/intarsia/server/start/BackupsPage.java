@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Each VM with its last good backup and its last error; those that need attention first. */
+/** Lists the backups of each VM, starting with those that need attention. */
 final class BackupsPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private BackupsPage() {}
 
@@ -22,6 +22,6 @@ final class BackupsPage {
             .sorted(Comparator.comparing(vm -> vm.state(oldest) == BackupStatus.State.GOOD))
             .toList();
     visit.show(
-        "Backups", "backups.jte", Map.of("vms", Part.of(visit, vms, MOST), "oldest", oldest));
+        "Backups", "backups.jte", Map.of("vms", Part.of(visit, vms, PAGE_SIZE), "oldest", oldest));
   }
 }

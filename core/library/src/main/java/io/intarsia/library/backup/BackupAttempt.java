@@ -1,17 +1,19 @@
 package io.intarsia.library.backup;
 
 import io.intarsia.bytes.Passwords;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try to back up a VM. It has a version, an error, or both where a later step failed.
+ * One attempt to back up a VM. It has a version, an error, or both if a later step failed. With
+ * only warnings, the VM was skipped.
  *
- * @param vm its name in libvirt
- * @param uuid its UUID
- * @param host the machine that has it
- * @param image takes its backups
- * @param version the version that was made, or null
- * @param error what went wrong, or null
+ * @param vm the VM's name in libvirt
+ * @param host the host that made the attempt
+ * @param image the image that holds the VM's backups
+ * @param version the version that was created, or null
+ * @param consistency the state of the guest's file systems in that version, such as {@code frozen};
+ *     null if unknown
  */
 public record BackupAttempt(
     String vm,
@@ -19,14 +21,19 @@ public record BackupAttempt(
     String host,
     String image,
     @Nullable Integer version,
-    @Nullable String error) {
+    @Nullable String error,
+    List<String> warnings,
+    @Nullable String consistency) {
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final int MAX_ERROR_LENGTH = 1000;
+  private static final int MAX_WARNING_LENGTH = 500;
+  private static final int MAX_WARNINGS = 10;
+  private static final int MAX_CONSISTENCY_LENGTH = 32;
 
   /**
-   * Each text becomes one line. Names are cut after 255 characters, the error after 1,000. The
-   * error loses the passwords in its addresses.
+   * Reduces each text to one line and hides passwords in URLs. Names are truncated to 255
+   * characters, the error to 1,000, and the warnings to ten of 500 characters each.
    */
   public BackupAttempt {
     vm = line(vm, MAX_NAME_LENGTH);
@@ -34,6 +41,23 @@ public record BackupAttempt(
     host = line(host, MAX_NAME_LENGTH);
     image = line(image, MAX_NAME_LENGTH);
     error = error == null ? null : line(Passwords.hidden(error), MAX_ERROR_LENGTH);
+    warnings =
+        warnings.stream()
+            .limit(MAX_WARNINGS)
+            .map(warning -> line(Passwords.hidden(warning), MAX_WARNING_LENGTH))
+            .toList();
+    consistency = consistency == null ? null : line(consistency, MAX_CONSISTENCY_LENGTH);
+  }
+
+  /** An attempt without warnings, of unknown consistency. */
+  public BackupAttempt(
+      String vm,
+      String uuid,
+      String host,
+      String image,
+      @Nullable Integer version,
+      @Nullable String error) {
+    this(vm, uuid, host, image, version, error, List.of(), null);
   }
 
   private static String line(String text, int maxLength) {

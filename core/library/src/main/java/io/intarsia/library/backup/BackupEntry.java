@@ -12,12 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store keeps of the backups of one VM. Specified in docs/internals/formats/service.md.
+ * One VM in the backup list. Specified in docs/internals/formats/service.md.
  *
- * @param image its name at the latest try
- * @param imageId follows the image when that is renamed; 0 if there was none at the latest try
- * @param reporter the user of the latest try
- * @param made the latest backups, the newest first
+ * @param image the image's name at the latest attempt
+ * @param imageId follows the image through renames; 0 if it did not exist at the latest attempt
+ * @param reporter the user who made the latest attempt
+ * @param made the latest backups in reverse order of their reports, regardless of their times
  */
 record BackupEntry(
     String uuid,
@@ -31,9 +31,7 @@ record BackupEntry(
     @Nullable BackupError error,
     List<Made> made) {
 
-  /**
-   * Where the newest backup is removed or damaged, an earlier one of these is the last good one.
-   */
+  /** If the newest backup is removed or damaged, an earlier one becomes the last good backup. */
   static final int MAX_MADE = 8;
 
   /** A backup, and when it was reported. */
@@ -71,7 +69,7 @@ record BackupEntry(
     return new BackupEntry(uuid, vm, host, image, imageId, reporter, tried, failed, error, made);
   }
 
-  private static Instant time(BodyReader body) throws InvalidObjectException {
+  static Instant time(BodyReader body) throws InvalidObjectException {
     return Instant.ofEpochSecond(body.varint(Instant.MAX.getEpochSecond()));
   }
 }

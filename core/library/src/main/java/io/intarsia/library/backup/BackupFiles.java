@@ -13,13 +13,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The entries of all VMs, spread over 256 service files. So a report writes little, a list reads
- * few files, and no file's name shows a VM. Specified in docs/internals/formats/service.md.
+ * The backup list, spread over 256 service files so that a report writes little and no file name
+ * reveals a VM. Specified in docs/internals/formats/service.md.
  */
 final class BackupFiles {
-  private static final String FOLDER = "backups/";
-  private static final EntryList<BackupEntry> LIST =
+  private static final String ENTRIES = "backups/";
+  private static final String DETAILS = "backup-details/";
+  private static final EntryList<BackupEntry> ENTRY_LIST =
       new EntryList<>("backups", BackupEntry::write, BackupEntry::read);
+  private static final EntryList<BackupDetails> DETAILS_LIST =
+      new EntryList<>("backup details", BackupDetails::write, BackupDetails::read);
 
   private final Workspace workspace;
 
@@ -27,23 +30,27 @@ final class BackupFiles {
     this.workspace = workspace;
   }
 
-  /** Changes the entries of one file, under the commit lock. */
+  /** Changes the contents of one file, under the commit lock. */
   @FunctionalInterface
-  interface Change {
-    void apply(List<BackupEntry> entries) throws IOException;
+  interface Change<T> {
+    void apply(List<T> contents) throws IOException;
   }
 
-  /** All entries. A damaged file stands there as one entry that has failed, under its own name. */
+  /** All entries. A damaged file appears as one failed entry with the name of the file. */
   List<BackupEntry> all() throws IOException {
     List<BackupEntry> all = new ArrayList<>();
-    for (String name : ServiceFiles.list(workspace, FOLDER)) {
-      try {
-        all.addAll(LIST.decode(name, ServiceFiles.read(workspace, name)));
-      } catch (DamagedException e) {
-        all.add(damaged(name, workspace.now()));
-      }
+    for (String name : ServiceFiles.list(workspace, ENTRIES)) {
+      all.addAll(entries(name));
     }
     return all;
+  }
+
+  private List<BackupEntry> entries(String name) throws IOException {
+    try {
+      return ENTRY_LIST.decode(name, ServiceFiles.read(workspace, name));
+    } catch (DamagedException e) {
+      return List.of(damaged(name, workspace.now()));
+    }
   }
 
   private static BackupEntry damaged(String name, Instant now) {
@@ -53,20 +60,55 @@ final class BackupFiles {
         name, name, "", "", 0, "", now, true, new BackupError(now, text), List.of());
   }
 
-  /** Changes the file that has a VM. A damaged file begins anew: it must not stop reports. */
-  void change(String uuid, Change change) throws IOException {
-    byte[] bytes = uuid.getBytes(StandardCharsets.UTF_8);
-    String name =
-        uuid.startsWith(FOLDER)
-            ? uuid
-            : FOLDER + Fingerprint.ofChunk(bytes, 0, bytes.length).toHex().substring(0, 2);
+  /** The details of all entries, except those in damaged files. */
+  List<BackupDetails> details() throws IOException {
+    List<BackupDetails> all = new ArrayList<>();
+    for (String name : ServiceFiles.list(workspace, DETAILS)) {
+      try {
+        all.addAll(DETAILS_LIST.decode(name, ServiceFiles.read(workspace, name)));
+      } catch (DamagedException e) {
+        // The entries are usable without details, and the next report rebuilds the file.
+      }
+    }
+    return all;
+  }
+
+  /** Changes the entries in a VM's file. A damaged file is replaced: it must not block reports. */
+  void change(String uuid, Change<BackupEntry> change) throws IOException {
+    change(ENTRY_LIST, ENTRIES + shard(uuid), change);
+  }
+
+  /** Changes the details in a VM's file, then drops those that no entry refers to. */
+  void changeDetails(String uuid, Change<BackupDetails> change) throws IOException {
+    change(
+        DETAILS_LIST,
+        DETAILS + shard(uuid),
+        details -> {
+          change.apply(details);
+          List<BackupEntry> entries = entries(ENTRIES + shard(uuid));
+          details.replaceAll(
+              each -> entries.stream().anyMatch(each::isLatestOf) ? each : each.withoutWarnings());
+          details.removeIf(
+              each -> each.warnings().isEmpty() && entries.stream().noneMatch(each::isListedIn));
+        });
+  }
+
+  private <T> void change(EntryList<T> list, String name, Change<T> change) throws IOException {
     ServiceFiles.changeOrBeginAnew(
         workspace,
         name,
         before -> {
-          List<BackupEntry> entries = LIST.decode(name, before);
-          change.apply(entries);
-          return LIST.encode(entries);
+          List<T> contents = list.decode(name, before);
+          change.apply(contents);
+          return list.encode(contents);
         });
+  }
+
+  /** The entry of a damaged file has the file's name as its UUID. */
+  private static String shard(String uuid) {
+    byte[] bytes = uuid.getBytes(StandardCharsets.UTF_8);
+    return uuid.startsWith(ENTRIES)
+        ? uuid.substring(ENTRIES.length())
+        : Fingerprint.ofChunk(bytes, 0, bytes.length).toHex().substring(0, 2);
   }
 }

@@ -13,22 +13,23 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes one try. It replaces the VM's entries that the user may change. The entry of another user's
- * image stays beside the new one: a refusal would let anybody block a UUID, or probe for it.
+ * Records one attempt. It replaces those of the VM's entries that the user may change. An entry for
+ * another user's image is kept beside the new one: refusing the report would let anyone block a
+ * UUID or probe for it.
  */
 final class BackupReport {
   private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-  /** In one of the 256 files, so that no user can fill a file. */
-  private static final int MAX_OF_USER = 256;
+  /** The limit for each of the 256 files, so that no user can fill one. */
+  private static final int MAX_PER_USER = 256;
 
   private final Workspace workspace;
   private final ImageRights rights;
@@ -46,30 +47,64 @@ final class BackupReport {
     Catalog catalog = workspace.catalog();
     Image image = catalog.image(attempt.image());
     if (ImageRights.isOfService(attempt.image())) {
-      rights.requireName(attempt.image()); // other bad names are what the backup failed on
+      rights.requireName(attempt.image()); // any other invalid name may be why the backup failed
     }
     rights.requireAdding(attempt.image(), image);
     if (!UUID.matcher(uuid).matches()) {
-      throw new LibraryException("'" + attempt.uuid() + "' is no UUID of a VM");
+      throw new LibraryException("'" + attempt.uuid() + "' is not a valid UUID");
     }
     long imageId = image == null ? 0 : image.id();
     VersionId version = version(catalog, imageId);
     Instant now = workspace.now().truncatedTo(ChronoUnit.SECONDS);
     BackupView view = new BackupView(rights, catalog);
-    new BackupFiles(workspace)
-        .change(
+    BackupFiles files = new BackupFiles(workspace);
+    AtomicReference<BackupEntry> current = new AtomicReference<>();
+    files.change(
+        uuid,
+        entries -> {
+          List<BackupEntry> before = replaceable(entries, view);
+          if (isSkipped() && !before.isEmpty()) {
+            current.set(before.getFirst());
+          } else {
+            entries.removeAll(before);
+            requireSpace(entries);
+            entries.add(entry(before, imageId, version, now));
+            current.set(entries.getLast());
+          }
+        });
+    BackupEntry entry = Objects.requireNonNull(current.get());
+    files.changeDetails(uuid, details -> addDetails(details, entry, version));
+  }
+
+  /** A host that skips a VM only adds its warnings to the entry of the host that backs it up. */
+  private boolean isSkipped() {
+    return attempt.version() == null && attempt.error() == null;
+  }
+
+  private void addDetails(
+      List<BackupDetails> details, BackupEntry entry, @Nullable VersionId version) {
+    // Times have a resolution of seconds, so an earlier attempt may match the entry too.
+    details.replaceAll(each ->
+        each.isLatestOf(entry) && (each.skipped() || !isSkipped()) ? each.withoutWarnings() : each);
+    details.removeIf(
+        each -> version != null && each.uuid().equals(uuid) && version.equals(each.version()));
+    String prefix = attempt.host().equals(entry.host()) ? "" : "on " + attempt.host() + ": ";
+    details.add(
+        new BackupDetails(
             uuid,
-            entries -> {
-              List<BackupEntry> before = takeOut(entries, view);
-              entries.add(entry(before, imageId, version, now));
-            });
+            entry.reporter(),
+            entry.tried(),
+            isSkipped(),
+            version,
+            attempt.consistency(),
+            attempt.warnings().stream().map(warning -> prefix + warning).toList()));
   }
 
   private @Nullable VersionId version(Catalog catalog, long imageId) throws IOException {
     Integer number = attempt.version();
     if (number == null) {
-      if (attempt.error() == null) {
-        throw new LibraryException("the report of a backup needs a version or an error");
+      if (attempt.error() == null && attempt.warnings().isEmpty()) {
+        throw new LibraryException("a backup report needs a version, an error or a warning");
       }
       return null;
     }
@@ -79,23 +114,26 @@ final class BackupReport {
     return new VersionId(imageId, number);
   }
 
-  /** Removes the entries that the new one replaces, and returns them, the newest first. */
-  private List<BackupEntry> takeOut(List<BackupEntry> entries, BackupView view) throws IOException {
+  /** The entries that a new one replaces, newest first. */
+  private List<BackupEntry> replaceable(List<BackupEntry> entries, BackupView view)
+      throws IOException {
     List<BackupEntry> before = new ArrayList<>();
     for (BackupEntry entry : entries.reversed()) {
       if (entry.uuid().equals(uuid) && view.mayReplace(entry)) {
         before.add(entry);
       }
     }
-    entries.removeAll(before);
+    return before;
+  }
+
+  private void requireSpace(List<BackupEntry> entries) throws LibraryException {
     String user = rights.principal().name();
-    if (entries.stream().filter(entry -> entry.reporter().equals(user)).count() >= MAX_OF_USER) {
+    if (entries.stream().filter(entry -> entry.reporter().equals(user)).count() >= MAX_PER_USER) {
       throw new LibraryException(
           "you have reported "
-              + MAX_OF_USER
-              + " VMs, which is the limit; 'intarsia backups --forget VM' drops one that is gone");
+              + MAX_PER_USER
+              + " VMs, which is the limit; remove one with 'intarsia backups --forget VM'");
     }
-    return before;
   }
 
   private BackupEntry entry(
@@ -105,7 +143,6 @@ final class BackupReport {
     before.stream()
         .flatMap(entry -> entry.made().stream())
         .filter(each -> !each.version().equals(version))
-        .sorted(Comparator.comparing(Made::time).reversed())
         .limit(BackupEntry.MAX_MADE - made.size())
         .forEach(made::add);
     String error = attempt.error();
@@ -122,7 +159,7 @@ final class BackupReport {
         made);
   }
 
-  /** An error stays with its image: other users may read the next one. */
+  /** An error stays with its image, because a new image may have other readers. */
   private @Nullable BackupError earlierError(List<BackupEntry> before, long imageId) {
     return before.stream()
         .filter(entry ->

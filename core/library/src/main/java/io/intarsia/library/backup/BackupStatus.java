@@ -2,18 +2,22 @@ package io.intarsia.library.backup;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the backups of one VM stand. Names are those of the latest try.
+ * The state of one VM's backups. Names are those of the latest attempt.
  *
- * @param vm its name in libvirt
- * @param host the machine that has it
- * @param image takes its backups; it does not exist if the first backup failed
- * @param tried time of the latest try
- * @param failed whether the latest try had an error
+ * @param vm the VM's name in libvirt
+ * @param host the host that runs it
+ * @param image holds its backups; does not exist if the first backup failed
+ * @param tried time of the latest attempt
+ * @param failed whether the latest attempt had an error
  * @param lastGood the newest backup whose version is neither removed nor known to be damaged
- * @param lastError the newest error, also if later tries had none
+ * @param lastError the most recent error, even if later attempts succeeded
+ * @param warnings those of the latest attempt, and of any host that has skipped the VM since
+ * @param consistency that of the last good backup, such as {@code frozen}; null if unknown
+ * @param listed when the list was read, by the clock that dates the backups; null from old servers
  */
 public record BackupStatus(
     String vm,
@@ -23,33 +27,52 @@ public record BackupStatus(
     Instant tried,
     boolean failed,
     @Nullable GoodBackup lastGood,
-    @Nullable BackupError lastError) {
+    @Nullable BackupError lastError,
+    List<String> warnings,
+    @Nullable String consistency,
+    @Nullable Instant listed) {
 
   /** A nightly backup may be half a day late. */
   public static final Duration USUAL_MAX_AGE = Duration.ofHours(36);
 
-  /** A version that the VM can be restored from. Its image has the name of today. */
+  /** The difference tolerated between the clocks of hosts that share a store. */
+  static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
+
+  /** A status without warnings, of unknown consistency. */
+  public BackupStatus(
+      String vm,
+      String uuid,
+      String host,
+      String image,
+      Instant tried,
+      boolean failed,
+      @Nullable GoodBackup lastGood,
+      @Nullable BackupError lastError) {
+    this(vm, uuid, host, image, tried, failed, lastGood, lastError, List.of(), null, null);
+  }
+
+  /** A version that the VM can be restored from, under the current name of its image. */
   public record GoodBackup(String image, int version, Instant time) {}
 
-  /** What went wrong in a try. */
+  /** The error of an attempt. */
   public record BackupError(Instant time, String text) {}
 
-  /** What an operator needs to know of a VM. */
+  /** The summary that monitoring acts on. */
   public enum State {
-    /** The latest try worked, and there is a good backup that is young enough. */
+    /** The latest attempt succeeded, and there is a recent good backup. */
     GOOD,
-    /** The latest try failed. */
+    /** The latest attempt failed. */
     FAILED,
-    /** The backups are removed or damaged. */
+    /** There is no backup, or all are removed or damaged. */
     MISSING,
-    /** The last good backup is too old. */
+    /** The last good backup is too old, or is dated in the future, so that its age is unknown. */
     OLD
   }
 
   /**
    * The first state that applies.
    *
-   * @param oldest a backup from before that time is too old
+   * @param oldest a backup from before this time is too old
    */
   public State state(Instant oldest) {
     if (failed) {
@@ -58,6 +81,20 @@ public record BackupStatus(
     if (lastGood == null) {
       return State.MISSING;
     }
-    return lastGood.time().isBefore(oldest) ? State.OLD : State.GOOD;
+    return lastGood.time().isBefore(oldest) || isDatedInFuture() ? State.OLD : State.GOOD;
+  }
+
+  /** The first state that applies. Age is measured by the store's clock, not the client's. */
+  public State state(Duration maxAge) {
+    return state(now().minus(maxAge));
+  }
+
+  /** Whether the last good backup is dated in the future. */
+  public boolean isDatedInFuture() {
+    return lastGood != null && lastGood.time().isAfter(now().plus(MAX_CLOCK_SKEW));
+  }
+
+  private Instant now() {
+    return listed == null ? Instant.now() : listed;
   }
 }

@@ -4,20 +4,25 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.backup.BackupEntry.Made;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.rights.ImageRights;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Entries as a user sees them today: images are renamed, removed, damaged and handed on. */
+/** Entries as a user sees them now, after images were renamed, removed, damaged or transferred. */
 record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
   BackupView(ImageRights rights, Catalog catalog) {
     this(rights, catalog, new ImagesById(catalog));
   }
 
-  /** The image whose rights hold for an entry. One that does not exist belongs to the reporter. */
+  /** The image whose permissions apply to an entry. A missing image belongs to the reporter. */
   Image image(BackupEntry entry) throws IOException {
     Image image = entry.imageId() == 0 ? null : images.get(entry.imageId());
     return image != null
@@ -43,7 +48,30 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     return rights.mayAdd(image.name(), image.owner(), image.details());
   }
 
-  BackupStatus status(BackupEntry entry, DamageMarks marks) throws IOException {
+  /**
+   * @param details those with the entry's UUID
+   */
+  BackupStatus status(
+      BackupEntry entry, List<BackupDetails> details, DamageMarks marks, Instant now)
+      throws IOException {
+    List<String> warnings = new ArrayList<>();
+    details.stream()
+        .filter(each -> each.isLatestOf(entry))
+        .forEach(each -> warnings.addAll(each.warnings()));
+    GoodBackup good = null;
+    String consistency = null;
+    List<Made> made = entry.made();
+    for (int i = 0; i < made.size() && good == null; i++) {
+      VersionId id = made.get(i).version();
+      Image image = imageIfGood(id, marks);
+      if (image != null) {
+        Instant time = time(made.subList(i, made.size()), now, warnings);
+        good = new GoodBackup(image.name(), (int) id.number(), time);
+        for (BackupDetails each : details) {
+          consistency = id.equals(each.version()) ? each.consistency() : consistency;
+        }
+      }
+    }
     return new BackupStatus(
         entry.vm(),
         entry.uuid(),
@@ -51,20 +79,41 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         image(entry).name(),
         entry.tried(),
         entry.failed(),
-        lastGood(entry, marks),
-        entry.error());
+        good,
+        entry.error(),
+        warnings,
+        consistency,
+        now);
   }
 
-  private @Nullable GoodBackup lastGood(BackupEntry entry, DamageMarks marks) throws IOException {
-    for (BackupEntry.Made made : entry.made()) {
-      Version version = catalog.version(made.version());
-      if (version != null && version.present() && !marks.versions().containsKey(version.id())) {
-        Image image = images.get(version.id().imageId());
-        if (image != null && rights.mayRead(image)) {
-          return new GoodBackup(image.name(), (int) version.id().number(), made.time());
-        }
+  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {
+    Version version = catalog.version(id);
+    if (version == null || !version.present() || marks.versions().containsKey(id)) {
+      return null;
+    }
+    Image image = images.get(id.imageId());
+    return image != null && rights.mayRead(image) ? image : null;
+  }
+
+  /** The time of the first backup in a list. It cannot be older than those that preceded it. */
+  private static Instant time(List<Made> made, Instant now, List<String> warnings) {
+    Instant recorded = made.getFirst().time();
+    if (recorded.isAfter(now.plus(BackupStatus.MAX_CLOCK_SKEW))) {
+      warnings.add(
+          "the last good backup is dated in the future, so its age is unknown; check the clock");
+      return recorded;
+    }
+    Instant time = recorded;
+    for (Made earlier : made) {
+      if (earlier.time().isAfter(time) && !earlier.time().isAfter(now)) {
+        time = earlier.time();
       }
     }
-    return null;
+    if (time.isAfter(recorded.plus(BackupStatus.MAX_CLOCK_SKEW))) {
+      warnings.add(
+          "the clock was set back before the last good backup; the time shown is that of an"
+              + " earlier backup");
+    }
+    return time;
   }
 }

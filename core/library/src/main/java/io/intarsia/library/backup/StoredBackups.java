@@ -8,11 +8,14 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** The backups of a library whose store this process has opened. Thread-safe. */
+/** The backup list of a store that is open in this process. Thread-safe. */
 public final class StoredBackups implements BackupRecords {
   private final Workspaces workspaces;
 
@@ -36,14 +39,18 @@ public final class StoredBackups implements BackupRecords {
   @Override
   public List<BackupStatus> list() throws IOException {
     return workspaces.call(workspace -> {
-      List<BackupEntry> entries = new BackupFiles(workspace).all();
+      BackupFiles files = new BackupFiles(workspace);
+      List<BackupEntry> entries = files.all();
+      Map<String, List<BackupDetails>> details =
+          files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
+      Instant now = workspace.now();
       DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
       return workspace.read(catalog -> {
         BackupView view = new BackupView(workspace.rights(), catalog);
         List<BackupStatus> list = new ArrayList<>();
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
-            list.add(view.status(entry, marks));
+            list.add(view.status(entry, details.getOrDefault(entry.uuid(), List.of()), marks, now));
           }
         }
         list.sort(Comparator.comparing(BackupStatus::vm).thenComparing(BackupStatus::uuid));
@@ -62,22 +69,26 @@ public final class StoredBackups implements BackupRecords {
     BackupFiles files = new BackupFiles(workspace);
     List<BackupEntry> all = files.all();
     BackupView view = new BackupView(workspace.rights(), workspace.catalog());
-    List<BackupEntry> meant = new ArrayList<>();
+    List<BackupEntry> matches = new ArrayList<>();
     for (BackupEntry entry : all) {
       if ((entry.vm().equals(vm) || entry.uuid().equalsIgnoreCase(vm)) && view.maySee(entry)) {
         workspace.rights().require(AccessRight.ADMIN, view.image(entry));
-        meant.add(entry);
+        matches.add(entry);
       }
     }
-    List<String> uuids = meant.stream().map(BackupEntry::uuid).distinct().sorted().toList();
+    List<String> uuids = matches.stream().map(BackupEntry::uuid).distinct().sorted().toList();
     if (uuids.isEmpty()) {
       throw new NoSuchVersionException(
-          "there is no VM '" + vm + "' with backups; 'intarsia backups' shows what there is");
+          "there is no VM '" + vm + "' with backups; 'intarsia backups' lists them");
     }
     if (uuids.size() > 1) {
       throw new LibraryException(
-          "several VMs are called '" + vm + "': name one of " + String.join(", ", uuids));
+          "several VMs are named '"
+              + vm
+              + "'; specify one of these UUIDs: "
+              + String.join(", ", uuids));
     }
-    files.change(uuids.getFirst(), entries -> entries.removeAll(meant));
+    files.change(uuids.getFirst(), entries -> entries.removeAll(matches));
+    files.changeDetails(uuids.getFirst(), _ -> {});
   }
 }

@@ -1,4 +1,4 @@
-/** How the backups of VMs went. */
+/** The backup list: the outcome of the latest backups of each VM. */
 @NullMarked
 package io.intarsia.library.backup;
 

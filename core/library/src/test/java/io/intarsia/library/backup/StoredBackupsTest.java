@@ -48,6 +48,11 @@ class StoredBackupsTest {
   }
 
   private void backUp(Library library, String image) throws IOException {
+    backUp(library, image, "off");
+  }
+
+  private void backUp(Library library, String image, String consistency, String... warnings)
+      throws IOException {
     byte[] disk = new byte[8192];
     new Random(++made).nextBytes(disk);
     Path file = Files.write(directory.resolve("disk"), disk);
@@ -55,7 +60,11 @@ class StoredBackupsTest {
         new CheckInRequest(
             file, image, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false);
     int version = library.checkIn(request, Progress.none()).version();
-    library.backups().report(new BackupAttempt(image, WEB, "host" + made, image, version, null));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                image, WEB, "host" + made, image, version, null, List.of(warnings), consistency));
   }
 
   private static void fail(Library library, String uuid, String image, String error)
@@ -108,6 +117,42 @@ class StoredBackupsTest {
   }
 
   @Test
+  void warningsFollowTheLatestAttemptAndConsistencyTheLastGoodBackup() throws IOException {
+    try (Library library = create()) {
+      backUp(library, "web", "frozen", "first");
+      backUp(library, "web", "crash", "no\nagent", "no TPM");
+      assertThat(only(library).warnings()).containsExactly("no agent", "no TPM");
+      assertThat(only(library).consistency()).isEqualTo("crash");
+      fail(library, WEB, "web", "full");
+      assertThat(only(library).warnings()).isEmpty();
+      library.remove(new ImageReference("web", 2), false);
+      assertThat(only(library).consistency()).isEqualTo("frozen");
+      library.backups().forget(WEB);
+      assertThat(files("service")).isEmpty();
+    }
+  }
+
+  @Test
+  void aHostThatSkipsAVmOnlyAddsItsWarning() throws IOException {
+    BackupAttempt skipped =
+        new BackupAttempt("web", WEB, "other", "web", null, null, List.of("skipped"), null);
+    try (Library library = create()) {
+      library.backups().report(skipped);
+      assertThat(only(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.MISSING);
+      assertThat(only(library).warnings()).containsExactly("skipped");
+      backUp(library, "web", "frozen", "no TPM");
+      BackupStatus before = only(library);
+      library.backups().report(skipped);
+      library.backups().report(skipped);
+      assertThat(only(library))
+          .usingRecursiveComparison()
+          .ignoringFields("listed", "warnings")
+          .isEqualTo(before);
+      assertThat(only(library).warnings()).containsExactly("no TPM", "on other: skipped");
+    }
+  }
+
+  @Test
   void aRemovedOrDamagedVersionIsNotGood() throws IOException {
     try (Library library = create()) {
       for (int i = 0; i < BackupEntry.MAX_MADE + 1; i++) {
@@ -135,10 +180,13 @@ class StoredBackupsTest {
       backUp(anna, "web");
       BackupStatus before = only(anna);
       fail(bert, WEB, "other", "of bert");
-      assertThat(only(anna)).isEqualTo(before);
+      assertThat(only(anna)).usingRecursiveComparison().ignoringFields("listed").isEqualTo(before);
       assertThat(only(bert).toString()).doesNotContain("web", "anna");
       bert.backups().forget(WEB);
-      assertThat(only(library)).isEqualTo(before);
+      assertThat(only(library))
+          .usingRecursiveComparison()
+          .ignoringFields("listed")
+          .isEqualTo(before);
       backUp(anna, "shared");
       anna.changeAccess("shared", List.of(new AccessGrant("bert.test", AccessRight.READ)));
       anna.remove(new ImageReference("shared", 1), false);
@@ -151,7 +199,7 @@ class StoredBackupsTest {
   void wrongReportsAndAmbiguousNamesAreRefused() throws IOException {
     try (Library library = create()) {
       assertThatThrownBy(() -> fail(library, "backups/00", "web", ""))
-          .hasMessageContaining("no UUID");
+          .hasMessageContaining("not a valid UUID");
       assertThatThrownBy(
               () -> library.backups().report(new BackupAttempt("web", WEB, "host", "web", 1, null)))
           .hasMessage("there is no version web@1");
@@ -188,7 +236,7 @@ class StoredBackupsTest {
   void aDamagedFileIsListedAsAFailureAndStopsNoReport() throws IOException {
     try (Library library = create()) {
       backUp(library, "web");
-      Path file = files("service").getFirst();
+      Path file = files("service/backups").getFirst();
       Files.writeString(file, "damaged");
       assertThat(only(library).failed()).isTrue();
       backUp(library, "web");
@@ -206,7 +254,7 @@ class StoredBackupsTest {
     try (Library library =
         Libraries.createEncrypted(directory.resolve("store"), options, secret).library()) {
       backUp(library, "web");
-      Path file = files("service").getFirst();
+      Path file = files("service/backups").getFirst();
       byte[] before = Files.readAllBytes(file);
       assertThat(before).asString(StandardCharsets.ISO_8859_1).doesNotStartWith("\"");
       library.rotateKey();
