@@ -187,8 +187,8 @@ stored() {
   }
 }
 
-export INTARSIA_KEY_COMMAND="cat $work/key"
 stored
+export INTARSIA_KEY_COMMAND="cat $work/key"
 stored --encrypt
 unset INTARSIA_KEY_COMMAND
 

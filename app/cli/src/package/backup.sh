@@ -3,14 +3,32 @@
 set -euf
 : "${INTARSIA_STORE:?name the store in /etc/default/intarsia-backup}"
 
-# Another store that is missing may lie on a disk that is not mounted.
+# xargs splits the options at blanks and honors quotes, but expands and executes nothing.
+options=${INTARSIA_BACKUP_OPTIONS:-}
+set --
+if words=$(printf '%s\n' "$options" | xargs -r printf '%s\n' 2>/dev/null); then
+  [ -z "$words" ] || while IFS= read -r word; do set -- "$@" "$word"; done <<EOF
+$words
+EOF
+else
+  echo "intarsia: INTARSIA_BACKUP_OPTIONS has an unmatched quote; taking quotes literally" >&2
+  # shellcheck disable=SC2086 # several options
+  set -- $options
+fi
+
+# Only this store is created. Any other one that is missing may be on a disk that is not mounted.
 if [ "$INTARSIA_STORE" = /var/lib/intarsia ] && [ ! -e /var/lib/intarsia/store ]; then
+  case "${INTARSIA_KEY_COMMAND:+--key-file} $options" in
+  *--key-file*)
+    echo "intarsia: there is no store in $INTARSIA_STORE, and a key is configured: create it with 'intarsia init --encrypt'" >&2
+    exit 1
+    ;;
+  esac
   intarsia init
 fi
 
 status=0
-# shellcheck disable=SC2086 # several options
-intarsia backup --all ${INTARSIA_BACKUP_OPTIONS:-} || status=$?
+intarsia backup --all "$@" || status=$?
 
 # Also after a failure: the store may be full. A token seldom has the right to run gc.
 case ${INTARSIA_BACKUP_GC:-no},$INTARSIA_STORE in

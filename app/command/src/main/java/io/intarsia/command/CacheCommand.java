@@ -10,6 +10,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.cache.CacheRequest;
 import io.intarsia.library.cache.CacheResult;
 import io.intarsia.library.cache.NearShare;
+import io.intarsia.library.reference.LocalPath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,8 @@ final class CacheCommand extends LibraryCommand {
     String named = directory.orNull();
     CacheResult result =
         library.fillCache(
-            new CacheRequest(named == null ? null : HostFiles.path(named), size.get()),
+            new CacheRequest(
+                named == null ? null : LocalPath.ofCache(HostFiles.path(named)), size.get()),
             program.progress());
     result.warnings().forEach(program::note);
     if (result.sizeBytes() < size.get()) {

@@ -11,6 +11,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.LocalPath;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -57,7 +58,7 @@ final class DeployCommand extends LibraryCommand {
                 image.get(),
                 HostFiles.path(file.get()),
                 disk.orNull(),
-                cached == null ? null : HostFiles.path(cached)),
+                cached == null ? null : LocalPath.ofCache(HostFiles.path(cached))),
             program.progress());
     result.warnings().forEach(program::note);
     if (program.json()) {

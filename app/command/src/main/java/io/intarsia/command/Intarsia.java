@@ -15,6 +15,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.remote.client.ServerAddress;
@@ -41,6 +42,8 @@ import picocli.CommandLine.ScopeType;
 public final class Intarsia extends Command {
   /** Bytes; measured in docs/internals/decisions. */
   static final int DEFAULT_CHUNK_SIZE = 64 << 10;
+
+  private static final String STORE_VARIABLE = "INTARSIA_STORE";
 
   private final Word<Path> store =
       option(
@@ -268,7 +271,7 @@ public final class Intarsia extends Command {
     if (said != null) {
       return said;
     }
-    String variable = streams.environment().get("INTARSIA_STORE");
+    String variable = streams.environment().get(STORE_VARIABLE);
     return variable != null && !variable.isEmpty()
         ? Path.of(variable)
         : DefaultStore.of(streams.environment());
@@ -277,7 +280,11 @@ public final class Intarsia extends Command {
   /** The server that has the store; null for a store of which the files are here. */
   public @Nullable ServerAddress server() {
     try {
-      return ServerAddress.parse(named().toString());
+      ServerAddress server = ServerAddress.parse(named().toString());
+      if (server == null && given == null) {
+        LocalPath.ofStore(named());
+      }
+      return server;
     } catch (LibraryException e) {
       throw wrongUsage(String.valueOf(e.getMessage()));
     }
@@ -332,25 +339,46 @@ public final class Intarsia extends Command {
     return keyFile.orNull();
   }
 
-  /** A key that is given for what will not be encrypted is a mistake. */
+  /** Refuses to create an unencrypted store while a key is configured. */
   void refuseKey() throws KeyException {
     if (!keyFile.isAbsent()) {
       throw new KeyException("--key-file goes with init --encrypt");
     }
+    if (keys().isConfigured()) {
+      throw new KeyException(
+          "$INTARSIA_KEY_COMMAND is set: use 'intarsia init --encrypt', or unset it to create an"
+              + " unencrypted store");
+    }
   }
 
-  /** Opens the store. The default one is created first if it is missing and the image opens. */
-  public Library openOrCreate(CheckInRequest first) throws IOException {
+  /**
+   * Opens the store, and creates it first only if it is {@code ~/.intarsia}. For unattended
+   * commands: any other store that is missing may be on a file system that is not mounted.
+   */
+  public Library openOrCreateDefault() throws IOException {
+    return streams.environment().getOrDefault(STORE_VARIABLE, "").isEmpty()
+        ? openOrCreate(null)
+        : open();
+  }
+
+  /**
+   * Opens the store. Unless {@code --store} names it, a missing store is created first.
+   *
+   * @param first an image that must be readable for the store to be created, or null
+   */
+  Library openOrCreate(@Nullable CheckInRequest first) throws IOException {
     if (given != null || server() != null) {
       return open();
     }
     Path directory = storeDirectory();
     if (store.isAbsent() && !Store.exists(directory) && mayCreate(directory)) {
-      if (!keyFile.isAbsent()) {
+      if (keys().isConfigured()) {
         throw new KeyException(
             "there is no store in " + directory + ": intarsia init --encrypt creates one");
       }
-      CheckIn.requireImage(first);
+      if (first != null) {
+        CheckIn.requireImage(first);
+      }
       try {
         return Libraries.create(directory, DEFAULT_CHUNK_SIZE);
       } catch (StoreExistsException e) {

@@ -7,8 +7,10 @@ import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
+import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.repair.RepairResult;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -56,6 +58,11 @@ final class RepairCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    for (Path source : from.get()) {
+      if (!Files.isRegularFile(source)) {
+        LocalPath.require(source, "a source is an image file, or a local or mounted store");
+      }
+    }
     KeyInput fromKeys = KeyInput.ofSource(fromKeyFile.orNull(), program.streams(), program.keys());
     RepairResult result = library.repair(from.get(), fromKeys, program.progress());
     if (program.json()) {

@@ -8,6 +8,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.NamesakeChange;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
+import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.scan.StoredFindings;
@@ -61,7 +62,7 @@ public final class Libraries {
    * @throws io.intarsia.store.error.StoreExistsException when the directory holds something already
    */
   public static Library create(Path store, StoreOptions options) throws IOException {
-    return create(StoreLocation.of(store), options);
+    return create(StoreLocation.of(LocalPath.ofStore(store)), options);
   }
 
   /** The same, in another place than a directory. */
@@ -80,7 +81,7 @@ public final class Libraries {
    */
   public static Encrypted createEncrypted(Path store, StoreOptions options, Secret first)
       throws IOException {
-    return createEncrypted(StoreLocation.of(store), options, first);
+    return createEncrypted(StoreLocation.of(LocalPath.ofStore(store)), options, first);
   }
 
   /** The same, in another place than a directory. */

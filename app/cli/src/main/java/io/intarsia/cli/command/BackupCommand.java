@@ -16,8 +16,6 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
@@ -94,9 +92,7 @@ final class BackupCommand extends LibraryCommand {
       }
     }
     chosen = there.stream().filter(each -> exclude.get().stream().noneMatch(each::is)).toList();
-    return program.openOrCreate(
-        new CheckInRequest(
-            null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null));
+    return program.openOrCreateDefault();
   }
 
   private static String vmOf(String disk) {

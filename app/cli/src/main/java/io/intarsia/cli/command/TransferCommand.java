@@ -16,6 +16,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.library.transfer.PushAll;
 import io.intarsia.library.transfer.PushResult;
@@ -175,8 +176,8 @@ final class TransferCommand extends LibraryCommand {
             Principal.ofProcess());
   }
 
-  private static Path directory(String store) {
-    return Path.of(store).toAbsolutePath().normalize();
+  private static Path directory(String store) throws IOException {
+    return LocalPath.ofStore(Path.of(store)).toAbsolutePath().normalize();
   }
 
   private static void json(JsonOutput json, List<PushResult> results, double seconds) {

@@ -78,6 +78,11 @@ public final class KeyInput implements KeySource {
     return secret(typed);
   }
 
+  /** Whether a key file or a key command is configured. */
+  public boolean isConfigured() {
+    return file != null || command != null;
+  }
+
   /** The first key of a new store: as every key, but typed twice. */
   public Secret newSecret() throws IOException {
     Secret given = given();
