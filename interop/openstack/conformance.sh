@@ -22,7 +22,8 @@ uri_v3 = http://127.0.0.1:$port/v3
 auth_version = v3
 region = RegionOne
 [image]
-disk_formats = qcow2,raw
+# Tempest uploads random bytes under the first format, and servers check uploads against it.
+disk_formats = raw
 [image-feature-enabled]
 import_image = true
 [service_available]
