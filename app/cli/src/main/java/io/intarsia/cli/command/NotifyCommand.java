@@ -121,9 +121,11 @@ final class NotifyCommand extends LibraryCommand {
     Mail old = before == null ? new Mail(to.get(), to.get().getFirst(), smtp.get(), null) : before;
     String server = smtp.orElse(old.server());
     String kept = server.equals(old.server()) ? old.password() : null;
+    List<String> recipients = to.get().isEmpty() ? old.to() : to.get();
+    boolean hadDefaultSender = old.from().equals(old.to().getFirst());
     return Mail.of(
-        to.get().isEmpty() ? old.to() : to.get(),
-        from.orElse(old.from()),
+        recipients,
+        from.orElse(hadDefaultSender ? recipients.getFirst() : old.from()),
         server,
         passwordFile.isAbsent() ? kept : PasswordInput.choose(passwordFile.get()));
   }
