@@ -75,6 +75,9 @@ class NbdClientTest {
         "qemu-nbd --fork --pid-file=$PWD/pid -t -r -f raw -k $PWD/socket $disk",
         NBDKIT + "memory 40M; nbdcopy $disk 'nbd+unix://?socket=socket'",
         NBDKIT + "--no-sr file $disk",
+        NBDKIT + "--mask-handshake=0 file $disk",
+        NBDKIT + "--mask-handshake=2 file $disk",
+        NBDKIT + "--filter=error file $disk error-extents-rate=100%",
         NBDKIT + "--filter=limit --filter=delay file $disk limit=1 rdelay=5ms delay-extents=5ms",
         NBDKIT + "--filter=error file $disk error-pread-rate=10% error-extents-rate=10%",
         NBDKIT
@@ -144,6 +147,48 @@ class NbdClientTest {
       assertThat(remote.readBytes())
           .isEqualTo(CLUSTER * dirty.stream().filter(at -> pattern(at) != 0).count());
       assertThatThrownBy(() -> remote.read(0, 1)).hasMessageContaining("not in the bitmap");
+    }
+  }
+
+  /** QEMU's blkdebug driver fails block status while the bitmap itself is clean. */
+  @Test
+  void aBitmapThatCannotBeQueriedIsAnError() throws IOException {
+    Tool.script(
+        directory,
+        """
+        qemu-img create -q -f qcow2 disk.qcow2 1M
+        qemu-io -c 'write -q -P 7 0 1M' disk.qcow2
+        qemu-img bitmap --add disk.qcow2 since
+        """);
+    serve(
+        "qemu-nbd --fork --pid-file=$PWD/pid -t -r -B since -k $PWD/socket --image-opts"
+            + " driver=blkdebug,inject-error.0.event=none,inject-error.0.iotype=block-status,"
+            + "image.driver=qcow2,image.file.filename=disk.qcow2");
+    NbdAddress address = NbdAddress.parse(uri());
+    assertThatThrownBy(() -> RemoteDisk.openSnapshot(address, "since"))
+        .hasMessageContaining("the NBD server");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"genrsa -traditional 2048", "ecparam -genkey -name secp384r1"})
+  void tlsTakesTraditionalKeysAndTheCaInSslCertFile(String generate) throws InterruptedException {
+    Tool.script(
+        directory,
+        "openssl "
+            + generate
+            + " >key.pem; openssl req -x509 -key key.pem -subj /CN=test -out cert.pem"
+            + " -addext subjectAltName=IP:127.0.0.1");
+    Path certificate = directory.resolve("cert.pem");
+    Path key = directory.resolve("key.pem");
+    try (Served served =
+        new Served(
+            cli.store(), "--listen", "127.0.0.1:0", "--tls-cert", certificate, "--tls-key", key)) {
+      String uri = "nbds://" + served.address() + "/disk";
+      Cli other = Cli.create(directory.resolve("store"));
+      other.refused("set SSL_CERT_FILE", "checkin", uri, "disk");
+      List<String> environment = List.of("env", "SSL_CERT_FILE=" + certificate);
+      Cli.Outcome outcome = Cli.end(other.start(environment, "checkin", uri, "disk"));
+      assertThat(outcome.status()).as(outcome.err()).isZero();
     }
   }
 

@@ -78,7 +78,7 @@ final class ClientConnection implements Closeable {
         Socket encrypted = TlsIdentity.connect(channel.socket(), address);
         in = input(encrypted.getInputStream());
         out = output(encrypted.getOutputStream());
-        handshake = new ClientHandshake(in, out);
+        handshake = handshake.continueOn(in, out);
       }
       ClientConnection opened =
           new ClientConnection(watch, in, out, handshake.choose(address.export(), bitmap));

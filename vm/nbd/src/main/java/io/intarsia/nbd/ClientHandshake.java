@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -23,8 +24,12 @@ final class ClientHandshake {
   /** Of a message that is no data of the disk. */
   static final int MAX_MESSAGE = 1 << 16;
 
+  /** Zeros that end the reply to NBD_OPT_EXPORT_NAME. */
+  private static final int RESERVED_BYTES = 124;
+
   private final DataInputStream in;
   private final DataOutputStream out;
+  private int flags;
   private long size;
   private int smallest = 1;
   private int largest = Protocol.MAX_DATA;
@@ -32,6 +37,13 @@ final class ClientHandshake {
   ClientHandshake(DataInputStream in, DataOutputStream out) {
     this.in = in;
     this.out = out;
+  }
+
+  /** Continues this negotiation on the streams of a TLS connection. */
+  ClientHandshake continueOn(DataInputStream secureIn, DataOutputStream secureOut) {
+    ClientHandshake next = new ClientHandshake(secureIn, secureOut);
+    next.flags = flags;
+    return next;
   }
 
   /**
@@ -61,13 +73,17 @@ final class ClientHandshake {
       throw new LibraryException("what answers there is no NBD server, or one from before 2011");
     }
     int known = Protocol.FLAG_FIXED_NEWSTYLE | Protocol.FLAG_NO_ZEROES;
-    out.writeInt(in.readUnsignedShort() & known);
+    flags = in.readUnsignedShort() & known;
+    out.writeInt(flags);
   }
 
   /** Asks for TLS, which begins after that. */
   void startTls() throws IOException {
+    if ((flags & Protocol.FLAG_FIXED_NEWSTYLE) == 0) {
+      throw new LibraryException("the NBD server does not support TLS; use nbd://");
+    }
     option(Protocol.OPT_STARTTLS, _ -> {});
-    require(Protocol.OPT_STARTTLS, "TLS");
+    require(reply(Protocol.OPT_STARTTLS), "TLS");
   }
 
   /**
@@ -76,23 +92,14 @@ final class ClientHandshake {
    * @param bitmap name of a dirty bitmap of QEMU that the export must have, or null
    */
   Agreed choose(String export, @Nullable String bitmap) throws IOException {
-    option(Protocol.OPT_STRUCTURED_REPLY, _ -> {});
-    boolean structured = reply(Protocol.OPT_STRUCTURED_REPLY).type == Protocol.REP_ACK;
+    boolean isFixed = (flags & Protocol.FLAG_FIXED_NEWSTYLE) != 0;
+    boolean structured = isFixed && negotiateStructuredReplies();
     List<String> wanted =
         bitmap == null ? List.of(ALLOCATION) : List.of(ALLOCATION, BITMAP + bitmap);
     Map<String, Integer> contexts = structured ? contexts(export, wanted) : Map.of();
-    option(
-        Protocol.OPT_GO,
-        data -> {
-          write(data, export);
-          data.writeShort(1);
-          data.writeShort(Protocol.INFO_BLOCK_SIZE);
-        });
     String what = "'" + export + "'";
-    for (Reply each = require(Protocol.OPT_GO, what);
-        each.type == Protocol.REP_INFO;
-        each = require(Protocol.OPT_GO, what)) {
-      learn(each.data);
+    if (!isFixed || !go(export, what)) {
+      exportName(export, what);
     }
     Integer dirty = bitmap == null ? null : contexts.get(BITMAP + bitmap);
     if (bitmap != null && dirty == null) {
@@ -102,6 +109,43 @@ final class ClientHandshake {
       throw new LibraryException("the NBD server states sizes that the protocol does not allow");
     }
     return new Agreed(size, smallest, largest, structured, contexts.get(ALLOCATION), dirty);
+  }
+
+  private boolean negotiateStructuredReplies() throws IOException {
+    option(Protocol.OPT_STRUCTURED_REPLY, _ -> {});
+    return reply(Protocol.OPT_STRUCTURED_REPLY).type == Protocol.REP_ACK;
+  }
+
+  /** Selects the export with NBD_OPT_GO; false if the server does not support that option. */
+  private boolean go(String export, String what) throws IOException {
+    option(
+        Protocol.OPT_GO,
+        data -> {
+          write(data, export);
+          data.writeShort(1);
+          data.writeShort(Protocol.INFO_BLOCK_SIZE);
+        });
+    Reply each = reply(Protocol.OPT_GO);
+    if (each.type == Protocol.REP_ERR_UNSUP) {
+      return false;
+    }
+    for (; require(each, what).type == Protocol.REP_INFO; each = reply(Protocol.OPT_GO)) {
+      learn(each.data);
+    }
+    return true;
+  }
+
+  /** Selects the export with the only option that every newstyle server supports. */
+  private void exportName(String export, String what) throws IOException {
+    option(Protocol.OPT_EXPORT_NAME, data -> data.write(export.getBytes(StandardCharsets.UTF_8)));
+    try {
+      size = in.readLong();
+    } catch (EOFException e) {
+      throw new LibraryException(
+          "the NBD server refuses " + what + ": it closed the connection; check the export name",
+          e);
+    }
+    in.skipNBytes(Short.BYTES + ((flags & Protocol.FLAG_NO_ZEROES) == 0 ? RESERVED_BYTES : 0));
   }
 
   /** The server's numbers of those contexts that it has. */
@@ -183,8 +227,7 @@ final class ClientHandshake {
     return data;
   }
 
-  private Reply require(int option, String what) throws IOException {
-    Reply reply = reply(option);
+  private static Reply require(Reply reply, String what) throws LibraryException {
     if (reply.type < 0) {
       String reason =
           reply.type == Protocol.REP_ERR_TLS_REQD

@@ -6,7 +6,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** The way to an export, on which requests that fail are sent again. Thread-safe. */
@@ -54,6 +56,16 @@ final class LastingConnection implements Closeable {
       this.connection = ClientConnection.open(address, bitmap, patience.silence);
     } catch (LibraryException e) {
       throw e;
+    } catch (SSLException e) {
+      throw new LibraryException(
+          "TLS handshake with "
+              + address.server()
+              + " failed: "
+              + reason(e)
+              + (e.getCause() instanceof CertificateException
+                  ? "; for a private CA, set SSL_CERT_FILE or add ?tls-certificates=DIR"
+                  : ""),
+          e);
     } catch (IOException e) {
       throw new LibraryException(
           "no NBD server can be reached at " + address.server() + ": " + reason(e), e);
@@ -64,6 +76,11 @@ final class LastingConnection implements Closeable {
   /** What the server said at first. */
   Agreed agreed() {
     return agreed;
+  }
+
+  /** Whether the connection is lost for good. */
+  boolean isGone() {
+    return gone != null;
   }
 
   /** Asks until there is an answer, or patience ends. */

@@ -37,7 +37,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
     CoarseRanges dirty = new CoarseRanges(MAX_RANGES);
     for (long pos = 0; pos < size; ) {
       long from = pos;
-      Step step = server.answer(connection -> Step.at(connection, from));
+      Step step = step(server, from);
       pos = Math.min(size, Math.min(step.holes.getLast().end(), step.dirty.getLast().end()));
       if (pos <= from) {
         throw new LibraryException("the NBD server tells nothing of the disk at byte " + from);
@@ -46,6 +46,19 @@ record RemoteMap(RangeList data, RangeList dirty) {
       add(step.dirty, from, pos, DIRTY, DIRTY, dirty);
     }
     return new RemoteMap(data.list(), dirty.list());
+  }
+
+  /** Holes only save reading, so a range whose query fails counts as data. A bitmap is required. */
+  private static Step step(LastingConnection server, long offset) throws IOException {
+    try {
+      return server.answer(connection -> Step.at(connection, offset));
+    } catch (LibraryException e) {
+      if (server.isGone() || server.agreed().dirty() != null) {
+        throw e;
+      }
+      List<Extent> unknown = List.of(new Extent(offset, offset + STEP_BYTES, DIRTY));
+      return new Step(unknown, unknown);
+    }
   }
 
   /** Adds what lies in {@code [from, to)} and has this value of a flag. */

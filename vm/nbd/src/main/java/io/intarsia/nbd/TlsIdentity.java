@@ -1,15 +1,14 @@
 package io.intarsia.nbd;
 
+import io.intarsia.bytes.TrustedCertificates;
 import io.intarsia.bytes.WrittenText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -17,8 +16,6 @@ import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
@@ -32,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The certificate that a server shows, and whose clients it takes. */
 public final class TlsIdentity {
-  private static final String BEGIN = "-----BEGIN PRIVATE KEY-----";
-  private static final String END = "-----END PRIVATE KEY-----";
 
   private final SSLContext context;
   private final boolean asksClients;
@@ -68,7 +63,7 @@ public final class TlsIdentity {
     try {
       char[] noPassword = new char[0];
       Certificate[] chain = certificates(certificates).toArray(new Certificate[0]);
-      PrivateKey own = privateKey(key, chain[0]);
+      PrivateKey own = PemKey.read(key, chain[0].getPublicKey());
       if (!isPair(own, chain[0].getPublicKey())) {
         throw new IOException(key + " is not the key of the certificate in " + certificates);
       }
@@ -130,24 +125,6 @@ public final class TlsIdentity {
     return all;
   }
 
-  private static PrivateKey privateKey(Path file, Certificate certificate)
-      throws IOException, GeneralSecurityException {
-    String pem =
-        new String(WrittenText.plain(Files.readAllBytes(file)), StandardCharsets.ISO_8859_1);
-    int begin = pem.indexOf(BEGIN);
-    int end = pem.indexOf(END);
-    if (begin < 0 || end < begin) {
-      throw new IOException(
-          file
-              + " holds no plain PKCS #8 key; 'openssl pkcs8 -topk8 -nodes -in "
-              + file
-              + "' makes one");
-    }
-    byte[] bytes = Base64.getMimeDecoder().decode(pem.substring(begin + BEGIN.length(), end));
-    return KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
-        .generatePrivate(new PKCS8EncodedKeySpec(bytes));
-  }
-
   /**
    * Encrypts the connection to a server, which must show a certificate for its host.
    *
@@ -164,7 +141,9 @@ public final class TlsIdentity {
           hasOwn && own != null
               ? new KeyManager[] {keys(own, own.resolveSibling("client-key.pem"))}
               : null,
-          authority == null ? null : trust(authority).getTrustManagers(),
+          authority == null
+              ? TrustedCertificates.withJavaDefaults()
+              : trust(authority).getTrustManagers(),
           null);
       SSLSocket socket =
           (SSLSocket)

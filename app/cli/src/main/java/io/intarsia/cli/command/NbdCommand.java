@@ -60,7 +60,7 @@ final class NbdCommand extends LibraryCommand {
           Path.class,
           "Require TLS, and show this certificate (PEM, with those that vouch for it behind it).");
   private final Word<Path> key =
-      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM, PKCS #8).");
+      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM).");
   private final Word<Path> authority =
       option(
           "--tls-ca",

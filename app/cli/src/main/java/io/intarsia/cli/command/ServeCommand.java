@@ -59,7 +59,7 @@ final class ServeCommand extends LibraryCommand {
           Path.class,
           "Use TLS, and show this certificate (PEM, with those that vouch for it behind it).");
   private final Word<Path> key =
-      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM, PKCS #8).");
+      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM).");
   private final Word<Boolean> insecure =
       flag("--insecure", "Let other machines connect without TLS, as behind a proxy that has it.");
   private final Word<List<String>> administrators =

@@ -1,22 +1,14 @@
 package io.intarsia.remote.client;
 
-import io.intarsia.bytes.WrittenText;
+import io.intarsia.bytes.TrustedCertificates;
 import io.intarsia.library.error.LibraryException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
-import java.security.cert.CertificateFactory;
-import java.util.Collection;
-import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,53 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param context makes connections that ask for them
  */
 record Trust(SSLContext context) {
-  /** Where Debian and its kin, Fedora and its kin, openSUSE and Alpine have them. */
-  private static final List<Path> OF_SYSTEMS =
-      List.of(
-          Path.of("/etc/ssl/certs/ca-certificates.crt"),
-          Path.of("/etc/pki/tls/certs/ca-bundle.crt"),
-          Path.of("/etc/ssl/ca-bundle.pem"),
-          Path.of("/etc/ssl/cert.pem"));
 
-  static Trust of(@Nullable Path authorities) throws IOException {
-    Path file =
-        authorities != null
-            ? authorities
-            : OF_SYSTEMS.stream().filter(Files::isReadable).findFirst().orElse(null);
+  static Trust of(@Nullable Path authorities) throws LibraryException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      TrustManagerFactory managers =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      managers.init(file == null ? null : read(file));
-      context.init(null, managers.getTrustManagers(), null);
+      context.init(null, TrustedCertificates.of(authorities), null);
       return new Trust(context);
-    } catch (GeneralSecurityException e) {
-      throw new LibraryException(
-          file + " holds no certificates (PEM) that can be used: " + e.getMessage(), e);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new LibraryException(String.valueOf(e.getMessage()), e);
     }
-  }
-
-  private static KeyStore read(Path file) throws IOException, GeneralSecurityException {
-    if (!Files.isReadable(file)) {
-      throw new LibraryException(
-          "the certificates of "
-              + file
-              + ", which SSL_CERT_FILE names, cannot be read: "
-              + (Files.exists(file) ? "permission denied" : "there is no such file"));
-    }
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    Collection<? extends Certificate> all =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(
-                new ByteArrayInputStream(WrittenText.plain(Files.readAllBytes(file))));
-    if (all.isEmpty()) {
-      throw new CertificateException("it is empty");
-    }
-    for (Certificate each : all) {
-      trusted.setCertificateEntry("authority" + trusted.size(), each);
-    }
-    return trusted;
   }
 
   /**

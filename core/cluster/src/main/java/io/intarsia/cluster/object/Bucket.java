@@ -1,10 +1,12 @@
 package io.intarsia.cluster.object;
 
+import io.intarsia.bytes.TrustedCertificates;
 import io.intarsia.cluster.outage.Outages;
 import io.intarsia.store.error.ClusterException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -126,6 +129,7 @@ public final class Bucket implements AutoCloseable {
       AwsCredentials keys,
       Duration patience) {
     ProfileFile none = ProfileFile.aggregator().build();
+    boolean isPlain = endpoint != null && "http".equals(endpoint.getScheme());
     return S3Client.builder()
         .endpointOverride(endpoint)
         .region(Region.of(region))
@@ -140,9 +144,18 @@ public final class Bucket implements AutoCloseable {
         .httpClient(
             UrlConnectionHttpClient.builder()
                 .connectionTimeout(Duration.ofSeconds(5))
+                .tlsTrustManagersProvider(isPlain ? null : Bucket::trustManagers)
                 .socketTimeout(patience.dividedBy(ATTEMPTS))
                 .build())
         .build();
+  }
+
+  private static TrustManager[] trustManagers() {
+    try {
+      return TrustedCertificates.withJavaDefaults();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
   }
 
   private synchronized S3Client client() {
@@ -306,7 +319,11 @@ public final class Bucket implements AutoCloseable {
    * @param work how long it may take with a bucket that answers
    */
   private <T> T call(String what, Duration work, Call<T> call) throws IOException {
-    client(); // loading it is no outage
+    try {
+      client(); // loading it is no outage
+    } catch (UncheckedIOException e) {
+      throw new ClusterException(String.valueOf(e.getMessage()), e);
+    }
     try (Outages.Waiting waiting = outages.begin("the bucket", work)) {
       while (true) {
         try {
