@@ -5,6 +5,7 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.UnwritableException;
 import io.intarsia.pictures.Owner;
@@ -106,6 +107,7 @@ final class PictureSteps {
       try (OutputStream out = new BufferedOutputStream(create(temporary, target))) {
         sink.write(out);
       }
+      OutputGuard.requireUnused(target);
       Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(temporary);

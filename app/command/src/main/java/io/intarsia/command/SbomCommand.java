@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
@@ -16,9 +17,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** {@code intarsia sbom}. */
 final class SbomCommand extends LibraryCommand {
+  /** The shell has these open too, if they are redirected to a file. */
+  private static final Pattern STANDARD_STREAMS = Pattern.compile("/dev/(stdout|stderr|fd/\\d+)");
+
   private final Word<ImageReference> image = imageParameter();
 
   /** The standards. */
@@ -65,6 +70,9 @@ final class SbomCommand extends LibraryCommand {
       document.writeTo(out);
       out.flush();
     } else {
+      if (!STANDARD_STREAMS.matcher(output.get().toString()).matches()) {
+        OutputGuard.requireUnused(output.get());
+      }
       Files.write(output.get(), document.toByteArray());
     }
     return ExitStatus.DONE;

@@ -18,14 +18,32 @@ final class DeviceUse {
 
   /** Whether something may write to a device: all but mounts that are read only. */
   static boolean isHeld(Path device) throws IOException {
+    return isClaimed(device) && !isMountedReadOnly(device) && !isHeldByReadOnlyPartitions(device);
+  }
+
+  /** Whether the device, or one that overlaps it, is mounted or opened exclusively. */
+  static boolean isClaimed(Path device) {
     int exclusive = Linux.open(device, Linux.O_EXCL | Linux.O_NONBLOCK);
     if (exclusive >= 0) {
       Linux.close(exclusive);
-      return false;
     }
-    return exclusive == -Linux.EBUSY
-        && !isMountedReadOnly(device)
-        && !isHeldByReadOnlyPartitions(device);
+    return exclusive == -Linux.EBUSY;
+  }
+
+  /** The partitions of a disk, or the disk of a partition. */
+  static List<Path> overlapping(Path device) throws IOException {
+    Path disk = wholeDisk(device);
+    return disk.startsWith(SYSTEM) ? partitions(device) : List.of(node(disk));
+  }
+
+  /** The sysfs directory of the device or, for a partition, of its disk. */
+  static Path wholeDisk(Path device) throws IOException {
+    Path entry = SYSTEM.resolve(DeviceNumber.of(device));
+    return Files.exists(entry.resolve("partition")) ? entry.resolve("..").toRealPath() : entry;
+  }
+
+  private static Path node(Path entry) {
+    return DEVICES.resolve(entry.getFileName().toString().replace('!', '/'));
   }
 
   /** Whether the device is mounted, and every mount of it is read only. */
@@ -77,7 +95,7 @@ final class DeviceUse {
       try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
         for (Path entry : entries) {
           if (Files.exists(entry.resolve("partition"))) {
-            partitions.add(DEVICES.resolve(entry.getFileName().toString().replace('!', '/')));
+            partitions.add(node(entry));
           }
         }
       }

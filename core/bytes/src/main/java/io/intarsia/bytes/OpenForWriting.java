@@ -22,8 +22,8 @@ public final class OpenForWriting {
   private static final int F_OFD_GETLK = 36;
   private static final int F_OFD_SETLK = 37;
   private static final int F_SETLEASE = 1024;
-  private static final short F_RDLCK = 0;
-  private static final short F_WRLCK = 1;
+  static final short F_RDLCK = 0;
+  static final short F_WRLCK = 1;
   private static final short F_UNLCK = 2;
 
   /** Is ignored by default, unlike SIGIO, which would end the process. */
@@ -57,16 +57,16 @@ public final class OpenForWriting {
       if (hasQemuWriter(descriptor)) {
         return true;
       }
-      return device ? DeviceUse.isHeld(path) : leaseIsRefused(descriptor);
+      return device ? DeviceUse.isHeld(path) : leaseIsRefused(descriptor, F_RDLCK);
     } finally {
       Linux.close(descriptor);
     }
   }
 
   /** A lease that could be had is given back at once. */
-  private static boolean leaseIsRefused(int descriptor) {
+  static boolean leaseIsRefused(int descriptor, short type) {
     Linux.fcntl(descriptor, F_SETSIG, SIGURG);
-    int result = Linux.fcntl(descriptor, F_SETLEASE, F_RDLCK);
+    int result = Linux.fcntl(descriptor, F_SETLEASE, type);
     if (result == 0) {
       Linux.fcntl(descriptor, F_SETLEASE, F_UNLCK);
     }
@@ -74,9 +74,14 @@ public final class OpenForWriting {
         && HostFileSystem.hasMeaningfulLeases(Linux.fileSystemType(descriptor));
   }
 
+  /** QEMU also locks the images that it only reads, such as backing files. */
+  static boolean hasQemuLock(int descriptor) {
+    return isLocked(descriptor, QEMU_FIRST_BYTE, QEMU_BYTES);
+  }
+
   private static boolean hasQemuWriter(int descriptor) {
     for (int lockByte : QEMU_WRITER_BYTES) {
-      if (isLocked(descriptor, lockByte)) {
+      if (isLocked(descriptor, lockByte, 1)) {
         return true;
       }
     }
@@ -84,9 +89,9 @@ public final class OpenForWriting {
   }
 
   /** {@code struct flock}: type, whence, start (offset 8), length (16), process (24). */
-  private static boolean isLocked(int descriptor, long offset) {
+  private static boolean isLocked(int descriptor, long offset, long length) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment lock = lock(arena, offset, 1);
+      MemorySegment lock = lock(arena, offset, length);
       int result = Linux.fcntl(descriptor, F_OFD_GETLK, lock.address());
       return result == 0 && lock.get(ValueLayout.JAVA_SHORT, 0) != F_UNLCK;
     }

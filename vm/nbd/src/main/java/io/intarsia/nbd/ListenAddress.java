@@ -14,7 +14,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,6 +22,8 @@ import java.nio.file.attribute.UserPrincipalNotFoundException;
 /** Where a server listens: {@code unix:PATH} or {@code HOST:PORT}. */
 public record ListenAddress(SocketAddress address) {
   private static final String UNIX = "unix:";
+  private static final int S_IFMT = 0170000;
+  private static final int S_IFSOCK = 0140000;
   private static final int BACKLOG = 1024;
 
   /**
@@ -105,7 +106,8 @@ public record ListenAddress(SocketAddress address) {
   }
 
   private void removeLeftOver(UnixDomainSocketAddress unix) throws IOException {
-    if (!Files.readAttributes(unix.getPath(), BasicFileAttributes.class).isOther()) {
+    int mode = (Integer) Files.getAttribute(unix.getPath(), "unix:mode");
+    if ((mode & S_IFMT) != S_IFSOCK) {
       throw new IOException("cannot listen on " + this + ": the file exists and is no socket");
     }
     try (SocketChannel _ = SocketChannel.open(unix)) {

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.library.checkout.OutputGuard;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -39,6 +40,7 @@ public final class WholeFile implements AutoCloseable {
   public void finish() throws IOException {
     channel.force(false);
     channel.close();
+    OutputGuard.requireUnused(file);
     Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -3,7 +3,6 @@ package io.intarsia.library.checkout;
 import io.intarsia.bytes.DeviceHold;
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.FullWrites;
-import io.intarsia.bytes.OpenForWriting;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -55,13 +54,10 @@ public final class BlockDeviceSink implements DiskSink {
       throw new LibraryException(
           "'" + device + "' is read only; make it writable ('blockdev --setrw') or name another");
     }
-    DeviceHold hold = OpenForWriting.isOpenForWriting(device) ? null : DeviceHold.of(device);
+    OutputGuard.requireUnused(device);
+    DeviceHold hold = DeviceHold.of(device);
     if (hold == null) {
-      throw new LibraryException(
-          "'"
-              + device
-              + "' is mounted or in use by another program; unmount it or stop what uses it, and"
-              + " try again");
+      throw OutputGuard.inUse(device, "opened exclusively");
     }
     return hold;
   }

@@ -80,6 +80,7 @@ final class DiskFiles {
     List<Path> files = new ArrayList<>();
     for (int i = 0; i < disks; i++) {
       files.add(file.resolveSibling(file.getFileName() + "." + i));
+      OutputGuard.requireUnused(files.getLast()); // before the first file is replaced
     }
     return files;
   }

@@ -50,6 +50,7 @@ public final class NewFile implements AutoCloseable {
   }
 
   static NewFile create(Target target) throws IOException {
+    OutputGuard.requireUnused(target.path());
     Path absolute = target.path().toAbsolutePath();
     Path name = absolute.getFileName();
     Path temporary =
@@ -98,6 +99,7 @@ public final class NewFile implements AutoCloseable {
       channel.force(true);
     }
     channel.close();
+    OutputGuard.requireUnused(target);
     Files.move(
         temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     kept = true;

@@ -2,11 +2,11 @@ package io.intarsia.library.deploy;
 
 import io.intarsia.bytes.DeviceHold;
 import io.intarsia.bytes.FileSource;
-import io.intarsia.bytes.OpenForWriting;
 import io.intarsia.bytes.SparseFile;
 import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.library.checkout.BlockDeviceSink;
 import io.intarsia.library.checkout.NewFile;
+import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.UnwritableException;
@@ -139,12 +139,10 @@ public final class Deploy {
         return update(near, null);
       }
     }
-    if (OpenForWriting.isOpenForWriting(file)) {
-      throw inUse();
-    }
+    OutputGuard.requireUnused(file);
     try (SparseFile held = SparseFile.open(file)) {
       if (!held.lock()) {
-        throw inUse();
+        throw OutputGuard.inUse(file, "locked");
       }
       if (!Files.exists(DeployedNote.beside(file))) {
         requireRaw();
@@ -177,14 +175,6 @@ public final class Deploy {
                 + " image, and 'deploy' writes raw disks: name another file, or remove this one");
       }
     }
-  }
-
-  private LibraryException inUse() {
-    return new LibraryException(
-        "'"
-            + file
-            + "' is in use by another program; stop what uses it, such as a running VM, and try"
-            + " again");
   }
 
   /**

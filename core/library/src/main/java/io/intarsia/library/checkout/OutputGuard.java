@@ -1,0 +1,64 @@
+package io.intarsia.library.checkout;
+
+import io.intarsia.bytes.DiskUse;
+import io.intarsia.bytes.FileSource;
+import io.intarsia.formats.image.ContainerSignatures;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/** Keeps commands from replacing or overwriting a disk that is in use. */
+public final class OutputGuard {
+  /** udev opens a device briefly after each write, and loop devices detach asynchronously. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final int SECTOR_BYTES = 512;
+
+  private OutputGuard() {}
+
+  /**
+   * Checks a path that is about to be written.
+   *
+   * @throws LibraryException if it is in use
+   */
+  public static void requireUnused(Path path) throws IOException {
+    boolean readersCount = mayBeDisk(path);
+    long end = System.nanoTime() + GRACE.toNanos();
+    for (String use; (use = DiskUse.of(path, readersCount)) != null; ) {
+      if (System.nanoTime() - end > 0) {
+        throw inUse(path, use);
+      }
+      LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+
+  /** The error for a disk that is in use, where {@code use} says how. */
+  public static LibraryException inUse(Path path, String use) {
+    return new LibraryException(
+        "'"
+            + path
+            + "' is "
+            + (Files.isRegularFile(path) ? "" : "mounted or ")
+            + "in use by another program ("
+            + use
+            + "); stop what uses it, such as a running VM, and try again");
+  }
+
+  /** A backing file is only read, so its readers matter. Those of a report or a table do not. */
+  private static boolean mayBeDisk(Path path) {
+    if (!Files.isRegularFile(path)) {
+      return false;
+    }
+    try (FileSource file = FileSource.open(path)) {
+      return file.size() > 0
+          && (file.size() % SECTOR_BYTES == 0
+              || !ContainerSignatures.recognise(file).equals("raw"));
+    } catch (IOException e) {
+      return true;
+    }
+  }
+}
