@@ -14,7 +14,7 @@ import javax.imageio.ImageWriteParam;
 import javax.imageio.ImageWriter;
 
 /**
- * Prints the figures of docs/guides/pictures.md: {@code PictureFigures PHOTOGRAPH...}. The
+ * Prints the figures of benchmarks/results/pictures.md: {@code PictureFigures PHOTOGRAPH...}. The
  * photographs are halved first, so that little is left of their own compression. Times are
  * processor time of one thread, the least of three runs.
  */
