@@ -106,10 +106,10 @@ class FullOverlayTest {
           Tool.run("xfs_io", "-x", "-c", "shutdown", point);
           assertThatThrownBy(disk::flush).isInstanceOf(SyncFailedException.class);
           for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(disk::flush).hasMessageContaining("opened anew");
-            assertThatThrownBy(() -> disk.read(5, 1)).hasMessageContaining("opened anew");
+            assertThatThrownBy(disk::flush).hasMessageContaining("must be reopened");
+            assertThatThrownBy(() -> disk.read(5, 1)).hasMessageContaining("must be reopened");
             assertThatThrownBy(() -> disk.write(5, new byte[1], 0, 1))
-                .hasMessageContaining("opened anew");
+                .hasMessageContaining("must be reopened");
           }
         });
   }

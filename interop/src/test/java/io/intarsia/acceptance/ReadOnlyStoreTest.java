@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A store on a file system that is mounted read-only. */
 class ReadOnlyStoreTest {
-  private static final String REASON = "can only be read here";
+  private static final String REASON = "is read-only: its directory";
 
   @TempDir Path directory = Path.of("");
 

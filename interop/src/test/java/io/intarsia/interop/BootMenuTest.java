@@ -96,7 +96,7 @@ class BootMenuTest {
     cli.good("checkin", directory.resolve("whole.raw"), "broken");
     inside("broken", "rm /boot/initrd.img-1"); // there is no menu yet
     inside("broken", ": > /boot/initrd.img-1; " + MENU);
-    cli.refused("names /boot/initrd.img-1", "edit", "broken", "--", "rm", "boot/initrd.img-1");
+    cli.refused("refers to /boot/initrd.img-1", "edit", "broken", "--", "rm", "boot/initrd.img-1");
     cli.refused(
         "no entry with a kernel",
         "edit",
@@ -109,7 +109,7 @@ class BootMenuTest {
     String entry =
         "echo \"menuentry 'Linux' { linux /boot/vmlinuz-1; initrd /boot/initrd.img-1 }\"";
     inside("broken", entry + " > /boot/grub/grub.cfg");
-    cli.refused("names /boot/vmlinuz-1", "edit", "broken", "--", "rm", "boot/vmlinuz-1");
+    cli.refused("refers to /boot/vmlinuz-1", "edit", "broken", "--", "rm", "boot/vmlinuz-1");
     cli.good("edit", "broken", "--", "rm", "-r", "boot/grub", "boot/vmlinuz-1");
   }
 }

@@ -43,7 +43,7 @@ class CompressedImageTest {
     cli.good("checkout", "disk-" + format, out);
     assertThat(Files.mismatch(raw, out)).isEqualTo(-1);
     Images.resize(packed, Files.size(packed) - 5);
-    cli.refused("damaged or cut off", "checkin", packed, "cut");
+    cli.refused("damaged or truncated", "checkin", packed, "cut");
     cli.good("checkin", packed, "as-bytes", "--format", "raw");
     assertNothingIsLeft();
   }
@@ -60,7 +60,7 @@ class CompressedImageTest {
 
   @Test
   void aFormatThatIsInsistedOn() {
-    cli.refused("damaged or cut off", "checkin", raw, "wrong", "--format", "xz");
+    cli.refused("damaged or truncated", "checkin", raw, "wrong", "--format", "xz");
   }
 
   /** The disk was decompressed beside the store. */

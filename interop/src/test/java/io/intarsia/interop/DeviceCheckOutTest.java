@@ -37,7 +37,7 @@ class DeviceCheckOutTest {
           }
         });
     Tool.run("e2fsck", "-fn", target);
-    attached("-r", device -> cli.refused("read only", "checkout", "image", device));
+    attached("-r", device -> cli.refused("is read-only", "checkout", "image", device));
     attached(
         "",
         device -> {

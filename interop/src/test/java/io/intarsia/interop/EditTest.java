@@ -141,12 +141,12 @@ class EditTest {
   void anEditSaysThatItBeginsFromAnOlderVersion() {
     image("pinned");
     assertThat(cli.run("edit", "pinned", "--keep-default", "--", "touch", "etc/a").err())
-        .contains("'pinned' still means pinned@1, and not pinned@2")
-        .doesNotContain("begins from");
+        .contains("'pinned' still refers to pinned@1, not to pinned@2")
+        .doesNotContain("starting from");
     assertThat(cli.run("edit", "pinned", "--", "touch", "etc/b").err())
         .contains(
-            "this begins from pinned@1, the default version, and not from the newest one, pinned@2",
-            "'pinned' still means pinned@1, and not pinned@3");
+            "starting from pinned@1, the default version, instead of the newest version, pinned@2",
+            "'pinned' still refers to pinned@1, not to pinned@3");
   }
 
   /** An image with a shell, which the host's package manager made. */
@@ -197,7 +197,15 @@ class EditTest {
         """
             .replace("TREE", tree.toString()));
     cli.good("checkin", Images.ext(directory.resolve("arm64.raw"), "", tree, "8M"), "arm64");
-    cli.refused("are for arm64", "edit", "arm64", "--chroot", "--", "/bin/sh", "-c", "true");
+    cli.refused(
+        "cannot run the image's arm64 programs",
+        "edit",
+        "arm64",
+        "--chroot",
+        "--",
+        "/bin/sh",
+        "-c",
+        "true");
   }
 
   @Test
@@ -364,7 +372,7 @@ class EditTest {
     String sha256 = Tool.run("sha256sum", other.resolve("list")).text().substring(0, 64);
     cli.good("clone", "put", "put-live");
     cli.good("put", "put-live:/etc/os-release", sha256);
-    cli.refused("no file of a version", "put", "put-live:/etc/x", "0".repeat(64));
+    cli.refused("no file in any version", "put", "put-live:/etc/x", "0".repeat(64));
     cli.good("commit", "put-live");
     cli.good("discard", "put-live");
     assertThat(cli.good("cat", "put:/etc/os-release")).isEqualTo(list);

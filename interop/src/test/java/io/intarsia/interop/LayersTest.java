@@ -100,7 +100,7 @@ class LayersTest {
   void aFileWithSomethingElseStays() throws IOException {
     Path file = Files.createDirectories(chain).resolve("base@1.qcow2");
     Files.writeString(file, "mine");
-    cli.refused("not known to be base@1", "checkout", "web", chain, "--layers");
+    cli.refused("cannot be identified as base@1", "checkout", "web", chain, "--layers");
     assertThat(file).hasContent("mine");
     cli.misused("--layers writes qcow2", "checkout", "web", chain, "--layers", "--disk", "0");
   }
@@ -116,7 +116,7 @@ class LayersTest {
     overlay(lower, "gone.raw", "raw");
     refused("Not found: gone.raw", upper);
     overlay(lower, "upper.qcow2", "qcow2");
-    refused("circle", upper);
+    refused("has a loop", upper);
     assertThat(cli.json("list").size()).isEqualTo(3);
   }
 

@@ -78,7 +78,7 @@ class MultiDiskTest {
     assertThat(Files.mismatch(second, out)).isEqualTo(-1);
     cli.refused("has no disk d2", "checkout", "app", out, "--disk", "2");
     cli.refused("choose one with --disk", "checkout", "app", "-");
-    cli.refused("only images of one disk", "edit", "app", "--", "true");
+    cli.refused("only images with a single disk", "edit", "app", "--", "true");
 
     List<String> digests = new ArrayList<>();
     for (int disk = 0; disk < 2; disk++) {

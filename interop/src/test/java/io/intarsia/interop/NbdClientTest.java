@@ -132,7 +132,7 @@ class NbdClientTest {
     serve("qemu-nbd --fork --pid-file=$PWD/pid -t -r -B since -k $PWD/socket disk.qcow2");
     NbdAddress address = NbdAddress.parse(uri());
     assertThatThrownBy(() -> RemoteDisk.openSnapshot(address, "other"))
-        .hasMessageContaining("no bitmap 'other'");
+        .hasMessageContaining("no dirty bitmap 'other'");
     try (RemoteDisk remote = RemoteDisk.openSnapshot(address, "since")) {
       ChangedRanges changes = remote.changes();
       List<Long> found = new ArrayList<>();

@@ -89,7 +89,7 @@ class Qcow2OptionsTest {
 
   @Test
   void standsOnlyWhereThereIsADiskBelow() {
-    String refusal = "leave out --backing";
+    String refusal = "omit --backing";
     cli.refused(refusal, "checkin", raw, "in", "--backing", "disk@1");
     Path whole = directory.resolve("whole.qcow2");
     Tool.run("qemu-img", "create", "-q", "-f", "qcow2", whole, "1M");

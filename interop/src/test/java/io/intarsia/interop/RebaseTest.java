@@ -264,7 +264,8 @@ class RebaseTest {
     JsonNode results = rebase(1, "--derived-from", "root-1");
     assertThat(results.valueStream().map(each -> each.get("rebased").asString()))
         .containsExactly("broken@1", "many-a@1", "many-b@1");
-    assertThat(results.get(0).get("problem").asString()).contains("do not fit together");
+    assertThat(results.get(0).get("problem").asString())
+        .contains("conflict with those of its parent image");
     assertThat(results.get(2).get("onto").asString()).isEqualTo("many-a@2");
     assertThat(text("many-b:/usr/bin/tool")).isEqualTo("tool 2.0");
     assertThat(outdated()).contains("broken").doesNotContain("many-a", "many-b");
@@ -286,8 +287,8 @@ class RebaseTest {
   void whatCannotBeRebasedIsRefused() {
     checkIn("system", "alone");
     checkIn("system", "ahead", "--derived-from", "base@2");
-    cli.refused("made from base@2, which is newer", "rebase", "ahead", "--onto", "base@1");
-    cli.refused("was not made from a version of base", "rebase", "alone", "--onto", "base");
+    cli.refused("derived from base@2, which is newer", "rebase", "ahead", "--onto", "base@1");
+    cli.refused("is not derived from a version of base", "rebase", "alone", "--onto", "base");
     cli.misused("exclude each other", "rebase", "alone", "--onto", "base", "--ours", "--theirs");
   }
 

@@ -43,7 +43,7 @@ class RenewedCertificateTest {
       assertThat(shown(server)).contains("CN = first");
       replace("second.pem", "shown.pem");
       assertThat(shown(server)).contains("CN = first");
-      assertThat(notes).singleElement().asString().contains("is not the key of the certificate");
+      assertThat(notes).singleElement().asString().contains("does not match the certificate");
       replace("second.key", "shown.key");
       assertThat(shown(server)).contains("CN = second");
     }

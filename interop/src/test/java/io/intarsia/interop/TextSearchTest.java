@@ -80,7 +80,7 @@ class TextSearchTest {
     Path image = Images.ext(tmp.resolve("image"), "-t ext4", oddFiles(tmp.resolve("tree")), "32M");
     Cli cli = Cli.create(tmp.resolve("store"));
     cli.good("checkin", image, "image");
-    cli.refused("there is no index of words", "search", "--text", "needle");
+    cli.refused("there is no full-text index", "search", "--text", "needle");
     cli.good("reindex", "--text");
     Kernel.mounted(
         image,

@@ -192,7 +192,7 @@ class CacheTest {
       OutputStream nowhere = OutputStream.nullOutputStream();
       anna.contents().send(id, firstChunk(noise(1)), nowhere);
       assertThatThrownBy(() -> anna.contents().send(id, firstChunk(noise(2)), nowhere))
-          .hasMessageContaining("belongs to no version");
+          .hasMessageContaining("does not belong to any of the specified versions");
     }
   }
 

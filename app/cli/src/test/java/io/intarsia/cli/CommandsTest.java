@@ -189,7 +189,7 @@ class CommandsTest {
     assertThat(Run.at(home, "cat", "disk:/usr").status()).isEqualTo(ExitStatus.FAILED);
     assertThat(Run.at(home, "cat", "disk:/usr/dangling").err())
         .isEqualTo(
-            "intarsia: '/usr/dangling' in disk@2 is a link to 'nowhere', which is not there\n");
+            "intarsia: '/usr/dangling' in disk@2 is a link to 'nowhere', which does not exist\n");
   }
 
   @Test
@@ -220,7 +220,7 @@ class CommandsTest {
     Run run = Run.at(home, "extract", "partly:/", out.toString());
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.err())
-        .contains("could not be read when the image was checked in", "sockets were skipped")
+        .contains("were unreadable at check-in", "sockets were skipped")
         .contains("intarsia: 1 file is missing in '" + out + "'");
     assertThat(out.resolve("whole")).hasContent("whole\n");
     assertThat(out.resolve("lost")).doesNotExist();

@@ -215,7 +215,7 @@ class EncryptionTest {
       assertThat(verify.status()).isEqualTo(3);
       assertThat(verify.text()).contains(damaged.getFileName().toString());
       assertThat(good("repair").text())
-          .contains("was damaged or outdated and was written again from its copy");
+          .contains("was damaged or outdated and has been restored from its copy");
       assertThat(damaged).hasBinaryContent(after);
       assertThat(good("verify").status()).isZero();
     }

@@ -100,7 +100,7 @@ class FailuresTest {
   void checkInsFollowAnInterruptedCreationAndAFailedFirstCheckIn() throws IOException {
     Path fresh = home.resolve("fresh");
     Files.createDirectories(fresh.resolve(".intarsia/packs"));
-    assertThat(Run.at(fresh, "list").err()).contains("intarsia init creates one");
+    assertThat(Run.at(fresh, "list").err()).contains("run 'intarsia init' to create one");
     Run failed = Run.at(fresh, "checkin", image.toString(), "x", "--derived-from", "nobody");
     assertThat(failed.status()).isEqualTo(ExitStatus.FAILED);
     Run.good(fresh, "checkin", image.toString(), "x");
@@ -112,7 +112,7 @@ class FailuresTest {
     assertThat(Run.at(home, "show", "dsik").err())
         .isEqualTo("intarsia: there is no image 'dsik'; did you mean 'disk'?\n");
     assertThat(Run.at(home, "show", "other").err())
-        .isEqualTo("intarsia: there is no image 'other'; 'intarsia list' shows what there is\n");
+        .isEqualTo("intarsia: there is no image 'other'; run 'intarsia list' to see all images\n");
   }
 
   /** Root may write everywhere but where no files can be. */
@@ -121,7 +121,7 @@ class FailuresTest {
     fails("checkout disk /sys/out.raw");
     assertThat(Run.at(home, "checkout", "disk", "/sys/out.raw").err())
         .startsWith("intarsia: '/sys/out.raw' cannot be written: ")
-        .endsWith("; choose a directory that you may write to\n");
+        .endsWith("; choose a writable directory\n");
   }
 
   @Test
@@ -145,7 +145,7 @@ class FailuresTest {
     try {
       fails("checkin - disk");
       assertThat(Run.at(home, "checkin", "-", "disk").err())
-          .startsWith("intarsia: standard input holds no data");
+          .startsWith("intarsia: standard input contains no data");
     } finally {
       System.setIn(before);
     }
@@ -253,7 +253,7 @@ class FailuresTest {
     Run.good(home, "checkin", image.toString(), "other");
     fails("rename disk other");
     assertThat(Run.at(home, "rename", "disk", "disk").err())
-        .isEqualTo("intarsia: 'disk' is the name of this image already\n");
+        .isEqualTo("intarsia: the image is already named 'disk'\n");
   }
 
   /** 'init' would not help: there is a store. */
@@ -264,7 +264,7 @@ class FailuresTest {
     Files.delete(home.resolve(".intarsia/catalog.db"));
     for (String words : new String[] {"list", "checkin " + image + " x"}) {
       fails(words);
-      assertThat(Run.at(home, words.split(" ")).err()).contains("has lost its header");
+      assertThat(Run.at(home, words.split(" ")).err()).contains("the header of the store");
     }
     fails("init");
   }

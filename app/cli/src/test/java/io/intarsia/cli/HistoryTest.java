@@ -66,12 +66,12 @@ class HistoryTest {
   }
 
   private static final String STILL =
-      "'disk' still means disk@%d, and not disk@%d: 'intarsia default disk newest'";
+      "'disk' still refers to disk@%d, not to disk@%d; run 'intarsia default disk newest'";
 
   @Test
   void whoAddsAVersionHearsThatTheNameMeansAnOlderOne() {
     String image = home.resolve("image").toString();
-    assertThat(Run.good(home, "checkin", image, "disk").err()).doesNotContain("still means");
+    assertThat(Run.good(home, "checkin", image, "disk").err()).doesNotContain("still refers to");
     assertThat(Run.good(home, "checkin", image, "disk", "--keep-default").err())
         .contains(STILL.formatted(4, 5));
     Run later = Run.good(home, "--json", "checkin", image, "disk");
@@ -94,8 +94,8 @@ class HistoryTest {
       disk.write(0, new byte[] {1}, 0, 1);
     }
     assertThat(Run.good(home, "commit", "vm").err())
-        .contains("disk@4 was made from disk@2, while the default version was disk@3")
-        .doesNotContain("still means");
+        .contains("disk@4 was derived from disk@2, but the default version was disk@3")
+        .doesNotContain("still refers to");
     assertThat(version("disk")).isEqualTo(4);
   }
 
@@ -109,7 +109,7 @@ class HistoryTest {
     assertThat(version("disk@latest")).isEqualTo(2);
     Run run = Run.at(home, "checkout", "disk@" + today.minusDays(1), home + "/out");
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.err()).contains("has no version from " + today.minusDays(1) + " or before");
+    assertThat(run.err()).contains("has no version from " + today.minusDays(1) + " or earlier");
   }
 
   private String id(String reference) {
@@ -130,9 +130,9 @@ class HistoryTest {
     String sha256 = Run.json(home, "digest", "disk@1").get("sha256").asString();
     assertThat(version(sha256.substring(0, 12).toUpperCase(Locale.ROOT))).isEqualTo(1);
     refused("there is no image '" + id.substring(0, 7) + "';", "show", id.substring(0, 7));
-    refused("no version whose id begins so", "show", "0123456789");
+    refused("no version id or disk SHA-256 starts with", "show", "0123456789");
     Run.good(home, "remove", id);
-    refused("no version whose id begins so", "show", id);
+    refused("no version id or disk SHA-256 starts with", "show", id);
   }
 
   @Test
@@ -140,7 +140,7 @@ class HistoryTest {
     String id = id("disk@2");
     checkIn(2, "other");
     assertThat(Run.json(home, "show", id).get("image").asString()).isEqualTo("other");
-    refused("name one of disk@2, other@1", "remove", id);
+    refused("specify one of disk@2, other@1", "remove", id);
   }
 
   @Test

@@ -89,7 +89,7 @@ class LivePagesTest {
       images.create("vm", ImageReference.parse("base"), null, null);
     }
     for (String action : List.of("discard", "commit", "takeover")) {
-      assertThat(anna.post("/live/vm/" + action, form)).contains("another live image has got");
+      assertThat(anna.post("/live/vm/" + action, form)).contains("another live image has taken");
     }
     assertThat(own.liveRecords().list()).hasSize(1);
   }

@@ -896,7 +896,7 @@ class OperationRightsTest {
     try {
       attempt.close();
     } catch (LibraryException e) {
-      if (!String.valueOf(e.getMessage()).contains("on this host already")) {
+      if (!String.valueOf(e.getMessage()).contains("already on this host")) {
         throw e;
       }
     }
@@ -1031,7 +1031,7 @@ class OperationRightsTest {
       assertThat(live.list()).extracting("name").containsExactly("machine");
       assertThat(live.find("machine").virtualBytes()).isEqualTo(8192);
       assertThatThrownBy(() -> live.createEmpty("machine", 8192))
-          .hasMessageContaining("there is a live image 'machine' already");
+          .hasMessageContaining("the live image 'machine' already exists");
       live.open("machine").close();
       live.discard("machine");
       assertThat(live.list()).isEmpty();

@@ -195,7 +195,7 @@ class SearchPageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "openssl<, names no package",
+    "openssl<, invalid package condition",
     "lib[ssl, This [ has no ]",
     "sha256:edeaaff3, has 64 hexadecimal digits",
     "nowhere, 'No image of that name, no package, no file and no file with these words'"

@@ -316,9 +316,9 @@ class LibraryServerTest {
       value = {
         "GET /api/files?glob=--store=x&i; 200; []",
         "GET /api/images/web/2?store=/etc; 400; there is no parameter 'store'",
-        "GET /api/images/-x/2; 400; is no image name",
-        "POST /api/live/%2Fsrv%2Fx?image=web; 400; is no image name",
-        "POST /api/live/%2Fsrv%2Fx/commit?image=web; 400; is no image name",
+        "GET /api/images/-x/2; 400; invalid image name",
+        "POST /api/live/%2Fsrv%2Fx?image=web; 400; invalid image name",
+        "POST /api/live/%2Fsrv%2Fx/commit?image=web; 400; invalid image name",
         "GET /api/images/web/2/disks/0; 404; there is no image 'web'",
         "PATCH /api/images; 404; there is nothing at PATCH /api/images",
         "GET /api/images/../x; 400; has no parts",

@@ -44,7 +44,7 @@ final class FileHoles implements HoleCache.Finder, AutoCloseable {
     }
     long hole = data < 0 ? data : Linux.lseek(descriptor, offset, Linux.SEEK_HOLE);
     if (hole < 0 && hole != -Linux.ENXIO) {
-      throw Linux.failure("looking for holes in " + path, hole);
+      throw Linux.failure("finding holes in " + path, hole);
     }
     return new HoleCache.Run(offset, hole <= offset ? size : Math.min(hole, size), false);
   }

@@ -134,7 +134,7 @@ final class Linux {
 
   /** The failure that a negative result stands for. */
   static IOException failure(String what, long result) {
-    return new IOException(what + ": error " + -result + " of the operating system");
+    return new IOException(what + ": error " + -result + " from the operating system");
   }
 
   /** Likewise, with a reason in words for what users meet. */
@@ -149,7 +149,7 @@ final class Linux {
           case ENOSPC -> "No space left on device";
           case EROFS -> "Read-only file system";
           case EDQUOT -> "Disk quota exceeded";
-          default -> "error " + -result + " of the operating system";
+          default -> "error " + -result + " from the operating system";
         };
     return new FileSystemException(path.toString(), null, reason);
   }
@@ -165,7 +165,7 @@ final class Linux {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("a native call throws nothing", e);
+      throw new IllegalStateException("a native call cannot throw", e);
     }
   }
 

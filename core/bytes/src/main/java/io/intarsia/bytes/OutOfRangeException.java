@@ -11,7 +11,7 @@ public final class OutOfRangeException extends IOException {
 
   public OutOfRangeException(String description, long offset, long length, long size) {
     super(
-        "%s: %d bytes at offset %d lie outside its %d bytes"
+        "%s: %d bytes at offset %d are outside its %d bytes"
             .formatted(description, length, offset, size));
   }
 }

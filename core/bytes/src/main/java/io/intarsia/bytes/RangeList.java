@@ -29,7 +29,7 @@ public final class RangeList {
     }
     if (length > 0 && from <= bounds[length - 1]) {
       if (from < bounds[length - 1]) {
-        throw new IllegalArgumentException(from + " lies before " + bounds[length - 1]);
+        throw new IllegalArgumentException(from + " is before " + bounds[length - 1]);
       }
       bounds[length - 1] = to;
       return;

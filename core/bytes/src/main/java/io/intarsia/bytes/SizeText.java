@@ -57,6 +57,7 @@ public final class SizeText {
   }
 
   private static IllegalArgumentException refusal(String text) {
-    return new IllegalArgumentException("'" + text + "' is no size; write it as 64KiB");
+    return new IllegalArgumentException(
+        "invalid size '" + text + "': expected a value such as 64KiB");
   }
 }

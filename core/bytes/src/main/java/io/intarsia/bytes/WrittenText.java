@@ -31,12 +31,13 @@ public final class WrittenText {
       bytes = in.readNBytes(MOST_BYTES + 1);
     }
     if (bytes.length > MOST_BYTES) {
-      throw new IOException(file + " is longer than 1 MiB: it is another file than is meant here");
+      throw new IOException(
+          file + " is larger than 1 MiB; check that you specified the right file");
     }
     try {
       return of(bytes);
     } catch (CharacterCodingException e) {
-      throw new IOException(file + " is no text: save it as UTF-8", e);
+      throw new IOException(file + " is not a text file: save it as UTF-8", e);
     }
   }
 

@@ -35,7 +35,7 @@ class WrittenTextTest {
       Path file = Files.write(directory.resolve("file"), bytes);
       assertThatThrownBy(() -> WrittenText.read(file))
           .isInstanceOf(IOException.class)
-          .hasMessage(file + " is no text: save it as UTF-8");
+          .hasMessage(file + " is not a text file: save it as UTF-8");
       assertThat(WrittenText.plain(bytes)).isEqualTo(bytes);
     }
   }

@@ -106,7 +106,7 @@ public sealed interface CatalogChange {
   record DefaultSet(long imageId, @Nullable Long number) implements CatalogChange {
     public DefaultSet {
       if (number != null && number < 1) {
-        throw new IllegalArgumentException("version numbers count from 1: " + number);
+        throw new IllegalArgumentException("version numbers start at 1: " + number);
       }
     }
   }
@@ -120,7 +120,7 @@ public sealed interface CatalogChange {
       implements CatalogChange {
     public ImageLocked {
       if (lock != null && !locked) {
-        throw new IllegalArgumentException("an image that is not locked has no lock");
+        throw new IllegalArgumentException("an unlocked image cannot have lock details");
       }
     }
 

@@ -10,8 +10,8 @@ public final class CatalogFullException extends CatalogException {
     super(
         "no space left for "
             + file
-            + ": remove versions that are no longer needed and run intarsia gc, which works on a"
-            + " full disk",
+            + ": remove versions that are no longer needed and run intarsia gc, which works even"
+            + " on a full disk",
         cause);
   }
 }

@@ -21,7 +21,7 @@ public final class CatalogLimits {
   public static void requireFingerprint(byte[] fingerprint) {
     if (fingerprint.length != FINGERPRINT_BYTES) {
       throw new IllegalArgumentException(
-          "a fingerprint has " + FINGERPRINT_BYTES + " bytes, not " + fingerprint.length);
+          "a fingerprint must have " + FINGERPRINT_BYTES + " bytes, not " + fingerprint.length);
     }
   }
 
@@ -29,7 +29,7 @@ public final class CatalogLimits {
   public static Instant requireTime(Instant time) {
     Instant whole = time.truncatedTo(ChronoUnit.MILLIS);
     if (whole.isBefore(FIRST) || whole.isAfter(LAST)) {
-      throw new IllegalArgumentException("a time lies outside the years 0 to 9999: " + time);
+      throw new IllegalArgumentException("a timestamp is outside the years 0 to 9999: " + time);
     }
     return whole;
   }

@@ -12,7 +12,7 @@ public record LiveBase(VersionId version, byte[] manifest, int disk) {
   public LiveBase {
     CatalogLimits.requireFingerprint(manifest);
     if (disk < 0) {
-      throw new IllegalArgumentException("disks count from 0: " + disk);
+      throw new IllegalArgumentException("disk numbers start at 0: " + disk);
     }
   }
 }

@@ -10,7 +10,7 @@ public record VersionId(long imageId, long number) {
   public VersionId {
     if (imageId < 1 || number < 1) {
       throw new IllegalArgumentException(
-          "image id and version number count from 1: " + imageId + ", " + number);
+          "image ids and version numbers start at 1: " + imageId + ", " + number);
     }
   }
 }

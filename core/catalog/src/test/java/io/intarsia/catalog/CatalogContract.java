@@ -135,7 +135,7 @@ public abstract class CatalogContract {
     assertThat(catalog.versions(1, true).getFirst().removedAt()).isEqualTo(Changes.START);
     assertThat(catalog.roots()).isEmpty();
     refused(Changes.added(2, 1, "web"), "belongs to another image");
-    refused(Changes.added(1, 1, "web"), "has had a version 1");
+    refused(Changes.added(1, 1, "web"), "already had a version 1");
     refused(new VersionRemoved(new VersionId(1, 1), Changes.START), "was removed");
     refused(new VersionReplaced(new VersionId(1, 1), new byte[32], SIZES, List.of()), "removed");
     apply(Changes.added(1, 2, "web"));
@@ -158,14 +158,15 @@ public abstract class CatalogContract {
   @Test
   void idsAreTheNextOnesAndNumbersAreUsedOnce() throws CatalogException {
     refused(Changes.added(2, 1, "web"), "id 2 is not the next one");
-    refused(derived(new VersionId(1, 1), "web", new VersionId(1, 1), List.of()), "not known");
+    refused(derived(new VersionId(1, 1), "web", new VersionId(1, 1), List.of()), "is unknown");
     apply(Changes.added(1, 4, "web"));
     apply(Changes.added(1, 2, "web"));
-    refused(Changes.added(1, 2, "web"), "has had a version 2");
+    refused(Changes.added(1, 2, "web"), "already had a version 2");
     assertThat(catalog.image("web")).extracting(Image::newestVersion).isEqualTo(4L);
     assertThat(catalog.nextVersionNumber(1)).isEqualTo(5);
     VersionFileSystem twice = new VersionFileSystem(0, "p1", "ext4", null, 1);
-    refused(derived(new VersionId(1, 5), "web", null, List.of(twice, twice)), "contradicts");
+    refused(
+        derived(new VersionId(1, 5), "web", null, List.of(twice, twice)), "inconsistent change");
   }
 
   @Test
@@ -347,9 +348,10 @@ public abstract class CatalogContract {
     LiveBase base = new LiveBase(added.id(), added.manifest(), 0);
     refused(live("vm", base), "does not exist");
     apply(added);
-    refused(live("vm", new LiveBase(added.id(), Changes.fingerprint(98), 0)), "another manifest");
+    refused(
+        live("vm", new LiveBase(added.id(), Changes.fingerprint(98), 0)), "a different manifest");
     apply(live("vm", base));
-    refused(live("vm", null), "there is a live image vm");
+    refused(live("vm", null), "duplicate live image vm");
     refused(new LiveDiscarded(1), "no live image 1");
     refused(new LiveRebased(1, base, 1), "no live image 1");
     apply(new VersionRemoved(added.id(), Changes.START));
@@ -365,7 +367,7 @@ public abstract class CatalogContract {
     apply(new LiveRebased(2, base, 5));
     apply(new VersionRemoved(added.id(), Changes.START));
     LiveHost host = new LiveHost("f", "b");
-    refused(new LiveTakenOver(2, "vm", new byte[0], host), "there is a live image vm");
+    refused(new LiveTakenOver(2, "vm", new byte[0], host), "duplicate live image vm");
     refused(new LiveTakenOver(1, "vm-a", new byte[0], host), "no live image 1");
     apply(new LiveTakenOver(2, "vm-a", new byte[0], host));
     assertThat(catalog.liveImages())

@@ -118,13 +118,13 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     bucket.prepare();
     if (exists() || !values.list("records/").isEmpty() || !rows.list("packs/").isEmpty()) {
       throw new StoreExistsException(
-          "the database already has a store: go on with it, or name another database");
+          "the database already contains a store: use that store, or specify another database");
     }
     HostStore.requireNone(directory());
     if (people != null && bucket.keepsDeleted()) {
       people.accept(
-          "the bucket keeps versions of its objects, so that gc frees no room there: have a"
-              + " lifecycle rule delete noncurrent versions");
+          "the bucket has versioning enabled, so gc cannot free space in it: add a lifecycle"
+              + " rule that deletes noncurrent versions");
     }
   }
 

@@ -97,7 +97,7 @@ public record ClusterSettings(
     ClusterSettings settings = of(entries);
     for (String unknown : entries.unknown()) {
       people.accept(
-          file + ": " + unknown + " means nothing: docs/guides/cluster.md lists all entries");
+          file + ": unknown setting " + unknown + "; docs/guides/cluster.md lists all settings");
     }
     return settings;
   }
@@ -107,7 +107,7 @@ public record ClusterSettings(
     String expected = String.valueOf(error.getMessage()).replaceFirst("(?s)^.*, expected ", "");
     return "line "
         + error.position().line()
-        + " is no TOML"
+        + " is not valid TOML"
         + (expected.equals(error.getMessage()) ? "" : "; expected " + expected)
         + " (column "
         + error.position().column()
@@ -120,8 +120,8 @@ public record ClusterSettings(
     if (database == null) {
       throw new ClusterException(
           entries.file
-              + ": database.url is no address such as postgresql://HOST/DATABASE; signs like @, /"
-              + " and % in a password are written as %40, %2F and %25");
+              + ": database.url must be a URL such as postgresql://HOST/DATABASE; in a password,"
+              + " write @, / and % as %40, %2F and %25");
     }
     return new ClusterSettings(
         endpoint == null ? null : entries.uri("s3.endpoint", endpoint),
@@ -192,7 +192,7 @@ public record ClusterSettings(
       if (value == null || value instanceof String) {
         return (String) value;
       }
-      throw new ClusterException(file + ": " + key + " is no text in quotes");
+      throw new ClusterException(file + ": " + key + " must be a quoted string");
     }
 
     /**
@@ -208,9 +208,11 @@ public record ClusterSettings(
       if (value == null) {
         throw new ClusterException(
             file
-                + " does not say "
+                + " does not set "
                 + key
-                + (variable == null ? "" : ", nor does the environment variable " + variable));
+                + (variable == null
+                    ? ""
+                    : ", and neither does the environment variable " + variable));
       }
       return value;
     }
@@ -220,7 +222,7 @@ public record ClusterSettings(
       if (value == null || value instanceof Boolean) {
         return value == null ? otherwise : (Boolean) value;
       }
-      throw new ClusterException(file + ": " + key + " is neither true nor false");
+      throw new ClusterException(file + ": " + key + " must be true or false");
     }
 
     long number(String key, long otherwise) throws IOException {
@@ -231,7 +233,7 @@ public record ClusterSettings(
       if (value instanceof Long number && number > 0) {
         return number;
       }
-      throw new ClusterException(file + ": " + key + " is no number above 0");
+      throw new ClusterException(file + ": " + key + " must be a positive number");
     }
 
     /** A number of bytes, or text such as {@code 200GiB}. */
@@ -251,10 +253,10 @@ public record ClusterSettings(
       try {
         uri = new URI(text);
       } catch (URISyntaxException e) {
-        throw new ClusterException(file + ": " + key + " is no address: " + e.getReason());
+        throw new ClusterException(file + ": " + key + " is not a valid URL: " + e.getReason());
       }
       if (uri.getHost() == null || uri.getUserInfo() != null) {
-        throw new ClusterException(file + ": " + key + " is no address such as https://host:port");
+        throw new ClusterException(file + ": " + key + " must be a URL such as https://host:port");
       }
       return uri;
     }

@@ -50,7 +50,7 @@ final class HostStore {
   private static ClusterException another(Path directory) {
     return new ClusterException(
         directory
-            + " has what this host keeps of another store: name another local.directory in the file"
-            + " of the cluster, or delete this one if that store is gone");
+            + " contains local data of another store: set a different local.directory in the"
+            + " cluster file, or delete the directory if that store no longer exists");
   }
 }

@@ -71,7 +71,7 @@ final class ReadParts implements AutoCloseable {
     try {
       while (bytes.hasRemaining()) {
         if (now.file.read(bytes, position + bytes.position() - offset) < 0) {
-          throw new EOFException("a file of this host is cut off");
+          throw new EOFException("a local file is truncated");
         }
       }
     } catch (ClosedByInterruptException e) {

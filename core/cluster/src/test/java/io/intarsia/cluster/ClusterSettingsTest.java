@@ -43,7 +43,7 @@ class ClusterSettingsTest {
     read("postgresql://host/images", "cache-size = \"2GiB\"");
     assertThat(told).isEmpty();
     read("postgresql://host/images", "direktory = \"/var/lib/intarsia\"");
-    assertThat(told).singleElement().asString().contains("local.direktory means nothing");
+    assertThat(told).singleElement().asString().contains("unknown setting local.direktory");
   }
 
   @Test

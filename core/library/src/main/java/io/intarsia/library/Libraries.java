@@ -222,14 +222,15 @@ public final class Libraries {
     Path store = location.directory();
     if (!Files.exists(store.resolve("store")) && !Files.notExists(store.resolve("store"))) {
       return new LibraryException(
-          "the store " + store + " cannot be read: only its owner may; name another with --store");
+          "cannot read the store "
+              + store
+              + ": only its owner has permission; specify another store with --store");
     }
     if (hasEntries(store.resolve("packs")) || hasEntries(store.resolve("records"))) {
       return new LibraryException(
-          "the store "
+          "the header of the store "
               + store
-              + " has lost its header: put the file 'store' or 'store.copy' back from a copy of"
-              + " the store");
+              + " is missing: restore the file 'store' or 'store.copy' from a backup of the store");
     }
     return new NoSuchStoreException(location.name());
   }

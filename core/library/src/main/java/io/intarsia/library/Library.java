@@ -99,7 +99,7 @@ public interface Library extends AutoCloseable {
    */
   default CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library takes only files");
+    throw new UnsupportedOperationException("this library can only check in files");
   }
 
   /**
@@ -111,7 +111,7 @@ public interface Library extends AutoCloseable {
    */
   default CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library takes only whole disks");
+    throw new UnsupportedOperationException("this library can only check in whole disks");
   }
 
   /**
@@ -121,7 +121,7 @@ public interface Library extends AutoCloseable {
    */
   default CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library takes no machines");
+    throw new UnsupportedOperationException("this library does not support checking in VMs");
   }
 
   /** Checks a disk out; without a file in the request, to {@code out}. */
@@ -133,7 +133,7 @@ public interface Library extends AutoCloseable {
    * When this fails, or is interrupted, the file is no disk until the call is repeated.
    */
   default DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library deploys no disks");
+    throw new UnsupportedOperationException("this library does not support deploying disks");
   }
 
   /**
@@ -141,12 +141,12 @@ public interface Library extends AutoCloseable {
    * fetches only what is missing, and gives up what is not chosen any more.
    */
   default CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library fills no cache");
+    throw new UnsupportedOperationException("this library does not support filling a cache");
   }
 
   /** The contents of this library, for caches and deployments on other machines. */
   default Contents contents() {
-    throw new UnsupportedOperationException("this library hands out no contents");
+    throw new UnsupportedOperationException("this library does not support reading file contents");
   }
 
   /**
@@ -159,7 +159,7 @@ public interface Library extends AutoCloseable {
    * disk fail with a {@link java.nio.channels.ClosedChannelException}.
    */
   default ByteSource openDisk(ImageReference image, int disk) throws IOException {
-    throw new UnsupportedOperationException("this library opens no disks");
+    throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
   /**
@@ -168,7 +168,7 @@ public interface Library extends AutoCloseable {
    * something else keeps it, such as a live image.
    */
   default ByteSource openDisk(String id, int disk) throws IOException {
-    throw new UnsupportedOperationException("this library opens no disks");
+    throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
   /**
@@ -180,27 +180,27 @@ public interface Library extends AutoCloseable {
    * @throws LibraryException when the file was not kept
    */
   default ByteSource openFile(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library opens no image files");
+    throw new UnsupportedOperationException("this library does not support opening image files");
   }
 
   /** The live images: writable disks that stand on stored ones. */
   default LiveRecords liveRecords() {
-    throw new UnsupportedOperationException("this library has no live images");
+    throw new UnsupportedOperationException("this library does not support live images");
   }
 
   /** How the backups of VMs went. */
   default BackupRecords backups() {
-    throw new UnsupportedOperationException("this library knows no backups");
+    throw new UnsupportedOperationException("this library does not support backups");
   }
 
   /** Opens the files in all versions, to read them in any order and by several threads. */
   default OpenTrees openTrees() throws IOException {
-    throw new UnsupportedOperationException("this library opens no file trees");
+    throw new UnsupportedOperationException("this library does not support opening file trees");
   }
 
   /** This library as one side of a transfer between two stores. */
   default Transfer transfer() {
-    throw new UnsupportedOperationException("this library neither sends nor receives versions");
+    throw new UnsupportedOperationException("this library does not support transferring versions");
   }
 
   /** Images with at least one version, by name. */
@@ -211,7 +211,8 @@ public interface Library extends AutoCloseable {
 
   /** One line of {@link #list}. */
   default ImageSummary image(String name) throws IOException {
-    throw new UnsupportedOperationException("this library lists only all images");
+    throw new UnsupportedOperationException(
+        "this library does not support filtering the image list");
   }
 
   /**
@@ -220,14 +221,15 @@ public interface Library extends AutoCloseable {
    * @param name of the only image that is asked about, or null for all
    */
   default List<VersionSummary> removed(@Nullable String name) throws IOException {
-    throw new UnsupportedOperationException("this library forgets what was removed");
+    throw new UnsupportedOperationException(
+        "this library does not support listing removed versions");
   }
 
   VersionDetails show(ImageReference image) throws IOException;
 
   /** The operating system of a version, and the packages that are installed in it. */
   default InstalledSoftware software(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library knows no software");
+    throw new UnsupportedOperationException("this library does not support listing software");
   }
 
   /**
@@ -254,7 +256,7 @@ public interface Library extends AutoCloseable {
    */
   default void sendTree(PathReference path, OutputStream out, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library sends no files");
+    throw new UnsupportedOperationException("this library does not support sending files");
   }
 
   Comparison compare(ImageReference a, ImageReference b) throws IOException;
@@ -273,7 +275,7 @@ public interface Library extends AutoCloseable {
    */
   default ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library writes no archives");
+    throw new UnsupportedOperationException("this library does not support writing archives");
   }
 
   /**
@@ -281,17 +283,17 @@ public interface Library extends AutoCloseable {
    * Paths in the result are those of the second version, also of what only the first has.
    */
   default Comparison compare(PathReference a, PathReference b) throws IOException {
-    throw new UnsupportedOperationException("this library compares only whole versions");
+    throw new UnsupportedOperationException("this library can only compare whole versions");
   }
 
   /** Visits the files that differ between two versions, with a patch of each text file. */
   default void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library makes no patches");
+    throw new UnsupportedOperationException("this library does not support patches");
   }
 
   /** The same of two files or directories with what is below them. */
   default void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library makes no patches");
+    throw new UnsupportedOperationException("this library does not support patches");
   }
 
   /**
@@ -303,7 +305,7 @@ public interface Library extends AutoCloseable {
    */
   default List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem)
       throws IOException {
-    throw new UnsupportedOperationException("this library does not say what images share");
+    throw new UnsupportedOperationException("this library does not support reporting shared data");
   }
 
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
@@ -317,7 +319,7 @@ public interface Library extends AutoCloseable {
    */
   default RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most)
       throws IOException {
-    throw new UnsupportedOperationException("this library ranks no paths");
+    throw new UnsupportedOperationException("this library does not support ranking paths");
   }
 
   /**
@@ -327,7 +329,7 @@ public interface Library extends AutoCloseable {
    * @param sha256 64 hexadecimal digits
    */
   default List<ImageReference> searchVersions(String sha256) throws IOException {
-    throw new UnsupportedOperationException("this library finds versions only by their names");
+    throw new UnsupportedOperationException("this library can only find versions by name");
   }
 
   /** The versions that a query for words is about whose text was not all read yet. */
@@ -337,7 +339,7 @@ public interface Library extends AutoCloseable {
 
   /** Visits the packages that a query means, in each version that has one for every condition. */
   default void searchPackages(PackageQuery query, PackageVisitor visitor) throws IOException {
-    throw new UnsupportedOperationException("this library knows no packages");
+    throw new UnsupportedOperationException("this library does not support package search");
   }
 
   /**
@@ -347,7 +349,7 @@ public interface Library extends AutoCloseable {
    * @param maxBytes after which no other file is begun
    */
   default TextIndexed indexText(long maxBytes, Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library does not index text");
+    throw new UnsupportedOperationException("this library does not support text indexing");
   }
 
   /**
@@ -364,7 +366,7 @@ public interface Library extends AutoCloseable {
       ScanVisitor visitor,
       Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library hands its files to no scanner");
+    throw new UnsupportedOperationException("this library does not support scanning");
   }
 
   /**
@@ -380,24 +382,24 @@ public interface Library extends AutoCloseable {
 
   /** The versions that one was made from, the nearest first. */
   default List<Ancestor> ancestors(ImageReference image) throws IOException {
-    throw new UnsupportedOperationException("this library follows no ancestors");
+    throw new UnsupportedOperationException("this library does not support listing ancestors");
   }
 
   /** The versions of other images that were made from some version of an image, directly. */
   default List<VersionSummary> derived(String name) throws IOException {
-    throw new UnsupportedOperationException("this library follows no bases");
+    throw new UnsupportedOperationException("this library does not support tracking parent images");
   }
 
   /** Images whose base has a newer default version, by name. */
   default List<OutdatedImage> outdated() throws IOException {
-    throw new UnsupportedOperationException("this library follows no bases");
+    throw new UnsupportedOperationException("this library does not support tracking parent images");
   }
 
   void setDefault(String name, int version) throws IOException;
 
   /** Has a bare name mean the newest version again, whichever that is. */
   default void unsetDefault(String name) throws IOException {
-    throw new UnsupportedOperationException("this library keeps no default versions");
+    throw new UnsupportedOperationException("this library does not support default versions");
   }
 
   void rename(String oldName, String newName) throws IOException;
@@ -414,13 +416,13 @@ public interface Library extends AutoCloseable {
    */
   default RemoveResult removeAllBut(String name, Retention stay, boolean dryRun)
       throws IOException {
-    throw new UnsupportedOperationException("this library keeps versions only by their number");
+    throw new UnsupportedOperationException("this library does not support retention policies");
   }
 
   /** What gc would free if some versions of an image were removed; nothing is changed. */
   default GcResult gcWithout(String name, List<Integer> versions, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library cannot tell what would become free");
+    throw new UnsupportedOperationException("this library cannot estimate reclaimable space");
   }
 
   /** A locked image takes no new versions, and none can be removed. */
@@ -434,16 +436,16 @@ public interface Library extends AutoCloseable {
    */
   default void lock(String name, @Nullable String reason, boolean holderMayCommit)
       throws IOException {
-    throw new UnsupportedOperationException("this library knows no holders of locks");
+    throw new UnsupportedOperationException("this library does not support lock holders");
   }
 
   /** Gives rights to an image, or takes them away. The owner and administrators have all. */
   default void changeAccess(String name, List<AccessGrant> grants) throws IOException {
-    throw new UnsupportedOperationException("this library knows no rights");
+    throw new UnsupportedOperationException("this library does not support permissions");
   }
 
   default void setOwner(String name, String owner) throws IOException {
-    throw new UnsupportedOperationException("this library knows no rights");
+    throw new UnsupportedOperationException("this library does not support permissions");
   }
 
   /**
@@ -452,12 +454,12 @@ public interface Library extends AutoCloseable {
    * @param description null for none
    */
   default void describe(String name, @Nullable String description) throws IOException {
-    throw new UnsupportedOperationException("this library knows no descriptions");
+    throw new UnsupportedOperationException("this library does not support descriptions");
   }
 
   /** Gives an image labels, changes them, or takes them away. */
   default void label(String name, List<ImageLabel> labels) throws IOException {
-    throw new UnsupportedOperationException("this library knows no labels");
+    throw new UnsupportedOperationException("this library does not support labels");
   }
 
   /**
@@ -468,7 +470,7 @@ public interface Library extends AutoCloseable {
    * @param since the first moment that is asked about, or null
    */
   default List<LogEntry> log(@Nullable String name, @Nullable Instant since) throws IOException {
-    throw new UnsupportedOperationException("this library keeps no log");
+    throw new UnsupportedOperationException("this library does not keep a change log");
   }
 
   /**
@@ -537,7 +539,7 @@ public interface Library extends AutoCloseable {
 
   /** Heals damaged packs from their measurements alone. Needs no key of an encrypted store. */
   default HealResult heal(Progress progress) throws IOException {
-    throw new UnsupportedOperationException("this library heals nothing");
+    throw new UnsupportedOperationException("this library does not support repair from parity");
   }
 
   void rebuildIndex(Progress progress) throws IOException;

@@ -38,7 +38,7 @@ public enum VersionOrder implements Comparator<String> {
         return order;
       }
     }
-    throw new IllegalArgumentException("no package manager '" + manager + "' is known");
+    throw new IllegalArgumentException("unknown package manager '" + manager + "'");
   }
 
   /** Name of the package manager, as in {@link InstalledPackage#manager}. */

@@ -155,7 +155,7 @@ public final class Sql implements Closeable {
         case Double number -> statement.setDouble(i + 1, number);
         case String text -> statement.setString(i + 1, text);
         case byte[] bytes -> statement.setBytes(i + 1, bytes);
-        default -> throw new IllegalArgumentException("no parameter: " + parameters[i]);
+        default -> throw new IllegalArgumentException("unsupported parameter: " + parameters[i]);
       }
     }
     return statement;

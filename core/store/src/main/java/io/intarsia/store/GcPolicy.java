@@ -22,13 +22,15 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
   public GcPolicy {
     if (rewriteBelow < 0 || rewriteBelow > 100) {
       throw new IllegalArgumentException(
-          "packs can be rewritten below 0 to 100 % live, not " + rewriteBelow);
+          "the repack threshold must be 0 to 100 % live data, not " + rewriteBelow);
     }
     if (slack < 0 || slack > 1000) {
-      throw new IllegalArgumentException("gc can leave 0 to 1000 % dead bytes, not " + slack);
+      throw new IllegalArgumentException(
+          "the unused data that gc may leave must be 0 to 1000 %, not " + slack);
     }
     if (auto < 0 || auto > 100) {
-      throw new IllegalArgumentException("gc can run by itself at 1 to 100 % dead, not " + auto);
+      throw new IllegalArgumentException(
+          "the threshold for automatic gc must be 1 to 100 % unused data, not " + auto);
     }
     if (keepDays < 0 || keepDays > MOST_KEEP_DAYS) {
       throw new IllegalArgumentException(

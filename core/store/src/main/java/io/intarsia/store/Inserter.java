@@ -134,7 +134,7 @@ public final class Inserter implements AutoCloseable {
   private void checkPut(int length) {
     checkOpen();
     if (length < 1 || length > store.settings().options().frameSize()) {
-      throw new IllegalArgumentException("a chunk cannot have " + length + " bytes");
+      throw new IllegalArgumentException("invalid chunk length of " + length + " bytes");
     }
   }
 

@@ -267,7 +267,7 @@ public final class Store implements AutoCloseable {
       Replacement replacement = Replacement.begin(parts.blobs(), StoreSettingsFile.KEY);
       StoreSettings changed = change.apply(StoreSettings.read(parts.blobs(), header));
       if (changed.options().chunkSize() != header.chunkSize()) {
-        throw new IllegalArgumentException("a store keeps its chunk size");
+        throw new IllegalArgumentException("the chunk size of a store cannot be changed");
       }
       replacement.with(StoreSettingsFile.encode(changed));
       location.keepDeleted(changed.gc().keepDays());

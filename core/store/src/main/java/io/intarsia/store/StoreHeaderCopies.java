@@ -37,7 +37,9 @@ public final class StoreHeaderCopies {
     StoreHeader copy = sound.get(StoreHeaderFile.COPY);
     if (header != null && copy != null && !header.equals(copy)) {
       String what =
-          "it is not a copy of " + StoreHeaderFile.KEY + ": one of them is another store's";
+          "it is not a copy of "
+              + StoreHeaderFile.KEY
+              + ": one of the two files belongs to another store";
       damages.add(new DamagedException(StoreHeaderFile.COPY, what));
     }
   }

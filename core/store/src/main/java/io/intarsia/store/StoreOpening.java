@@ -52,7 +52,8 @@ final class StoreOpening {
       throw LostKeys.damage();
     }
     if (keys.isEncrypted() && !header.isEncrypted()) {
-      throw new DamagedException(StoreHeaderFile.KEY, "it says that there are no keys");
+      throw new DamagedException(
+          StoreHeaderFile.KEY, "it marks the store as unencrypted, but key files exist");
     }
   }
 

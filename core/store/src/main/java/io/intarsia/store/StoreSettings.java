@@ -19,7 +19,8 @@ public record StoreSettings(
     StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals, int accessOfAll) {
   public StoreSettings {
     if (accessOfAll < 0 || accessOfAll > 2) {
-      throw new IllegalArgumentException("access of all users is 0 to 2, not " + accessOfAll);
+      throw new IllegalArgumentException(
+          "the default access level must be 0 to 2, not " + accessOfAll);
     }
   }
 

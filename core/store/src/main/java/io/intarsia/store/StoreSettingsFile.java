@@ -97,6 +97,6 @@ final class StoreSettingsFile {
 
   private static DamagedException damaged(String what) {
     return new DamagedException(
-        KEY, what + "; without the file, the store has the settings it was created with");
+        KEY, what + "; delete the file to return to the settings that the store was created with");
   }
 }

@@ -135,7 +135,7 @@ class VerifyResumeTest {
   /** Files that are damaged, without those that only build on what is. */
   private static List<String> damagedThemselves(VerifyResult result) {
     return result.damaged().stream()
-        .filter(damage -> !damage.what().contains("builds on"))
+        .filter(damage -> !damage.what().contains("delta base"))
         .map(VerifyResult.Damage::file)
         .toList();
   }

@@ -49,7 +49,9 @@ public final class LuceneText implements TextIndex {
     Collection<BytesRef> wanted = Words.of(words);
     if (wanted.isEmpty()) {
       throw new LibraryException(
-          "'" + words + "' has no word: words are of letters, digits and '_'");
+          "'"
+              + words
+              + "' contains no word to search for; words consist of letters, digits and '_'");
     }
     try (BlobDirectory files = new BlobDirectory(store.parts().blobs());
         DirectoryReader reader = DirectoryReader.open(files)) {

@@ -38,7 +38,7 @@ final class Block {
         }
       }
     }
-    throw new PictureException("the " + what + " file is damaged or cut short");
+    throw new PictureException("the " + what + " file is damaged or truncated");
   }
 
   private static int checksum(byte[] bytes) {

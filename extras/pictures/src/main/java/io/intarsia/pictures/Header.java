@@ -101,13 +101,17 @@ record Header(int samples, int planes, int width, int height, String id) {
   static Header read(InputStream in, byte[] magic, String what) throws IOException {
     byte[] header = in.readNBytes(BYTES);
     if (header.length < BYTES || !Arrays.equals(header, 0, magic.length, magic, 0, magic.length)) {
-      throw new PictureException("the file holds no " + what + " of a picture");
+      throw new PictureException("the file is not a picture " + what + " file");
     }
     ByteBuffer bytes = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN);
     int version = bytes.position(magic.length).getShort();
     if (version != VERSION) {
       throw new PictureException(
-          "the " + what + " are of version " + version + ", which only a later release reads");
+          "the "
+              + what
+              + " file has format version "
+              + version
+              + ", which requires a newer Intarsia");
     }
     int samples = bytes.get();
     int planes = bytes.get();

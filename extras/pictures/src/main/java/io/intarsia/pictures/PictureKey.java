@@ -62,7 +62,7 @@ public final class PictureKey {
   public static PictureKey of(String text) throws PictureException {
     Matcher line = LINE.matcher(text.strip());
     if (!line.matches()) {
-      throw new PictureException("is no key of 'intarsia picture keygen'");
+      throw new PictureException("is not a key created by 'intarsia picture keygen'");
     }
     return new PictureKey(HexFormat.of().parseHex(line.group(1)));
   }

@@ -47,7 +47,7 @@ public final class PictureReader {
     try (ImageInputStream in = new FileImageInputStream(file.toFile())) {
       Iterator<ImageReader> readers = ImageIO.getImageReaders(in);
       if (!readers.hasNext()) {
-        throw new PictureException("this is no PNG or JPEG picture");
+        throw new PictureException("this is not a PNG or JPEG picture");
       }
       ImageReader reader = readers.next();
       try {
@@ -67,7 +67,8 @@ public final class PictureReader {
       JpegMarkers markers = JpegMarkers.read(in);
       orientation = markers.orientation();
       if (markers.components() == INKS) {
-        throw new PictureException("the picture is made of inks (CMYK); convert it to RGB first");
+        throw new PictureException(
+            "CMYK pictures are not supported; convert the picture to RGB first");
       }
     } else if (!format.equals("PNG")) {
       throw new PictureException("this is a " + format + " picture; convert it to PNG or JPEG");
@@ -78,15 +79,15 @@ public final class PictureReader {
     int height = reader.getHeight(0);
     if (!Header.fits(width, height)) {
       throw new PictureException(
-          "the picture has " + width + "x" + height + " pixels; up to 33 million are possible");
+          "the picture has " + width + "x" + height + " pixels; the limit is 33 million");
     }
     reader.addIIOReadWarningListener((_, warning) -> cutShort |= warning.contains("premature end"));
     BufferedImage image = reader.read(0);
     if (cutShort) {
-      throw new PictureException("the picture is damaged: its end is missing");
+      throw new PictureException("the picture is damaged: it is truncated");
     }
     if (image.getSampleModel().getSampleSize(0) > Byte.SIZE) {
-      throw new PictureException("the picture has 16 bits a colour; convert it to 8 bits first");
+      throw new PictureException("the picture has 16 bits per channel; convert it to 8 bits first");
     }
     return picture(format.equals("PNG") ? inStandardColours(image) : image);
   }
@@ -146,7 +147,7 @@ public final class PictureReader {
       for (int colour : colours) {
         if (colour >>> 24 != OPAQUE) {
           throw new PictureException(
-              "the picture has transparent parts; put it on a background first");
+              "the picture has transparent areas; flatten it onto a background first");
         }
       }
       builder.add(y, colours);

@@ -36,7 +36,7 @@ final class Recovery {
     InputStream answer = given == null ? solve() : given;
     Header answered = Header.read(answer, Header.ANSWER, "answer");
     if (!answered.equals(header)) {
-      throw new PictureException("the answer belongs to other samples");
+      throw new PictureException("the answer belongs to different samples");
     }
     byte[][] planes = new byte[header.planes()][];
     for (int plane = 0; plane < planes.length; plane++) {
@@ -48,7 +48,7 @@ final class Recovery {
     }
     double limit = sealed.read();
     if (found.distance(sums) > limit * limit) {
-      throw new PictureException("the answer is false: it does not lead to the picture");
+      throw new PictureException("the answer is incorrect: it does not reconstruct the picture");
     }
     return new Picture(header.width(), header.height(), planes);
   }

@@ -34,7 +34,7 @@ final class Seal {
     try {
       return run(Cipher.DECRYPT_MODE, key, open, openLength, sealed);
     } catch (AEADBadTagException e) {
-      throw new PictureException("the samples were made with another key, or are damaged");
+      throw new PictureException("the samples are damaged or were created with a different key");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

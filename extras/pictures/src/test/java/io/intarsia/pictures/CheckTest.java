@@ -99,7 +99,7 @@ class CheckTest {
   private static void refuses(Owner owner, byte[] file, byte[] answer) {
     assertThatThrownBy(() -> recover(owner, file, answer))
         .isInstanceOf(PictureException.class)
-        .hasMessageContaining("false");
+        .hasMessageContaining("incorrect");
   }
 
   @Test
@@ -117,9 +117,10 @@ class CheckTest {
     byte[] file = owner.sense(LEAVES, SAMPLES).file();
     byte[] second = owner.sense(LEAVES, SAMPLES).file();
     assertThat(file).as("each sensing has its own order").isNotEqualTo(second);
-    assertThatThrownBy(() -> recover(other, file, solve(file))).hasMessageContaining("another key");
+    assertThatThrownBy(() -> recover(other, file, solve(file)))
+        .hasMessageContaining("a different key");
     assertThatThrownBy(() -> recover(owner, file, solve(second)))
-        .hasMessageContaining("other samples");
+        .hasMessageContaining("different samples");
     byte[] damaged = file.clone();
     damaged[file.length - 1] ^= 1;
     assertThatThrownBy(() -> recover(owner, damaged, solve(file))).hasMessageContaining("damaged");

@@ -129,9 +129,10 @@ class PictureFilesTest {
     transparent.setRGB(20, 20, 0x80ffffff);
     refuses(write(transparent, "png"), "transparent");
     refuses(
-        write(new BufferedImage(9, 9, BufferedImage.TYPE_USHORT_GRAY), "png"), "16 bits a colour");
+        write(new BufferedImage(9, 9, BufferedImage.TYPE_USHORT_GRAY), "png"),
+        "16 bits per channel");
     refuses(write(drawing(BufferedImage.TYPE_BYTE_INDEXED), "gif"), "GIF");
-    refuses(Files.writeString(home.resolve("text"), "no picture"), "no PNG or JPEG");
+    refuses(Files.writeString(home.resolve("text"), "no picture"), "not a PNG or JPEG");
     Path jpeg = write(drawing(BufferedImage.TYPE_3BYTE_BGR), "jpg");
     byte[] bytes = Files.readAllBytes(jpeg);
     for (int i = 0; i < bytes.length; i++) {

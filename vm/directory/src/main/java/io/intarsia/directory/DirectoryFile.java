@@ -67,7 +67,8 @@ public final class DirectoryFile {
     Path file = Path.of(path).toAbsolutePath();
     Path above = file.getParent();
     if (above == null || !Files.isDirectory(above) || !isLive(above)) {
-      throw new LibraryException(path + " lies in no directory that 'intarsia mount --live' shows");
+      throw new LibraryException(
+          path + " is not in a directory mounted with 'intarsia mount --live'");
     }
     return new DirectoryFile(file);
   }
@@ -101,11 +102,11 @@ public final class DirectoryFile {
           path
               + " needs the file '"
               + e.name()
-              + "', which holds a part of its disk: 'intarsia checkin "
+              + "', which contains part of its disk: run 'intarsia checkin "
               + path
               + " "
               + request.name()
-              + "' says how to allow that",
+              + "' to see how to allow it",
           e);
     }
   }

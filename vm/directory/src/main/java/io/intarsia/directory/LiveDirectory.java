@@ -55,8 +55,8 @@ public final class LiveDirectory implements Closeable {
       throws IOException {
     if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "this store is encrypted, and files of a live directory would lie beside it in the"
-              + " clear: use another store");
+          "this store is encrypted, but a live directory would keep files unencrypted on disk:"
+              + " use another store");
     }
     Path root = library.directory().resolve("directory");
     DirectoryOwner.createDirectories(root);
@@ -69,10 +69,12 @@ public final class LiveDirectory implements Closeable {
     } catch (InUseException e) {
       String holder = MountHolder.find(MOUNT_SOURCE);
       throw new LibraryException(
-          "another 'intarsia mount --live' shows the files of this store already"
+          "another 'intarsia mount --live' is already running for this store"
               + (holder == null
                   ? ""
-                  : "; " + holder + " still has a live directory that is unmounted here: end it"),
+                  : "; it is unmounted here, but "
+                      + holder
+                      + " is still using it: stop that process"),
           e);
     }
     try {

@@ -58,11 +58,11 @@ final class Commit {
     return name == null || (base != null && base.image().equals(result.image()))
         ? result
         : result.withNote(
-            "another host went on with '"
+            "another host took over '"
                 + name
-                + "': what was written here is the live image '"
+                + "': the data written here is now the live image '"
                 + live.name()
-                + "' now, and this is a version of it");
+                + "', and this version was committed from it");
   }
 
   /** The base by its name, since other versions may have the same disk. Null once it is removed. */
@@ -85,12 +85,13 @@ final class Commit {
     }
     if (base == null) {
       throw new LibraryException(
-          "'" + live.name() + "' began empty: name the image that gets the version");
+          "'" + live.name() + "' was created empty: specify the image to commit it to");
     }
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(
           base.name()
-              + " has several disks, and the version would have one: name another image for it");
+              + " has several disks, but the new version would have only one: specify another image"
+              + " to commit to");
     }
     return base.image();
   }

@@ -23,7 +23,8 @@ final class Elsewhere {
     }
     String left =
         left(records, name)
-            .map(old -> "; what was written to it here is the live image '" + old.name() + "' now")
+            .map(
+                old -> "; the data written on this host is now the live image '" + old.name() + "'")
             .orElse("");
     throw new LibraryException(where(live) + takeOver(live) + left);
   }
@@ -76,13 +77,16 @@ final class Elsewhere {
         + (state(live) == LiveRecord.State.OPEN ? "open " : "")
         + "on host "
         + (home == null ? "?" : home.host())
-        + (state(live) == LiveRecord.State.GONE ? ", of which nothing is heard" : "");
+        + (state(live) == LiveRecord.State.GONE ? ", which is not responding" : "");
   }
 
   private static String takeOver(LiveRecord live) {
     LiveRecord.Base base = live.base();
     return base == null || state(live) == LiveRecord.State.OPEN
         ? ""
-        : "; 'intarsia takeover " + live.name() + "' has it go on here from " + base.name();
+        : "; run 'intarsia takeover "
+            + live.name()
+            + "' to continue on this host from "
+            + base.name();
   }
 }

@@ -98,11 +98,11 @@ public final class LiveImages implements LiveService {
       long before = LayeredDisk.size(directory.layers(now), now.firstLayer());
       if (size <= before) {
         throw new LibraryException(
-            "'" + name + "' has " + before + " bytes, and live images only become larger");
+            "'" + name + "' has " + before + " bytes, and live images cannot be shrunk");
       }
       if (!LayeredDisk.extend(directory.layers(now), now.firstLayer(), size, key)) {
         throw new LibraryException(
-            "a commit of '" + name + "' ended halfway: commit it again, then resize it");
+            "a commit of '" + name + "' was interrupted: commit it again, then resize it");
       }
     }
   }
@@ -141,7 +141,10 @@ public final class LiveImages implements LiveService {
     int disks = library.show(base).disks().size();
     if (disks > 1) {
       throw new LibraryException(
-          base + " has " + disks + " disks, and only images of one disk can be changed in place");
+          base
+              + " has "
+              + disks
+              + " disks; only images with a single disk can be changed in place");
     }
     String unique = name + "-" + Long.toHexString(System.nanoTime());
     create(unique, base, null, null);

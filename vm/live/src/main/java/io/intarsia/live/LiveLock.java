@@ -76,13 +76,13 @@ final class LiveLock implements AutoCloseable {
                 directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       } catch (NoSuchFileException e) {
         throw new LibraryException(
-            "what was written to the live image '"
+            "the data written to the live image '"
                 + name
-                + "' is gone: "
+                + "' is lost: "
                 + directory
-                + " does not exist; 'intarsia discard "
+                + " does not exist; run 'intarsia discard "
                 + name
-                + "' removes it",
+                + "' to remove the live image",
             e);
       }
       try {

@@ -28,8 +28,8 @@ public record LiveState(LiveRecord record, LiveImage image) {
       throw new LibraryException(
           (isSameImage(seen)
                   ? "the live image '" + record.name() + "' was written to or committed"
-                  : "another live image has got the name '" + record.name() + "'")
-              + " since you saw it, so nothing was done: look at it again");
+                  : "another live image has taken the name '" + record.name() + "'")
+              + " since you last viewed it, so nothing was done: check its current state and try again");
     }
   }
 }

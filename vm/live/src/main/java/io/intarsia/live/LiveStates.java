@@ -69,7 +69,7 @@ public final class LiveStates {
   private @Nullable String usedBy(LiveRecord live) throws IOException {
     LiveRecord.Home home = live.home();
     if (home != null && home.state() == LiveRecord.State.OPEN) {
-      return "a process there";
+      return "a process on that host";
     }
     Owner owner = LiveLock.owner(directory.of(live));
     return owner == null ? null : owner.toString();

@@ -68,7 +68,7 @@ final class OpenImage {
     // others may have committed or discarded it, or gone on with it, before it was locked
     LiveRecord live = library.liveRecords().find(found.name());
     if (live.id() != found.id()) {
-      throw new LibraryException("the live image '" + live.name() + "' was made anew; try again");
+      throw new LibraryException("the live image '" + live.name() + "' was recreated; try again");
     }
     LayeredDisk disk =
         LayeredDisk.open(

@@ -62,7 +62,7 @@ final class RemoteCommit implements SealedImage {
     try {
       return SocketChannel.open(UnixDomainSocketAddress.of(owner.socket()));
     } catch (IOException e) {
-      throw new LibraryException(owner + " has '" + name + "' open and does not answer", e);
+      throw new LibraryException(owner + " has '" + name + "' open and is not responding", e);
     }
   }
 

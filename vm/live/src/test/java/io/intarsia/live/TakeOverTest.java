@@ -86,7 +86,7 @@ class TakeOverTest {
       assertThatThrownBy(() -> hosts.here.open("vm")).hasMessageContaining("'vm-first'");
       CheckInResult left = hosts.here.commit("vm", null, null, Progress.none());
       assertThat(Objects.requireNonNull(left).image()).isEqualTo("vm-first");
-      assertThat(left.notes()).last().asString().contains("another host went on with 'vm'");
+      assertThat(left.notes()).last().asString().contains("another host took over 'vm'");
       assertThat(firstByte(hosts.second, "vm-first")).isEqualTo(2);
       assertThat(commit(hosts.there, "vm")).isEqualTo("web@3");
       assertThat(firstByte(hosts.first, "web")).isEqualTo(3);

@@ -93,7 +93,8 @@ final class Answer {
       return;
     }
     if (request.has(Protocol.CMD_FLAG_DF) && request.length() > Buffers.DATA) {
-      throw new RequestException(Protocol.EOVERFLOW, "too long for one piece");
+      throw new RequestException(
+          Protocol.EOVERFLOW, "the request is too long for an unfragmented reply");
     }
     long end = request.offset() + request.length();
     for (long at = request.offset(); at < end; ) {
@@ -146,7 +147,8 @@ final class Answer {
       return;
     }
     if (request.has(Protocol.CMD_FLAG_FAST_ZERO)) {
-      throw new RequestException(Protocol.ENOTSUP, "zeros without a hole are written");
+      throw new RequestException(
+          Protocol.ENOTSUP, "fast zeroing is not possible without punching a hole");
     }
     Arrays.fill(buffer, (byte) 0);
     long end = request.offset() + request.length();

@@ -70,7 +70,8 @@ final class ClientHandshake {
   /** Comes first. */
   void greet() throws IOException {
     if (in.readLong() != Protocol.NBDMAGIC || in.readLong() != Protocol.IHAVEOPT) {
-      throw new LibraryException("what answers there is no NBD server, or one from before 2011");
+      throw new LibraryException(
+          "the peer is not an NBD server, or uses the obsolete oldstyle handshake");
     }
     int known = Protocol.FLAG_FIXED_NEWSTYLE | Protocol.FLAG_NO_ZEROES;
     flags = in.readUnsignedShort() & known;
@@ -103,10 +104,10 @@ final class ClientHandshake {
     }
     Integer dirty = bitmap == null ? null : contexts.get(BITMAP + bitmap);
     if (bitmap != null && dirty == null) {
-      throw new LibraryException("the NBD server has no bitmap '" + bitmap + "' of " + what);
+      throw new LibraryException("the NBD server has no dirty bitmap '" + bitmap + "' for " + what);
     }
     if (size < 0 || Integer.bitCount(smallest) != 1 || smallest > Math.min(largest, MAX_SMALLEST)) {
-      throw new LibraryException("the NBD server states sizes that the protocol does not allow");
+      throw new LibraryException("the NBD server announced invalid sizes");
     }
     return new Agreed(size, smallest, largest, structured, contexts.get(ALLOCATION), dirty);
   }
@@ -207,7 +208,7 @@ final class ClientHandshake {
 
   private Reply reply(int option) throws IOException {
     if (in.readLong() != Protocol.OPTION_REPLY_MAGIC || in.readInt() != option) {
-      throw new IOException("the NBD server does not keep to the protocol");
+      throw new IOException("the NBD server violated the protocol");
     }
     int type = in.readInt();
     byte[] data = message(in, in.readInt());
@@ -231,9 +232,9 @@ final class ClientHandshake {
     if (reply.type < 0) {
       String reason =
           reply.type == Protocol.REP_ERR_TLS_REQD
-              ? "it wants TLS: nbds://"
+              ? "it requires TLS; use nbds://"
               : reply.text.isEmpty() ? "error " + (reply.type & 0xFFFF) : reply.text;
-      throw new LibraryException("the NBD server refuses " + what + ": " + reason);
+      throw new LibraryException("the NBD server refused " + what + ": " + reason);
     }
     return reply;
   }

@@ -81,14 +81,14 @@ final class ClientRequest {
       takeError(
           error.getInt(0), new String(error.array(), ERROR_HEAD, text, StandardCharsets.UTF_8));
     } else if (type != 0 || bytes != 0) {
-      throw new IOException("it does not keep to the protocol");
+      throw new IOException("it violated the NBD protocol");
     }
   }
 
   /** Where in the target these bytes belong. */
   private int position(long start, int count) throws IOException {
     if (start < offset || count < 0 || start - offset > length - (long) count) {
-      throw new IOException("it sent bytes that were not asked for");
+      throw new IOException("it sent data that was not requested");
     }
     received += count;
     return targetOffset + (int) (start - offset);
@@ -97,7 +97,7 @@ final class ClientRequest {
   private void takeExtents(DataInputStream in, int count) throws IOException {
     List<Extent> list = new ArrayList<>();
     if (extents.put(in.readInt(), list) != null || extents.size() > MAX_CONTEXTS) {
-      throw new IOException("it sent extents that were not asked for");
+      throw new IOException("it sent extents that were not requested");
     }
     long at = offset;
     for (int i = 0; i < count; i++) {
@@ -111,7 +111,7 @@ final class ClientRequest {
 
   private void takeError(int error, String text) throws IOException {
     if (error == Protocol.ESHUTDOWN) {
-      throw new IOException("it shuts down"); // and waits until its clients have left
+      throw new IOException("it is shutting down"); // and waits until its clients have left
     }
     String reason = text.isEmpty() ? "error " + error : text;
     problem =

@@ -30,7 +30,7 @@ final class Connection {
         transmit(session);
       }
     } catch (SSLException e) {
-      log.accept("a client could not agree on TLS: " + e.getMessage());
+      log.accept("TLS handshake with a client failed: " + e.getMessage());
     } catch (IOException e) {
       // It hung up, or was too slow.
     } catch (InterruptedException e) {

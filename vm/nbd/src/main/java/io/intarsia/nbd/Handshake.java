@@ -63,7 +63,7 @@ final class Handshake {
     int option = wire.in().readInt();
     int length = wire.in().readInt();
     if (length < 0 || length > MAX_OPTION_BYTES) {
-      reply(option, Protocol.REP_ERR_TOO_BIG, text("an option may have 64 KiB"));
+      reply(option, Protocol.REP_ERR_TOO_BIG, text("the option exceeds 64 KiB"));
       return false;
     }
     byte[] data = wire.in().readNBytes(length);
@@ -84,7 +84,7 @@ final class Handshake {
         && !encrypted
         && option != Protocol.OPT_STARTTLS
         && option != Protocol.OPT_ABORT) {
-      throw new OptionException(Protocol.REP_ERR_TLS_REQD, "this server wants TLS first");
+      throw new OptionException(Protocol.REP_ERR_TLS_REQD, "this server requires TLS");
     }
     switch (option) {
       case Protocol.OPT_ABORT -> acknowledge(option);
@@ -97,14 +97,14 @@ final class Handshake {
         structured = true;
       }
       case Protocol.OPT_LIST_META_CONTEXT, Protocol.OPT_SET_META_CONTEXT -> contexts(option, data);
-      default -> throw new OptionException(Protocol.REP_ERR_UNSUP, "no such option");
+      default -> throw new OptionException(Protocol.REP_ERR_UNSUP, "unsupported option");
     }
   }
 
   private void startTls(OptionData data) throws IOException, OptionException {
     data.end();
     if (encrypted) {
-      throw new OptionException(Protocol.REP_ERR_INVALID, "the connection is encrypted already");
+      throw new OptionException(Protocol.REP_ERR_INVALID, "the connection is already encrypted");
     }
     if (identity == null) {
       throw new OptionException(Protocol.REP_ERR_POLICY, "this server has no certificate");
@@ -192,7 +192,8 @@ final class Handshake {
       allocationOf = null;
     }
     if (!structured) {
-      throw new OptionException(Protocol.REP_ERR_INVALID, "ask for structured replies first");
+      throw new OptionException(
+          Protocol.REP_ERR_INVALID, "structured replies must be negotiated first");
     }
     String name = data.string();
     int queries = data.number();

@@ -49,7 +49,7 @@ final class KeyFiles extends X509ExtendedKeyManager {
         keys = TlsIdentity.keys(certificates, key);
       }
     } catch (IOException e) {
-      notes.accept("the certificate stays as it was: " + e.getMessage());
+      notes.accept("keeping the previous certificate: " + e.getMessage());
     }
     return keys;
   }

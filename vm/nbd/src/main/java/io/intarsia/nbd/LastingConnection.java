@@ -68,7 +68,7 @@ final class LastingConnection implements Closeable {
           e);
     } catch (IOException e) {
       throw new LibraryException(
-          "no NBD server can be reached at " + address.server() + ": " + reason(e), e);
+          "cannot connect to the NBD server at " + address.server() + ": " + reason(e), e);
     }
     this.agreed = connection.agreed();
   }
@@ -113,7 +113,11 @@ final class LastingConnection implements Closeable {
       if (System.nanoTime() - sinceNanos >= patience.restart.toNanos()) {
         gone =
             new LibraryException(
-                "the NBD server at " + address.server() + " is gone: " + reason(problem), problem);
+                "lost the connection to the NBD server at "
+                    + address.server()
+                    + ": "
+                    + reason(problem),
+                problem);
         break;
       }
       pause(RECONNECT_MILLIS);
@@ -138,7 +142,12 @@ final class LastingConnection implements Closeable {
     if (size != agreed.size()) {
       again.close();
       throw new LibraryException(
-          "the disk at " + address.server() + " had " + agreed.size() + " bytes, and has " + size);
+          "the size of the disk at "
+              + address.server()
+              + " changed from "
+              + agreed.size()
+              + " bytes to "
+              + size);
     }
     return again;
   }

@@ -73,7 +73,7 @@ public final class LibraryExports implements Exports {
     try {
       return Integer.parseUnsignedInt(digits);
     } catch (NumberFormatException e) {
-      throw new LibraryException("'" + name + "': a disk is named as in NAME/d1");
+      throw new LibraryException("invalid export name '" + name + "': specify a disk as NAME/d1");
     }
   }
 

@@ -44,13 +44,13 @@ public record ListenAddress(SocketAddress address) {
         if (!address.isUnresolved()) {
           return new ListenAddress(address);
         }
-        throw new IllegalArgumentException("'" + text + "': there is no host '" + host + "'");
+        throw new IllegalArgumentException("'" + text + "': unknown host '" + host + "'");
       }
     } catch (NumberFormatException e) {
       // said below
     }
     throw new IllegalArgumentException(
-        "'" + text + "' is no address; write unix:PATH or HOST:PORT, as in 127.0.0.1:10809");
+        "invalid address '" + text + "': expected unix:PATH or HOST:PORT, such as 127.0.0.1:10809");
   }
 
   /** A Unix socket. */
@@ -108,10 +108,11 @@ public record ListenAddress(SocketAddress address) {
   private void removeLeftOver(UnixDomainSocketAddress unix) throws IOException {
     int mode = (Integer) Files.getAttribute(unix.getPath(), "unix:mode");
     if ((mode & S_IFMT) != S_IFSOCK) {
-      throw new IOException("cannot listen on " + this + ": the file exists and is no socket");
+      throw new IOException("cannot listen on " + this + ": the file exists and is not a socket");
     }
     try (SocketChannel _ = SocketChannel.open(unix)) {
-      throw new IOException(this + " is in use by another server; name another with --listen");
+      throw new IOException(
+          this + " is in use by another server; specify another address with --listen");
     } catch (ConnectException e) {
       Files.delete(unix.getPath());
     }
@@ -129,7 +130,7 @@ public record ListenAddress(SocketAddress address) {
           .setOwner(
               socket.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(user));
     } catch (UserPrincipalNotFoundException e) {
-      throw new IOException("this machine has no user '" + user + "'", e);
+      throw new IOException("there is no user '" + user + "' on this host", e);
     }
   }
 

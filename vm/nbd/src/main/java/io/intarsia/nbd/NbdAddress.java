@@ -44,7 +44,7 @@ public record NbdAddress(
     try {
       uri = new URI(text.replace("://?", ":///?")); // as nbdkit writes them
     } catch (URISyntaxException e) {
-      throw new LibraryException("'" + text + "' is no URI: " + e.getReason(), e);
+      throw new LibraryException("'" + text + "' is not a valid URI: " + e.getReason(), e);
     }
     Map<String, String> values = values(uri);
     String socket = values.get("socket");
@@ -53,11 +53,15 @@ public record NbdAddress(
     boolean isUnix = uri.getScheme().equals("nbd+unix");
     boolean isTls = uri.getScheme().equals("nbds");
     if (!isUnix && !isTls && !uri.getScheme().equals("nbd")) {
-      throw new LibraryException("'" + text + "': nbd, nbds and nbd+unix are known");
+      throw new LibraryException(
+          "unsupported scheme in '" + text + "': expected nbd, nbds or nbd+unix");
     }
     if (isUnix ? socket == null : host == null) {
       throw new LibraryException(
-          "'" + text + "' names no server: nbd://HOST/EXPORT or nbd+unix:///EXPORT?socket=PATH");
+          "'"
+              + text
+              + "' does not specify a server: expected nbd://HOST/EXPORT or"
+              + " nbd+unix:///EXPORT?socket=PATH");
     }
     String path = uri.getPath();
     return new NbdAddress(

@@ -83,7 +83,7 @@ public final class NbdServer implements AutoCloseable {
       } catch (IOException | OutOfMemoryError e) {
         places.release();
         if (!closed) {
-          log.accept("a client could not be taken: " + e.getMessage());
+          log.accept("cannot accept a connection: " + e.getMessage());
           pause();
         }
       }

@@ -53,7 +53,7 @@ final class OpenExports {
               + meant
               + "' is locked: "
               + shared.client
-              + " has it, and --single admits one client");
+              + " is using it, and --single allows only one client");
     }
     shared.users++;
     return shared.export;
@@ -65,7 +65,7 @@ final class OpenExports {
       throw new IOException(
           names.isEmpty()
               ? "there is nothing to export"
-              : "this server has several exports: name one of them, such as '"
+              : "this server has several exports: specify one of them, such as '"
                   + names.getFirst()
                   + "'");
     }

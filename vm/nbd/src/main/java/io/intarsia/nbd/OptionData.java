@@ -16,7 +16,7 @@ final class OptionData {
     try {
       return bytes.getInt();
     } catch (BufferUnderflowException e) {
-      throw invalid("the option is cut short");
+      throw invalid("the option is truncated");
     }
   }
 
@@ -24,7 +24,7 @@ final class OptionData {
     try {
       return Short.toUnsignedInt(bytes.getShort());
     } catch (BufferUnderflowException e) {
-      throw invalid("the option is cut short");
+      throw invalid("the option is truncated");
     }
   }
 
@@ -40,20 +40,20 @@ final class OptionData {
 
   private String string(int length) throws OptionException {
     if (length < 0 || length > Protocol.MAX_STRING || length > bytes.remaining()) {
-      throw invalid("a name is longer than the option or than 4096 bytes");
+      throw invalid("a name exceeds the option length or 4096 bytes");
     }
     byte[] text = new byte[length];
     bytes.get(text);
     String string = new String(text, StandardCharsets.UTF_8);
     if (string.indexOf('\0') >= 0) {
-      throw invalid("a name holds a zero byte");
+      throw invalid("a name contains a NUL byte");
     }
     return string;
   }
 
   void end() throws OptionException {
     if (bytes.hasRemaining()) {
-      throw invalid("the option is longer than what it says");
+      throw invalid("the option has trailing data");
     }
   }
 

@@ -31,7 +31,8 @@ record RemoteMap(RangeList data, RangeList dirty) {
   static RemoteMap of(LastingConnection server) throws IOException {
     long size = server.agreed().size();
     if (size > MAX_DISK_BYTES) {
-      throw new LibraryException("the disk has " + size + " bytes; disks of up to 1 PiB are read");
+      throw new LibraryException(
+          "the disk is too large (" + size + " bytes); the maximum disk size is 1 PiB");
     }
     CoarseRanges data = new CoarseRanges(MAX_RANGES);
     CoarseRanges dirty = new CoarseRanges(MAX_RANGES);
@@ -40,7 +41,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
       Step step = step(server, from);
       pos = Math.min(size, Math.min(step.holes.getLast().end(), step.dirty.getLast().end()));
       if (pos <= from) {
-        throw new LibraryException("the NBD server tells nothing of the disk at byte " + from);
+        throw new LibraryException("the NBD server returned no block status at byte " + from);
       }
       add(step.holes, from, pos, ZERO, 0, data);
       add(step.dirty, from, pos, DIRTY, DIRTY, dirty);
@@ -92,7 +93,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
       List<Extent> extents = context == null ? List.of(unknown) : told.get(context);
       if (extents == null || extents.isEmpty()) {
         throw new LibraryException(
-            "the NBD server tells nothing of the disk at byte " + unknown.start());
+            "the NBD server returned no block status at byte " + unknown.start());
       }
       return extents;
     }

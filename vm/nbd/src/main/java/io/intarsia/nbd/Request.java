@@ -22,7 +22,7 @@ record Request(int flags, int command, long cookie, long offset, long length) {
       return null;
     }
     if (magic != Protocol.REQUEST_MAGIC) {
-      throw new IOException("a client sent what is no request");
+      throw new IOException("a client sent an invalid request");
     }
     Request request =
         new Request(
@@ -58,7 +58,7 @@ record Request(int flags, int command, long cookie, long offset, long length) {
         allowed |= Protocol.CMD_FLAG_REQ_ONE;
         require(allocation, "base:allocation was not negotiated");
       }
-      default -> throw invalid("there is no command " + command);
+      default -> throw invalid("unknown command " + command);
     }
     require((flags & ~allowed) == 0, "unknown flags: " + flags);
     if (writes && export.isReadOnly()) {
@@ -70,14 +70,15 @@ record Request(int flags, int command, long cookie, long offset, long length) {
   }
 
   private void checkRange(long size) throws RequestException {
-    require(length > 0, "a request for 0 bytes");
+    require(length > 0, "the request length is zero");
     if (command == Protocol.CMD_READ || command == Protocol.CMD_WRITE) {
-      require(length <= Protocol.MAX_DATA, "more than 32 MiB at once");
+      require(length <= Protocol.MAX_DATA, "the request exceeds 32 MiB");
     }
     if (offset < 0 || offset > size - length) {
       boolean grows = command == Protocol.CMD_WRITE || command == Protocol.CMD_WRITE_ZEROES;
       throw new RequestException(
-          grows ? Protocol.ENOSPC : Protocol.EINVAL, "beyond the end of the disk");
+          grows ? Protocol.ENOSPC : Protocol.EINVAL,
+          "the request extends beyond the end of the disk");
     }
   }
 

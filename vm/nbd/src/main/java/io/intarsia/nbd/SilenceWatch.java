@@ -62,7 +62,7 @@ final class SilenceWatch implements Closeable {
   /** The silence if that closed the connection, else the failure itself. */
   IOException explain(IOException failure) {
     return wasSilent
-        ? new IOException("it sent no answer for " + silence.toSeconds() + " s", failure)
+        ? new IOException("it did not respond for " + silence.toSeconds() + " s", failure)
         : failure;
   }
 

@@ -33,13 +33,13 @@ public final class SystemdSocket {
       return null;
     }
     if (!"1".equals(environment.get("LISTEN_FDS"))) {
-      throw new IOException("systemd passes several sockets; the service can have one");
+      throw new IOException("systemd passed several sockets, but the service supports only one");
     }
     moveToStandardInput();
     if (System.inheritedChannel() instanceof ServerSocketChannel listener) {
       return listener;
     }
-    throw new IOException("what systemd passes is no listening stream socket");
+    throw new IOException("the socket passed by systemd is not a listening stream socket");
   }
 
   private static void moveToStandardInput() {
@@ -54,7 +54,7 @@ public final class SystemdSocket {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("a native call throws nothing", e);
+      throw new IllegalStateException("a native call cannot throw", e);
     }
   }
 }

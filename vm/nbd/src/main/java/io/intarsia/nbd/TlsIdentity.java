@@ -65,7 +65,7 @@ public final class TlsIdentity {
       Certificate[] chain = certificates(certificates).toArray(new Certificate[0]);
       PrivateKey own = PemKey.read(key, chain[0].getPublicKey());
       if (!isPair(own, chain[0].getPublicKey())) {
-        throw new IOException(key + " is not the key of the certificate in " + certificates);
+        throw new IOException(key + " does not match the certificate in " + certificates);
       }
       KeyStore store = emptyStore();
       store.setKeyEntry("server", own, noPassword, chain);
@@ -75,7 +75,7 @@ public final class TlsIdentity {
       return (X509ExtendedKeyManager) factory.getKeyManagers()[0];
     } catch (GeneralSecurityException e) {
       throw new IOException(
-          certificates + " and " + key + " do not work together: " + e.getMessage(), e);
+          certificates + " and " + key + " cannot be used together: " + e.getMessage(), e);
     }
   }
 
@@ -117,10 +117,10 @@ public final class TlsIdentity {
     try (InputStream in = new ByteArrayInputStream(WrittenText.plain(Files.readAllBytes(file)))) {
       all = CertificateFactory.getInstance("X.509").generateCertificates(in);
     } catch (CertificateException e) {
-      throw new IOException(file + " holds no certificate (PEM): " + e.getMessage(), e);
+      throw new IOException(file + " contains no certificate (PEM): " + e.getMessage(), e);
     }
     if (all.isEmpty()) {
-      throw new IOException(file + " holds no certificate");
+      throw new IOException(file + " contains no certificate");
     }
     return all;
   }

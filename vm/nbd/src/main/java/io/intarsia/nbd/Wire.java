@@ -43,7 +43,7 @@ final class Wire implements Closeable {
   String client() throws IOException {
     return channel.getRemoteAddress() instanceof InetSocketAddress address
         ? address.getHostString() + ":" + address.getPort()
-        : "a program of user "
+        : "a process of user "
             + channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
   }
 

@@ -91,7 +91,7 @@ class RemoteDiskTest {
     try (ServerSocketChannel listener = at.bind();
         NbdServer _ = serve(listener);
         disk) {
-      assertThatThrownBy(() -> disk.read(0, 1)).hasMessageContaining("is gone");
+      assertThatThrownBy(() -> disk.read(0, 1)).hasMessageContaining("lost the connection");
     }
   }
 
@@ -102,13 +102,13 @@ class RemoteDiskTest {
     try (ServerSocketChannel listener =
         ListenAddress.ofSocket(directory.resolve("socket")).bind()) {
       assertThatThrownBy(() -> RemoteDisk.open(address, null, little))
-          .hasMessageContaining("no answer for 1 s");
+          .hasMessageContaining("did not respond for 1 s");
       try (NbdServer _ = serve(listener);
           RemoteDisk disk = RemoteDisk.open(address, null, little)) {
         hang.acquireUninterruptibly();
         try {
           assertThatThrownBy(() -> disk.read(0, 1))
-              .hasMessageContainingAll("is gone", "no answer for 1 s");
+              .hasMessageContainingAll("lost the connection", "did not respond for 1 s");
         } finally {
           hang.release();
         }

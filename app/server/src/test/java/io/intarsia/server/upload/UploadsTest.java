@@ -48,7 +48,7 @@ class UploadsTest {
     assertThat(uploads.append(program, made.id(), 0, new ByteArrayInputStream(new byte[3])))
         .matches(Upload::isWhole);
     assertThatThrownBy(() -> uploads.create(anna(AccessRight.READ), 3, ""))
-        .hasMessageContaining("only read");
+        .hasMessageContaining("read-only");
     assertThatThrownBy(() -> uploads.find(anna(AccessRight.READ), made.id()))
         .hasMessageContaining("there is no upload");
     assertThatThrownBy(() -> uploads.find(new Principal("bert", Set.of(), false), made.id()))

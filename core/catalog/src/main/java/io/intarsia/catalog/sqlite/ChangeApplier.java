@@ -101,10 +101,10 @@ final class ChangeApplier {
     VersionId id = added.id();
     boolean isNew = requireImageFor(added);
     if (Versions.find(database, id) != null) {
-      throw refused(added.imageName() + " has had a version " + id.number() + " already");
+      throw refused(added.imageName() + " already had a version " + id.number());
     }
     if (added.derivedFrom() != null && Versions.find(database, added.derivedFrom()) == null) {
-      throw refused("the version that " + added.imageName() + " is derived from is not known");
+      throw refused("the parent version of " + added.imageName() + " is unknown");
     }
     Version version =
         new Version(
@@ -234,7 +234,7 @@ final class ChangeApplier {
   private void requireFreeLive(String name) throws CatalogException {
     if (!LiveRows.select(database, "WHERE name = ?", Sealed.lookUp(LiveRows.NAME, name))
         .isEmpty()) {
-      throw refused("there is a live image " + name);
+      throw refused("duplicate live image " + name);
     }
   }
 
@@ -291,7 +291,7 @@ final class ChangeApplier {
   /** What a removed version needed may be gone. */
   private void requireManifest(LiveBase base) throws CatalogException {
     if (!Arrays.equals(requirePresent(base.version()).manifest(), base.manifest())) {
-      throw refused("the version that a live image stands on has another manifest");
+      throw refused("the backing version of a live image has a different manifest");
     }
   }
 
@@ -324,6 +324,6 @@ final class ChangeApplier {
   }
 
   private static ChangeRefusedException refused(String why) {
-    return new ChangeRefusedException("The catalog refuses a change: " + why, null);
+    return new ChangeRefusedException("the catalog rejected a change: " + why, null);
   }
 }

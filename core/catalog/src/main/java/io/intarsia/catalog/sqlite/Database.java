@@ -103,7 +103,7 @@ final class Database implements AutoCloseable {
   void updateOne(String sql, @Nullable Object... parameters) throws CatalogException {
     int changed = update(sql, parameters);
     if (changed != 1) {
-      throw damaged(changed + " rows in place of one");
+      throw damaged(changed + " rows instead of one");
     }
   }
 
@@ -161,11 +161,11 @@ final class Database implements AutoCloseable {
   private static CatalogDamagedException damaged(
       String name, String what, @Nullable Throwable cause) {
     return new CatalogDamagedException(
-        "The catalog "
+        "the catalog "
             + name
             + " is damaged ("
             + what
-            + "). It can be made anew from the store's records: intarsia rebuild catalog",
+            + "); to rebuild it from the store's records, run: intarsia rebuild catalog",
         cause);
   }
 
@@ -176,7 +176,7 @@ final class Database implements AutoCloseable {
   /** What an error of the database means for the catalog. */
   static CatalogException failure(String name, SQLException e) {
     int code = primaryCode(e);
-    String message = "The catalog " + name;
+    String message = "the catalog " + name;
     if (code == SQLiteErrorCode.SQLITE_CORRUPT.code
         || code == SQLiteErrorCode.SQLITE_NOTADB.code
         // The statements are right, so these speak of a schema or a value that is not ours.
@@ -196,7 +196,7 @@ final class Database implements AutoCloseable {
     }
     if (code == SQLiteErrorCode.SQLITE_CONSTRAINT.code) {
       return new ChangeRefusedException(
-          message + " refused a change that contradicts it: " + e.getMessage(), e);
+          message + " rejected an inconsistent change: " + e.getMessage(), e);
     }
     return new CatalogException(message + " cannot be used: " + e.getMessage(), e);
   }
@@ -228,7 +228,7 @@ final class Database implements AutoCloseable {
     } else if (parameter instanceof byte[] value) {
       statement.setBytes(column, value);
     } else {
-      throw new IllegalArgumentException("no column has such a type");
+      throw new IllegalArgumentException("unsupported column type");
     }
   }
 
@@ -248,7 +248,8 @@ final class Database implements AutoCloseable {
       throw failure(e);
     } catch (IOException e) {
       throw new CatalogException(
-          "The copy of the catalog in " + scratch + " could not be deleted: " + e.getMessage(), e);
+          "cannot delete the temporary copy of the catalog in " + scratch + ": " + e.getMessage(),
+          e);
     }
   }
 

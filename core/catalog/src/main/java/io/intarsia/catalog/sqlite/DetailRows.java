@@ -82,7 +82,7 @@ final class DetailRows {
         case DESCRIPTION -> description = row.value();
         case LABEL -> labels.put(row.name(), row.value());
         case LOCK -> lock.put(row.name(), row.value());
-        default -> throw rows.damaged("a detail of an image is of no known kind");
+        default -> throw rows.damaged("an image detail has an unknown kind");
       }
     }
 
@@ -90,7 +90,7 @@ final class DetailRows {
       try {
         return AccessRight.valueOf(value.toUpperCase(Locale.ROOT));
       } catch (IllegalArgumentException e) {
-        throw rows.damaged("there is no right " + value);
+        throw rows.damaged("unknown permission " + value);
       }
     }
 
@@ -104,7 +104,7 @@ final class DetailRows {
         return new ImageLock(
             holder, lock.get(REASON), lock.containsKey(HOLDER_MAY_COMMIT), Instant.parse(since));
       } catch (DateTimeException | IllegalArgumentException e) {
-        throw rows.damaged("a lock has no time");
+        throw rows.damaged("a lock has no timestamp");
       }
     }
 

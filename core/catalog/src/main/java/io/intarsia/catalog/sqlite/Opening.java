@@ -69,7 +69,7 @@ final class Opening {
    */
   Database forReading() throws CatalogException {
     if (!Files.exists(file)) {
-      throw new CatalogException("There is no catalog " + file, null);
+      throw new CatalogException("there is no catalog " + file, null);
     }
     Path folder = file.getParent();
     if (folder != null && Files.isWritable(folder) && Files.isWritable(file)) {
@@ -127,10 +127,10 @@ final class Opening {
         case READY -> {}
         case NEW, BEHIND ->
             throw new CatalogTooOldException(
-                "The catalog "
+                "the catalog "
                     + file
-                    + " is empty or was written by an older Intarsia; a command that writes, such"
-                    + " as a check-in, brings it up to date");
+                    + " is empty or was written by an older Intarsia; run any command that writes, such as"
+                    + " a check-in, to upgrade it");
       }
       database.execute("PRAGMA query_only = TRUE");
       return database;

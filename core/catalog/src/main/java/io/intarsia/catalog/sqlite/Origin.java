@@ -15,7 +15,7 @@ final class Origin {
         return false;
       }
       if (!rows.text(1).equals(store)) {
-        throw database.damaged("it is the catalog of another store");
+        throw database.damaged("it belongs to another store");
       }
       return true;
     }

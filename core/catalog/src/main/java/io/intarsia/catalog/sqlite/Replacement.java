@@ -16,7 +16,7 @@ final class Replacement {
 
   static void replace(Path target, Path rebuilt) throws CatalogException {
     if (Files.exists(Path.of(rebuilt + "-wal"))) {
-      throw new CatalogException("The rebuilt catalog " + rebuilt + " was not closed", null);
+      throw new CatalogException("the rebuilt catalog " + rebuilt + " was not closed", null);
     }
     try {
       sync(rebuilt, StandardOpenOption.WRITE);
@@ -29,8 +29,7 @@ final class Replacement {
         sync(folder, StandardOpenOption.READ);
       }
     } catch (IOException e) {
-      throw new CatalogException(
-          "The catalog " + target + " could not be replaced: " + e.getMessage(), e);
+      throw new CatalogException("cannot replace the catalog " + target + ": " + e.getMessage(), e);
     }
   }
 

@@ -122,7 +122,8 @@ final class Rows implements AutoCloseable {
 
   byte[] requireFingerprint(byte[] value) throws CatalogException {
     if (value.length != CatalogLimits.FINGERPRINT_BYTES) {
-      throw database.damaged("a fingerprint has not " + CatalogLimits.FINGERPRINT_BYTES + " bytes");
+      throw database.damaged(
+          "a fingerprint does not have " + CatalogLimits.FINGERPRINT_BYTES + " bytes");
     }
     return value;
   }

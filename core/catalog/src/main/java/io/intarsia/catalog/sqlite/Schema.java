@@ -79,14 +79,14 @@ record Schema(String folder, List<String> migrations, int required) {
     }
     if (number > migrations.size()) {
       throw new CatalogTooNewException(
-          "The catalog "
+          "the catalog "
               + database.name()
               + " has schema "
               + number
-              + ", this program knows "
+              + ", but this program supports only schemas up to "
               + migrations.size()
-              + ". Use the Intarsia that wrote it, or a newer one. If there is none, the file is"
-              + " damaged, and is made anew from the store's records: intarsia rebuild catalog",
+              + "; use a newer Intarsia. If no newer one exists, the file is damaged; to rebuild it,"
+              + " run: intarsia rebuild catalog",
           null);
     }
     return number < required ? State.BEHIND : State.READY;
@@ -134,11 +134,11 @@ record Schema(String folder, List<String> migrations, int required) {
     String resource = folder + "/" + migration;
     try (@Nullable InputStream in = Schema.class.getClassLoader().getResourceAsStream(resource)) {
       if (in == null) {
-        throw new IllegalStateException("the program lacks its resource " + resource);
+        throw new IllegalStateException("missing program resource " + resource);
       }
       return new String(in.readNBytes(SCRIPT_LIMIT_BYTES), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new IllegalStateException("the program's resource cannot be read: " + resource, e);
+      throw new IllegalStateException("cannot read a program resource: " + resource, e);
     }
   }
 }

@@ -28,9 +28,10 @@ final class ScratchCopy {
     } catch (IOException e) {
       e.addSuppressed(why);
       throw new CatalogException(
-          "The catalog "
+          "the catalog "
               + file
-              + " was not closed properly and may not be written here; a copy could not be made: "
+              + " was not closed cleanly and is read-only, and creating a temporary copy for"
+              + " recovery failed: "
               + e.getMessage(),
           e);
     }

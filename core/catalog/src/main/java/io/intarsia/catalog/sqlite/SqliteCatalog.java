@@ -137,7 +137,7 @@ final class SqliteCatalog implements Catalog {
       long recordNumber, CatalogChange change, @Nullable RecordAuthor author, byte[] payload)
       throws CatalogException {
     if (recordNumber < 1) {
-      throw new IllegalArgumentException("records count from 1: " + recordNumber);
+      throw new IllegalArgumentException("record numbers start at 1: " + recordNumber);
     }
     database.execute("BEGIN IMMEDIATE");
     try {
@@ -158,7 +158,7 @@ final class SqliteCatalog implements Catalog {
     long last = fold.lastRecord();
     if (recordNumber > last + 1) {
       throw new CatalogOrderException(
-          "Record " + recordNumber + " cannot be applied: the catalog stands at " + last, null);
+          "cannot apply record " + recordNumber + ": the catalog is at record " + last, null);
     }
     return recordNumber == last + 1;
   }

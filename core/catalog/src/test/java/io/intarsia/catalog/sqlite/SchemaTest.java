@@ -221,7 +221,7 @@ class SchemaTest {
     Path file = folder.resolve("catalog.db");
     assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))
         .isInstanceOf(CatalogException.class)
-        .hasMessageContaining("There is no catalog");
+        .hasMessageContaining("there is no catalog");
     assertThat(file).doesNotExist();
     Files.createFile(file);
     assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))

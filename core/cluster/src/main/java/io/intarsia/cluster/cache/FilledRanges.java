@@ -74,9 +74,9 @@ public final class FilledRanges {
     } catch (IOException e) {
       IOException cause = Objects.requireNonNullElse(cache.takeTrouble(), e);
       throw new ClusterException(
-          "the cache cannot keep what was fetched ("
+          "cannot write to the cache ("
               + cause.getMessage()
-              + "): make room on its disk, and run this as the user of the node",
+              + "): free some space on its disk, and run this command as the user that runs the node",
           cause);
     }
     if ((fetchedBytes + fetched) / stepBytes > fetchedBytes / stepBytes) {

@@ -153,17 +153,17 @@ public final class Database implements AutoCloseable {
           }
           if (!passes(e)) {
             throw new ClusterException(
-                "the database refuses: "
+                "database error: "
                     + reason(e)
                     + (e instanceof SQLTransientConnectionException
-                        ? "; see [database] in the file of the cluster"
+                        ? "; check [database] in the cluster file"
                         : ""),
                 e);
           }
           answers = false;
           if (!waiting.again()) {
             throw new ClusterException(
-                "the database does not answer: " + reason(e) + "; try again when it is back", e);
+                "the database is not responding: " + reason(e) + "; try again later", e);
           }
         }
       }

@@ -148,7 +148,7 @@ final class Leases {
 
   private static ClusterException lost() {
     return new ClusterException(
-        "this process was away from the database for too long, and others went on without it;"
+        "this process lost contact with the database for too long, and its lease expired;"
             + " nothing was written: try again");
   }
 }

@@ -30,15 +30,15 @@ final class DirectoryCheck {
     if (!Files.exists(directory.resolve(NodeId.LOCK))) {
       message =
           directory
-              + " was deleted, with what this node has for times without the database: start the"
-              + " node again";
+              + " was deleted, including the data that this node needs during a database outage:"
+              + " restart the node";
     } else if (trouble != null) {
       message =
           "the cache in "
               + directory
-              + " cannot grow, and what is read may be fetched again: "
+              + " cannot grow, so data may be fetched repeatedly: "
               + trouble.getMessage()
-              + "; make room there, or choose a smaller --cache-size";
+              + "; free some space or choose a smaller --cache-size";
     }
     long now = System.nanoTime();
     if (message != null && (toldNanos == null || now - toldNanos > AGAIN_NANOS)) {

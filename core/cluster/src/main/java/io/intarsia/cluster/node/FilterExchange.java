@@ -47,8 +47,8 @@ final class FilterExchange {
     if (bits > MOST_BITS) {
       throw new ClusterException(
           String.format(
-              "filters for such caches take %.0f MiB on each node, and %d MiB are the most: allow"
-                  + " more errors, or name a smaller size",
+              "the filters for this cache size need %.0f MiB on each node, but the limit is %d"
+                  + " MiB: allow a higher error rate or specify a smaller size",
               bits * BYTES_FOR_BIT / (1 << 20), (MOST_BITS * BYTES_FOR_BIT) >> 20));
     }
   }

@@ -80,7 +80,7 @@ final class Known implements Closeable {
   Agreement agreement() {
     Agreement known = agreement;
     if (known == null) {
-      throw new IllegalStateException("the database was never asked");
+      throw new IllegalStateException("the database has never been queried");
     }
     return known;
   }

@@ -39,9 +39,9 @@ final class NodeId {
     if (lock(file) == null) {
       file.close();
       throw new ClusterException(
-          "another node runs with "
+          "another node is using "
               + directory
-              + ": stop it first, or name another local.directory in the cluster's file");
+              + ": stop it first, or set a different local.directory in the cluster file");
     }
     return file;
   }

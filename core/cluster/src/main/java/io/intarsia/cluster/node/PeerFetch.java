@@ -102,7 +102,7 @@ final class PeerFetch implements Ranges.Fetching {
       turn = asking.tryAcquire(1, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a range was fetched");
+      throw new InterruptedIOException("interrupted while fetching a range");
     }
     try {
       return askPeers(search, range, false);

@@ -102,7 +102,7 @@ final class Ranges implements RangeCache.Source {
       return fetch.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a range was fetched");
+      throw new InterruptedIOException("interrupted while fetching a range");
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       throw new ClusterException(

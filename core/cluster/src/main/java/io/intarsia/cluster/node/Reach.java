@@ -81,10 +81,10 @@ final class Reach {
     try {
       return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new ClusterException("the database does not answer", e);
+      throw new ClusterException("the database is not responding", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while the database was asked", e);
+      throw new IOException("interrupted while querying the database", e);
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case IOException failure -> throw failure;
@@ -112,8 +112,8 @@ final class Reach {
 
   private static ClusterException unwritable(@Nullable ClusterException cause) {
     return new ClusterException(
-        "the database of the cluster does not answer, so nothing can be stored now; running VMs go"
-            + " on",
+        "the cluster database is not responding, so nothing can be stored now; running VMs"
+            + " are not affected",
         cause);
   }
 }

@@ -77,9 +77,9 @@ final class Search {
     byte[] given = runAll(List.of(), Long.MAX_VALUE / 2);
     if (given == null) {
       throw new ClusterException(
-          "no node has this part of "
+          "this part of "
               + range.object()
-              + ", and the bucket does not give it"
+              + " is not available from any node or from the bucket"
               + (refused == null ? "" : ": " + refused.getMessage()),
           refused);
     }
@@ -113,7 +113,7 @@ final class Search {
       return outcome;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while a range was fetched");
+      throw new InterruptedIOException("interrupted while fetching a range");
     }
   }
 }

@@ -170,7 +170,7 @@ public final class Bucket implements AutoCloseable {
   /** Makes the bucket if it is missing. */
   public void prepare() throws IOException {
     call(
-        "making the bucket",
+        "creating the bucket",
         () -> {
           try {
             client().headBucket(request -> request.bucket(name));
@@ -282,17 +282,17 @@ public final class Bucket implements AutoCloseable {
     Matcher part = PART.matcher(Objects.requireNonNullElse(answer.contentRange(), ""));
     boolean isWhole = answer.sdkHttpResponse().statusCode() == HttpURLConnection.HTTP_OK;
     if (part.matches() ? Long.parseLong(part.group(1)) != position : isWhole && position > 0) {
-      throw RetryableException.create("it sends another part than was asked for");
+      throw RetryableException.create("it returned a different range than requested");
     }
     try {
       int read = in.readNBytes(into, 0, into.length);
       if (read < into.length
           && !(part.matches() && part.group(2).equals(Long.toString(position + read)))) {
-        throw RetryableException.create("its answer ends too early");
+        throw RetryableException.create("its response is truncated");
       }
       return read;
     } catch (IOException e) {
-      throw RetryableException.create("its answer breaks off: " + e.getMessage(), e);
+      throw RetryableException.create("its response was interrupted: " + e.getMessage(), e);
     }
   }
 
@@ -331,23 +331,22 @@ public final class Bucket implements AutoCloseable {
           waiting.answered();
           return result;
         } catch (IllegalArgumentException e) {
-          throw new ClusterException(
-              "the name or address of the bucket cannot be: " + e.getMessage(), e);
+          throw new ClusterException("invalid bucket name or endpoint: " + e.getMessage(), e);
         } catch (SdkException e) {
           if (e instanceof S3Exception answer) {
             refuse(what, answer);
           }
           if (!passes(e)) {
             throw new ClusterException(
-                what + " in the bucket " + name + " did not work: " + e.getMessage(), e);
+                what + " in the bucket " + name + " failed: " + e.getMessage(), e);
           }
           if (!waiting.again()) {
             throw new ClusterException(
                 "the bucket "
                     + name
-                    + " does not answer: "
+                    + " is not responding: "
                     + e.getMessage()
-                    + "; try again when it is back",
+                    + "; try again later",
                 e);
           }
         }
@@ -368,15 +367,15 @@ public final class Bucket implements AutoCloseable {
     }
     if (answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
       throw new ClusterException(
-          "the S3 service does not let this access key use the bucket "
+          "the S3 service denied this access key access to the bucket "
               + name
               + (code == null ? "" : " (" + code + ")")
-              + ": see [s3] in the file of the cluster",
+              + ": check [s3] in the cluster file",
           answer);
     }
     if ("NoSuchBucket".equals(code)) {
       throw new ClusterException(
-          "the S3 service has no bucket " + name + ": see [s3] in the file of the cluster", answer);
+          "the S3 service has no bucket " + name + ": check [s3] in the cluster file", answer);
     }
     if (answer.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
       throw new NoSuchFileException(what.substring(what.indexOf(' ') + 1));
@@ -387,8 +386,7 @@ public final class Bucket implements AutoCloseable {
               + name
               + " is in "
               + region
-              + ": say so as s3.region in the file of the"
-              + " cluster",
+              + ": set s3.region accordingly in the cluster file",
           answer);
     }
   }

@@ -96,7 +96,7 @@ public final class ReadAhead {
       return window.bytes.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while an object was read");
+      throw new InterruptedIOException("interrupted while reading an object");
     } catch (ExecutionException e) {
       return null;
     }

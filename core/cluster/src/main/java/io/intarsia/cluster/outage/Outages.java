@@ -74,7 +74,7 @@ public final class Outages {
       long now = System.nanoTime();
       for (Waiting waiting : underWay) {
         if (now - waiting.due > quietNanos && told.putIfAbsent(waiting.part, waiting.due) == null) {
-          tell(waiting.part + " does not answer; waiting up to " + patience.toSeconds() + " s");
+          tell(waiting.part + " is not responding; waiting up to " + patience.toSeconds() + " s");
         }
       }
     }
@@ -110,7 +110,7 @@ public final class Outages {
       Long since = told.isEmpty() ? null : told.remove(part);
       if (since != null) {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
-        tell(part + " answers again, after " + seconds + " s");
+        tell(part + " is responding again after " + seconds + " s");
       }
     }
 

@@ -8,7 +8,7 @@ public record ObjectRange(String object, long position, int length) {
     int length = name.lastIndexOf('-');
     int position = name.lastIndexOf('-', length - 1);
     if (position < 1) {
-      throw new IllegalArgumentException("no name of a range: " + name);
+      throw new IllegalArgumentException("invalid range name: " + name);
     }
     return new ObjectRange(
         name.substring(0, position),

@@ -146,7 +146,7 @@ class NodeFaultsTest {
   void aDirectoryHasOneNode() throws IOException {
     try (Node _ = join("busy")) {
       ClusterException refused = assertThrows(ClusterException.class, () -> join("busy"));
-      assertTrue(String.valueOf(refused.getMessage()).contains("another node runs"));
+      assertTrue(String.valueOf(refused.getMessage()).contains("another node is using"));
     }
     join("busy").close();
   }

@@ -137,7 +137,7 @@ class NodeTest {
             assertThrows(
                 StoreException.class,
                 () -> library.checkIn(CheckInRequest.of(file, "other"), Progress.none()));
-        assertTrue(String.valueOf(refused.getMessage()).contains("running VMs go on"));
+        assertTrue(String.valueOf(refused.getMessage()).contains("running VMs are not affected"));
       }
     } finally {
       nodes.forEach(Node::close);

@@ -15,9 +15,10 @@ class OutagesTest {
     Outages outages = new Outages(Duration.ofSeconds(1), Duration.ofMillis(100), told::add);
     try (Outages.Waiting waiting = outages.begin("the database", Duration.ZERO)) {
       assertThat(told.poll(10, TimeUnit.SECONDS))
-          .isEqualTo("the database does not answer; waiting up to 1 s");
+          .isEqualTo("the database is not responding; waiting up to 1 s");
       waiting.answered();
-      assertThat(told.poll(10, TimeUnit.SECONDS)).startsWith("the database answers again, after ");
+      assertThat(told.poll(10, TimeUnit.SECONDS))
+          .startsWith("the database is responding again after ");
     }
   }
 }

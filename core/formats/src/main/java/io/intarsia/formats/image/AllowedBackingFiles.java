@@ -51,12 +51,12 @@ public final class AllowedBackingFiles implements BackingFiles {
     if (asked != null && Files.notExists(asked) && NO_FILE.matcher(name).lookingAt()) {
       throw new UnsupportedException(
           image.toString(),
-          "a part of its disk is in '"
+          "part of its disk is in '"
               + name
-              + "', which is no path of a file; write the whole disk into one image first");
+              + "', which is not a file path; convert the disk to a single image file first");
     }
     if (asked != null && isOneOf(asked, chain)) {
-      throw new MalformedException(image.toString(), "its backing files form a circle at " + name);
+      throw new MalformedException(image.toString(), "its backing chain has a loop at " + name);
     }
     for (Path place : places(name, asked)) {
       if (isAllowed(place) && !isOneOf(place, chain)) {
@@ -64,7 +64,7 @@ public final class AllowedBackingFiles implements BackingFiles {
       }
     }
     if (asked != null && isNamed(asked) && Files.notExists(asked)) {
-      throw new NoSuchFileException(asked.toString(), null, image + " needs it");
+      throw new NoSuchFileException(asked.toString(), null, image + " requires this file");
     }
     Path there = found(name);
     String file = there != null ? there.toString() : asked == null ? name : asked.toString();

@@ -20,9 +20,9 @@ public final class BackingNotAllowedException extends IOException {
   public BackingNotAllowedException(String image, String name, String file) {
     super(
         image
-            + " asks for the file '"
+            + " stores part of its disk in the file '"
             + name
-            + "', which holds a part of its disk and was not allowed: pass "
+            + "', but reading that file was not allowed: pass "
             + options(List.of(file)));
     this.name = name;
   }
@@ -37,13 +37,15 @@ public final class BackingNotAllowedException extends IOException {
       String image, String name, List<String> found, List<String> missing) {
     super(
         image
-            + " needs other files, which hold parts of its disk."
+            + " stores parts of its disk in other files."
             + (missing.isEmpty()
                 ? ""
                 : " Not found: "
                     + String.join(" ", missing.stream().map(ShellQuoting::of).toList())
-                    + " (copy them beside the image, or name their folder with --allow-backing).")
-            + (found.isEmpty() ? "" : " Not allowed yet: pass " + options(shortened(found))));
+                    + " (copy them next to the image, or specify their directory with --allow-backing).")
+            + (found.isEmpty()
+                ? ""
+                : " Found, but not allowed to be read: pass " + options(shortened(found))));
     this.name = name;
   }
 

@@ -85,9 +85,9 @@ public final class DiskImages {
     if (depth > MAX_DEPTH) {
       throw new MalformedException(
           file.description(),
-          "its chain of backing files is too long, or a circle; up to "
+          "its backing chain is too long or has a loop; the limit is "
               + MAX_DEPTH
-              + " are read, fewer in archives");
+              + " files, or fewer inside archives");
     }
     Compression compression = Compression.of(file, format);
     if (compression != null) {
@@ -116,10 +116,10 @@ public final class DiskImages {
               format == null
                   ? "the format "
                       + other
-                      + " is not read yet; --format raw stores the file's bytes as they are"
-                  : "format '"
+                      + " is not supported; use --format raw to store the file unchanged"
+                  : "unsupported format '"
                       + other
-                      + "' cannot be read; these can: "
+                      + "'; supported formats: "
                       + String.join(", ", FORMATS));
     };
   }
@@ -174,9 +174,9 @@ public final class DiskImages {
     if (depth + PACKED_DEPTH > MAX_DEPTH) {
       throw new UnsupportedException(
           packed.description(),
-          "archives and compressed files may be nested "
+          "archives and compressed files can be nested at most "
               + MAX_NESTED
-              + " times, fewer below backing files; "
+              + " levels deep, or fewer in backing files; "
               + Archives.UNPACK_IT);
     }
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Names files that nobody should take for a disk, though no reader for them exists. */
 enum ForeignSignatures {
-  VMA("VMA\0", "a backup of Proxmox VE (VMA); 'vma extract' gives the disks in it"),
+  VMA("VMA\0", "a Proxmox VE backup (VMA); extract its disks with 'vma extract'"),
   SEVEN_ZIP("7z\u00BC\u00AF'\u001C", "a 7z archive; " + Archives.UNPACK_IT),
   RAR("Rar!\u001A\u0007", "a RAR archive; " + Archives.UNPACK_IT),
   CABINET("MSCF\0\0\0\0", "a cabinet archive; " + Archives.UNPACK_IT),
@@ -17,21 +17,21 @@ enum ForeignSignatures {
   CPIO("07070", "a cpio archive; " + Archives.UNPACK_IT),
   AR("!<arch>\n", "an ar archive, such as a Debian package"),
   RPM("\u00ED\u00AB\u00EE\u00DB", "an RPM package"),
-  WIM("MSWIM\0\0\0", "a Windows image of files (WIM), which holds no disk"),
+  WIM("MSWIM\0\0\0", "a Windows file archive (WIM), not a disk image"),
   LZ4("\u0004\"M\u0018", "compressed with lz4; decompress it first"),
   LZOP("\u0089LZO\0", "compressed with lzop; decompress it first"),
   LZIP("LZIP\u0001", "compressed with lzip; decompress it first"),
   COMPRESS("\u001F\u009D\u0090", "compressed with compress; decompress it first"),
-  PARTCLONE("partclone-image", "an image by partclone; restore it to a raw file first"),
-  EWF("EVF\t\r\n\u00FF\0", "a forensic image (EWF); 'ewfexport' makes a raw disk of it"),
-  APPLE_SPARSE("sprs\0\0", "a sparse image of macOS; 'hdiutil convert' makes a raw disk of it"),
-  BOCHS("Bochs Virtual HD Image", "an image of Bochs; convert it with qemu-img first");
+  PARTCLONE("partclone-image", "a partclone image; restore it to a raw file first"),
+  EWF("EVF\t\r\n\u00FF\0", "a forensic image (EWF); convert it to a raw disk with 'ewfexport'"),
+  APPLE_SPARSE("sprs\0\0", "a macOS sparse image; convert it to a raw disk with 'hdiutil convert'"),
+  BOCHS("Bochs Virtual HD Image", "a Bochs image; convert it with qemu-img first");
 
   /** The last 512 bytes of Apple's disk images begin with this. */
   private static final String DMG_TRAILER = "koly\0\0\0";
 
   private static final int SECTOR = 512;
-  private static final String RAW = "--format raw takes this piece alone";
+  private static final String RAW = "use --format raw to store only this file";
 
   /** VMware's and OVF's names for one of several files with parts of a disk. */
   private static final Pattern PIECE = Pattern.compile("(?i).*(-f\\d{3,}\\.vmdk|\\.vmdk\\.\\d{9})");
@@ -66,17 +66,17 @@ enum ForeignSignatures {
     }
     if (file.size() >= SECTOR && text(file, file.size() - SECTOR).startsWith(DMG_TRAILER)) {
       throw new UnsupportedException(
-          where, "a disk image of macOS (DMG); convert it with qemu-img first");
+          where, "a macOS disk image (DMG); convert it with qemu-img first");
     }
     if (ARCHIVE_PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
-          where, "one piece of an archive; join the pieces first; " + RAW);
+          where, "one part of a split archive; join the parts first; " + RAW);
     }
     if (PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "one piece of a disk in several files; check in the small .vmdk file that names them,"
-              + " with --allow-backing and their folder; "
+          "one extent of a split disk; check in the small .vmdk descriptor file instead, and"
+              + " pass its directory to --allow-backing; "
               + RAW);
     }
   }

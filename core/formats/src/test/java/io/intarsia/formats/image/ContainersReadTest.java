@@ -118,7 +118,7 @@ class ContainersReadTest {
       assertThatThrownBy(() -> DiskImages.open(file, null, BackingFiles.none("top")))
           .isInstanceOf(BackingNotAllowedException.class);
       assertThatThrownBy(() -> DiskImages.open(file, null, allowed))
-          .hasMessageContaining("was changed");
+          .hasMessageContaining("has changed since");
     }
   }
 

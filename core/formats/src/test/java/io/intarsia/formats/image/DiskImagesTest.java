@@ -46,7 +46,7 @@ class DiskImagesTest {
     byte[] bytes = Files.readAllBytes(file);
     assertThatThrownBy(() -> open(bytes, null))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContaining("format " + format + " is not read yet")
+        .hasMessageContaining("format " + format + " is not supported")
         .hasMessageContaining("--format raw");
     try (DiskImage image = open(bytes, "raw")) {
       assertThat(image.disk().read(0, bytes.length)).isEqualTo(bytes);
@@ -140,7 +140,7 @@ class DiskImagesTest {
     try (FileSource file = FileSource.open(top)) {
       assertThatThrownBy(() -> DiskImages.open(file, null, AllowedBackingFiles.of(top, List.of())))
           .isInstanceOf(UnsupportedException.class)
-          .hasMessageContaining("'" + name + "', which is no path of a file");
+          .hasMessageContaining("'" + name + "', which is not a file path");
     }
   }
 
@@ -155,7 +155,7 @@ class DiskImagesTest {
       assertThatThrownBy(
               () -> DiskImages.open(file, null, AllowedBackingFiles.of(a, List.of(a, b))))
           .isInstanceOf(MalformedException.class)
-          .hasMessageContaining("circle");
+          .hasMessageContaining("has a loop");
     }
   }
 

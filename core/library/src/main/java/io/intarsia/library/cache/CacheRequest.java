@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record CacheRequest(@Nullable Path directory, long sizeBytes) {
   public CacheRequest {
     if (sizeBytes < 0) {
-      throw new IllegalArgumentException("a cache has no negative size");
+      throw new IllegalArgumentException("the cache size must not be negative");
     }
   }
 }

@@ -170,7 +170,7 @@ final class DefaultVersions {
     long[] data = new long[versions.size()];
     long[] near = new long[versions.size()];
     walk(
-        "adding up what is near",
+        "measuring local data",
         pieces -> {
           long all = 0;
           long here = 0;
@@ -188,7 +188,7 @@ final class DefaultVersions {
     for (int version = 0; version < versions.size(); version++) {
       String name = versions.get(version).name();
       if (damaged.contains(version)) {
-        progress.note(name + " is damaged and was left out; 'intarsia verify' says more");
+        progress.note(name + " is damaged and was skipped; run 'intarsia verify' for details");
       } else {
         shares.add(new NearShare(name, data[version], near[version]));
       }

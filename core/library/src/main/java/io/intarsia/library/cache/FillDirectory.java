@@ -53,13 +53,14 @@ public final class FillDirectory {
   /** Says that a store has no cache of its own. */
   public static LibraryException needsDirectory() {
     return new LibraryException(
-        "only a host of a cluster has a cache of its own; name the directory that 'deploy --cache'"
-            + " is going to use");
+        "only cluster hosts have a built-in cache; specify the directory that you will pass"
+            + " to 'deploy --cache'");
   }
 
   public CacheResult run() throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
-      throw new LibraryException("'" + directory + "' is a file; name a directory for the cache");
+      throw new LibraryException(
+          "'" + directory + "' is a file; specify a directory for the cache");
     }
     try (Closeable _ = lock();
         ListedGroups list = ListedGroups.of(out -> contents.popular(sizeBytes, out, progress))) {
@@ -78,9 +79,9 @@ public final class FillDirectory {
           (System.nanoTime() - startNanos) / 1e9,
           isEncrypted && !hasKeys && ranked.bytes() > 0
               ? List.of(
-                  "the store is encrypted, and only its server has the key: the contents in '"
+                  "the store is encrypted, but the cache in '"
                       + directory
-                      + "' are as plain as deployed disks")
+                      + "' is not, because only the server has the key")
               : List.of());
     }
   }
@@ -141,7 +142,7 @@ public final class FillDirectory {
       progress.advance(bytes);
     } catch (StoreFullException e) {
       throw new LibraryException(
-          "the disk of '" + directory + "' is full; make room, or name a smaller size", e);
+          "no space left for '" + directory + "'; free some space or specify a smaller size", e);
     }
   }
 

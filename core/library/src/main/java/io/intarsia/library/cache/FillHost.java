@@ -104,7 +104,7 @@ public final class FillHost {
       fetch(chosen, filling.blobs());
       filling.finish();
       if (held.size() < chosen.size()) {
-        warnings.add("damaged parts of the store were left out; 'intarsia verify' says more");
+        warnings.add("damaged data was skipped; run 'intarsia verify' for details");
       }
       return new CacheResult(
           sizeBytes,

@@ -30,6 +30,6 @@ final class FillLock {
     }
     channel.close();
     throw new LibraryException(
-        "another command is filling '" + directory + "'; try again when it has ended");
+        "another command is filling '" + directory + "'; try again when it has finished");
   }
 }

@@ -182,7 +182,7 @@ public final class LocalContents implements Contents {
   private static byte[] verified(ChunkReader reader, Fingerprint name) throws IOException {
     byte[] bytes = reader.readChunk(name);
     if (!reader.fingerprints().ofChunk(bytes, 0, bytes.length).equals(name)) {
-      throw new DamagedException("chunk " + name, "it has other bytes than its fingerprint says");
+      throw new DamagedException("chunk " + name, "its data does not match its fingerprint");
     }
     return bytes;
   }

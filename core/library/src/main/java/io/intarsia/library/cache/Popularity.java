@@ -41,7 +41,7 @@ final class Popularity<U> {
     this.versions = versions;
     this.units = units;
     versions.walk(
-        "counting what images share",
+        "finding shared contents",
         this::needed,
         (version, needed) -> {
           for (U unit : needed) {

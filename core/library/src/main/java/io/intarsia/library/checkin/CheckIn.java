@@ -54,8 +54,8 @@ public final class CheckIn {
     if (request.keepFile()
         && (request.freeSpace() == FreeSpace.DROP || !request.drop().isEmpty())) {
       throw new LibraryException(
-          "an image file is kept with all its bytes: store zeros in place of some, or keep the"
-              + " file, not both");
+          "--keep-file preserves every byte of the image file, so it cannot be combined with"
+              + " options that drop data");
     }
     try (SourceFile source = source();
         StoredBacking backing = storedBacking();
@@ -112,7 +112,7 @@ public final class CheckIn {
   public CheckInResult run(GivenMachine machine) throws IOException {
     workspace.rights().requireName(request.name());
     if (request.keepFile() || request.backing() != null) {
-      throw new LibraryException("a machine has no image file to keep, and no backing file");
+      throw new LibraryException("--keep-file and --backing cannot be used when checking in a VM");
     }
     try (MachineImage image = MachineImage.open(workspace, machine)) {
       requireStorable(image);
@@ -209,9 +209,9 @@ public final class CheckIn {
       if (disk.size() > BlockMap.MAX_DISK_BYTES) {
         throw new LibraryException(
             disk.description()
-                + " has "
+                + " is too large ("
                 + disk.size()
-                + " bytes; disks of up to 1 PiB can be checked in");
+                + " bytes); the maximum disk size is 1 PiB");
       }
     }
   }

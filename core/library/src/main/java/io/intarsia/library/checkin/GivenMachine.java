@@ -33,11 +33,13 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
    */
   public void requireBounds() throws LibraryException {
     if (disks.isEmpty() || disks.size() > MAX_DISKS) {
-      throw new LibraryException("a machine has 1 to " + MAX_DISKS + " disks, not " + disks.size());
+      throw new LibraryException(
+          "a VM must have 1 to " + MAX_DISKS + " disks, not " + disks.size());
     }
     if (files.size() > MAX_FILES
         || files.stream().anyMatch(file -> file.bytes().length > Attachment.MAX_BYTES)) {
-      throw new LibraryException("a machine has up to " + MAX_FILES + " files of up to 1 MiB");
+      throw new LibraryException(
+          "a VM can have at most " + MAX_FILES + " attached files of at most 1 MiB each");
     }
   }
 

@@ -59,7 +59,7 @@ final class MachineImage implements DiskImage {
           || name.chars().anyMatch(each -> each == '/' || Character.isISOControl(each))
           || !taken.add(name)) {
         throw new LibraryException(
-            "each file of a machine needs a name of its own, of up to 255 bytes, without '/' and"
+            "each file attached to a VM needs a unique name of at most 255 bytes, without '/' or"
                 + " control characters");
       }
     }
@@ -70,7 +70,7 @@ final class MachineImage implements DiskImage {
     ByteSource given = disk.bytes();
     if (!SECTORS.contains(disk.sectorBytes())) {
       throw new LibraryException(
-          given.description() + " cannot have sectors of " + disk.sectorBytes() + " bytes");
+          given.description() + " has an invalid sector size of " + disk.sectorBytes() + " bytes");
     }
     GivenMachine.Changes changes = disk.changes();
     if (changes == null) {
@@ -79,13 +79,14 @@ final class MachineImage implements DiskImage {
     }
     String base = machine.base();
     if (base == null) {
-      throw new LibraryException(given.description() + " has changes, and the machine no base");
+      throw new LibraryException(
+          given.description() + " is incremental, but no base version was specified for the VM");
     }
     ByteSource stored = OpenDisk.open(workspace, session, base, changes.baseDisk());
     opened.add(stored);
     if (stored.size() != given.size()) {
       throw new LibraryException(
-          "%s has %s bytes, and %s has %s: check it in whole"
+          "%s has %s bytes, but %s has %s: check in the whole disk"
               .formatted(given.description(), given.size(), stored.description(), stored.size()));
     }
     disks.add(new PatchedDisk(stored, given, changes.ranges()));

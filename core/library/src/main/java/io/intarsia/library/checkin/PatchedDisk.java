@@ -39,7 +39,8 @@ final class PatchedDisk implements ByteSource {
     long changed = changes.nextChanged(offset);
     long end = Math.min(size(), changed > offset ? changed : changes.nextSame(offset));
     if (end <= offset) {
-      throw new IOException("byte " + offset + " of " + description() + " is changed and the same");
+      throw new IOException(
+          "byte " + offset + " of " + description() + " is marked as both changed and unchanged");
     }
     return new Part(changed > offset ? stored : given, end);
   }

@@ -183,7 +183,7 @@ public final class Reindex {
 
   private ReadProgress begin(ImagePlan plan) throws IOException {
     return ReadProgress.begin(
-        progress, "looking again at " + found.name(), DataBytes.of(List.of(plan.bytes())));
+        progress, "reindexing " + found.name(), DataBytes.of(List.of(plan.bytes())));
   }
 
   private ImageImport.Result importImage(
@@ -234,7 +234,7 @@ public final class Reindex {
   private void requireStill(Catalog catalog) throws IOException {
     Version now = catalog.version(found.version().id());
     if (now == null || !now.present()) {
-      throw new NoSuchVersionException(found.name() + " was removed meanwhile");
+      throw new NoSuchVersionException(found.name() + " was removed in the meantime");
     }
   }
 

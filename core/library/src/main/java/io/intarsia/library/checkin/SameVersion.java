@@ -57,7 +57,7 @@ record SameVersion(Version version, StoredImage image) {
     private static final long serialVersionUID = 1L;
 
     GoneException(VersionId id) {
-      super("version " + id + " is not what it was");
+      super("version " + id + " has changed unexpectedly");
     }
   }
 

@@ -63,7 +63,7 @@ final class SourceFile implements AutoCloseable {
     }
     if (Files.isDirectory(file)) {
       throw new LibraryException(
-          "'" + file + "' is a directory; name a disk image file or a block device");
+          "'" + file + "' is a directory; specify a disk image file or a block device");
     }
     if (!Files.isReadable(file)) {
       throw new LibraryException("'" + file + "' cannot be read; check its permissions");
@@ -72,11 +72,11 @@ final class SourceFile implements AutoCloseable {
       throw new LibraryException(
           "'"
               + file
-              + "' is open for writing by another program or mounted; stop what writes to it (such"
-              + " as a running VM), unmount it, or add --force if nothing writes to it");
+              + "' is mounted or open for writing by another program, such as a running VM; unmount"
+              + " it or stop that program, or add --force if nothing is writing to it");
     }
     if (Files.isRegularFile(file) && Files.size(file) == 0) {
-      throw new LibraryException("'" + file + "' is empty; name a disk image or a block device");
+      throw new LibraryException("'" + file + "' is empty; specify a disk image or a block device");
     }
     FileSource opened = FileSource.open(file);
     return new SourceFile(opened, opened, ignoreWriters);
@@ -126,8 +126,8 @@ final class SourceFile implements AutoCloseable {
             || (!ignoreWriters && OpenForWriting.isOpenForWriting(file.path())))) {
       throw new LibraryException(
           source.description()
-              + " changed while it was read; nothing was checked in. Stop what writes to it and try"
-              + " again");
+              + " changed while it was read; nothing was checked in. Stop the program that is"
+              + " writing to it and try again");
     }
   }
 

@@ -92,16 +92,16 @@ final class Spool {
   private void requireRoom() throws LibraryException {
     if (path.toFile().getUsableSpace() < WATCH_BYTES + RESERVE_BYTES) {
       throw new LibraryException(
-          "there is no room for the disk beside the store, in '"
+          "not enough space in '"
               + path.getParent()
-              + "', where it has to be put first; free some and try again");
+              + "' for a temporary copy of the disk; free some space and try again");
     }
   }
 
   /** Zeros take no room, but time. */
   private static void requireDisk(long size) throws LibraryException {
     if (size > BlockMap.MAX_DISK_BYTES) {
-      throw new LibraryException("the disk has more than 1 PiB; it cannot be checked in");
+      throw new LibraryException("the disk is too large; the maximum disk size is 1 PiB");
     }
   }
 }

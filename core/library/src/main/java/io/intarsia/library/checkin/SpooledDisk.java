@@ -33,7 +33,8 @@ final class SpooledDisk implements ByteSource {
       Spool.write(in, temporary, progress);
       if (Files.size(temporary.path()) == 0) {
         throw new LibraryException(
-            description + " holds no data: the program that was to write the disk may have failed");
+            description
+                + " contains no data: the program that should have written the disk may have failed");
       }
       FileSource file = FileSource.open(temporary.path(), description);
       ScratchCipher cipher = temporary.cipher();

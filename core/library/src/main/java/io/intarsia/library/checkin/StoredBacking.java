@@ -48,7 +48,10 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     int disks = StoredImage.of(workspace.objects(), manifest).disks().size();
     if (disks != 1) {
       throw new LibraryException(
-          version.name() + " has " + disks + " disks; --backing takes versions that have one");
+          version.name()
+              + " has "
+              + disks
+              + " disks; --backing requires a version with a single disk");
     }
     ByteSource disk = OpenDisk.open(workspace, DiskSession.ofOneTask(), manifest.toHex(), 0);
     return new StoredBacking(workspace, version, files, disk);
@@ -79,9 +82,7 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
       }
     }
     throw new LibraryException(
-        file
-            + " is no qcow2 image that holds only differences to a backing file; leave out"
-            + " --backing");
+        file + " is not a qcow2 overlay with a backing file; omit --backing");
   }
 
   /** Opens an image that asks for files. */

@@ -43,16 +43,18 @@ public final class BlockDeviceSink implements DiskSink {
       if (existing.size() < size) {
         throw new LibraryException(
             device
-                + " has "
+                + " has only "
                 + existing.size()
-                + " bytes, and the disk "
+                + " bytes, but the disk needs "
                 + size
                 + ": use a larger device");
       }
     }
     if (DeviceHold.isReadOnly(device)) {
       throw new LibraryException(
-          "'" + device + "' is read only; make it writable ('blockdev --setrw') or name another");
+          "'"
+              + device
+              + "' is read-only; make it writable with 'blockdev --setrw' or specify another device");
     }
     OutputGuard.requireUnused(device);
     DeviceHold hold = DeviceHold.of(device);

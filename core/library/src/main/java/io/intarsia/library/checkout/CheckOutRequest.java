@@ -62,10 +62,10 @@ public record CheckOutRequest(
    */
   public static @Nullable String contradiction(String format, boolean streams, boolean asQcow2) {
     if (asQcow2 && !format.equals("qcow2")) {
-      return "--compress and --backing are for qcow2 images; add --format qcow2";
+      return "--compress and --backing apply only to qcow2 images; add --format qcow2";
     }
     if (streams && !format.equals("raw")) {
-      return "only raw can be written to standard output; name a file for " + format;
+      return "only raw can be written to standard output; specify an output file for " + format;
     }
     return null;
   }

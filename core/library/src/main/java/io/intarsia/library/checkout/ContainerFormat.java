@@ -47,7 +47,7 @@ enum ContainerFormat {
       }
     }
     throw new LibraryException(
-        "format '" + name + "' cannot be written; use one of " + String.join(", ", names()));
+        "unsupported output format '" + name + "'; use one of " + String.join(", ", names()));
   }
 
   /** The names of all. */
@@ -73,11 +73,11 @@ enum ContainerFormat {
       throw new LibraryException(
           "the disk has "
               + diskSize
-              + " bytes, and "
+              + " bytes, but "
               + formatName
-              + " holds "
+              + " supports at most "
               + (maxDiskBytes >> GIB_BITS)
-              + " GiB at most; use raw, qcow2 or vhdx");
+              + " GiB; use raw, qcow2 or vhdx");
     }
   }
 

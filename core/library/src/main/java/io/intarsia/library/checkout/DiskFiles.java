@@ -75,7 +75,10 @@ final class DiskFiles {
     }
     if (file == null || (Files.exists(file) && !Files.isRegularFile(file))) {
       throw new LibraryException(
-          name + " has " + disks + " disks; choose one with --disk, or name a file for all");
+          name
+              + " has "
+              + disks
+              + " disks; choose one with --disk, or specify an output file to write all of them");
     }
     List<Path> files = new ArrayList<>();
     for (int i = 0; i < disks; i++) {
@@ -105,13 +108,13 @@ final class DiskFiles {
     for (OutgoingDisk disk : disks) {
       if (disk.number() >= backing.count()) {
         throw new LibraryException(
-            "there is no disk d"
-                + disk.number()
-                + " in "
+            "the backing version "
                 + backing.name()
-                + " to stand on; it has "
+                + " has no disk d"
+                + disk.number()
+                + " (it has "
                 + backing.count()
-                + " from d0; choose a disk that it has with --disk");
+                + ", numbered from d0); choose another disk with --disk");
       }
     }
   }
@@ -212,11 +215,11 @@ final class DiskFiles {
 
   private void requireWritable(Path file) throws LibraryException {
     if (Files.isDirectory(file)) {
-      throw new LibraryException("'" + file + "' is a directory; name the image file to write");
+      throw new LibraryException("'" + file + "' is a directory; specify the image file to write");
     }
     if (isDevice(file) && !request.format().equals("raw")) {
       throw new LibraryException(
-          "'" + file + "' is no regular file; only raw can be written there");
+          "'" + file + "' is not a regular file; only raw can be written to it");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent, new LinkOption[0])) {

@@ -92,7 +92,8 @@ final class DiskWriter {
       throw new MissingChunkException(chunk);
     }
     if ((long) from + length > place.length()) {
-      throw new InvalidObjectException("a block map names bytes past the end of chunk " + chunk);
+      throw new InvalidObjectException(
+          "a block map refers to bytes past the end of chunk " + chunk);
     }
     addLast(disk);
     last = new FrameWork.Piece(disk, chunk, place.offset(), place.length(), from, length, 0);

@@ -63,7 +63,7 @@ final class FrameWriter {
         if (!found.equals(piece.chunk())) {
           throw new DamagedException(
               "pack " + work.frame().pack(),
-              "a chunk has other bytes than its fingerprint says",
+              "a chunk does not match its fingerprint",
               work.frame().offset(),
               piece.chunk());
         }

@@ -45,11 +45,11 @@ public record GuestSectors(int stated) {
   @Nullable String lostIn(ContainerFormat format) {
     return bytes() == USUAL || format.statesSectors()
         ? null
-        : "the disk has sectors of "
-            + stated
-            + " bytes, which "
+        : ""
             + format.formatName()
-            + " cannot state: attach it as a disk with such sectors (QEMU: logical_block_size="
+            + " cannot record the disk's sector size of "
+            + stated
+            + " bytes: set it when you attach the disk (QEMU: logical_block_size="
             + stated
             + ",physical_block_size="
             + stated
@@ -61,13 +61,13 @@ public record GuestSectors(int stated) {
     int there = ofDevice(device);
     return stated == 0 || there == 0 || stated == there
         ? null
-        : "the disk has sectors of "
+        : "the disk has "
             + stated
-            + " bytes, and "
+            + "-byte sectors, but "
             + device
-            + " has sectors of "
+            + " has "
             + there
-            + ": its partitions are not found there";
+            + "-byte sectors: the partitions will not be found on that device";
   }
 
   /** The kernel's word; 0 when there is none. */

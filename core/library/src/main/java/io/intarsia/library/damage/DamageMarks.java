@@ -114,7 +114,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
     long packCount = LittleEndian.u32(bytes, 12);
     long versionCount = LittleEndian.u32(bytes, 16);
     if (HEADER_LENGTH + packCount * PACK_LENGTH + versionCount * VERSION_LENGTH != end) {
-      throw new DamagedException(KEY, "a count is wrong");
+      throw new DamagedException(KEY, "invalid count");
     }
     Set<PackId> packs = new HashSet<>();
     int at = HEADER_LENGTH;
@@ -126,7 +126,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
       long image = LittleEndian.i64(bytes, at);
       long number = LittleEndian.i64(bytes, at + 8);
       if (image < 1 || number < 1) {
-        throw new DamagedException(KEY, "a version cannot be " + image + ", " + number);
+        throw new DamagedException(KEY, "invalid version " + image + ", " + number);
       }
       versions.put(new VersionId(image, number), LittleEndian.i64(bytes, at + 16));
     }

@@ -28,10 +28,10 @@ public record DefaultVersion(Library library) {
     return first.version() == newest.version()
         ? List.of()
         : List.of(
-            "this begins from "
+            "starting from "
                 + name(first)
                 + (first.isDefault() ? ", the default version" : "")
-                + ", and not from the newest one, "
+                + ", instead of the newest version, "
                 + name(newest));
   }
 
@@ -46,7 +46,8 @@ public record DefaultVersion(Library library) {
       VersionSummary meant = defaultOf(versions(image));
       if (meant != null && meant.version() < number) {
         notes.add(
-            "'%s' still means %s, and not %s@%d: 'intarsia default %s newest' releases the newest"
+            ("'%s' still refers to %s, not to %s@%d; run 'intarsia default %s newest' to make the"
+                    + " newest version the default")
                 .formatted(image, name(meant), image, number, image));
       }
     });
@@ -77,7 +78,7 @@ public record DefaultVersion(Library library) {
           && base.startsWith(made.image() + "@")
           && !base.equals(before)) {
         notes.addFirst(
-            name(each) + " was made from " + base + ", while the default version was " + before);
+            name(each) + " was derived from " + base + ", but the default version was " + before);
       }
     }
     return notes;

@@ -77,7 +77,7 @@ public final class Deploy {
 
   private DeployResult run() throws IOException {
     if (Files.isDirectory(file)) {
-      throw new LibraryException("'" + file + "' is a directory; name the disk image to write");
+      throw new LibraryException("'" + file + "' is a directory; specify the disk image to write");
     }
     NearDisks.Candidate near = cache == null ? null : NearDisks.nearest(cache, origin, file);
     contents = cache == null ? null : NearContents.of(cache, origin, progress);
@@ -172,7 +172,7 @@ public final class Deploy {
                 + file
                 + "' is a "
                 + format
-                + " image, and 'deploy' writes raw disks: name another file, or remove this one");
+                + " image, but 'deploy' writes only raw disks: specify another file or remove this one");
       }
     }
   }

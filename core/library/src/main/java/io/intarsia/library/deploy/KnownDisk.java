@@ -25,7 +25,7 @@ record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap ma
     private static final long serialVersionUID = 1L;
 
     GoneException(StoreException cause) {
-      super("what is known of a deployed disk is not in the store any more", cause);
+      super("the version of a deployed disk is no longer in the store", cause);
     }
   }
 

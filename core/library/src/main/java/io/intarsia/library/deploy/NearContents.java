@@ -32,7 +32,7 @@ final class NearContents {
       List<String> keys = files.list();
       return keys.isEmpty() ? null : new NearContents(origin, files, keys);
     } catch (AccessDeniedException e) {
-      progress.note("another user has filled '" + cache + "', so its contents are not used");
+      progress.note("ignoring the cache '" + cache + "' because another user filled it");
       return null;
     }
   }

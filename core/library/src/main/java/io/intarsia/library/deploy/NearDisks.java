@@ -36,7 +36,9 @@ final class NearDisks {
       throws IOException {
     if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
       throw new LibraryException(
-          "'" + directory + "' is no directory that can be read; name one that has deployed disks");
+          "'"
+              + directory
+              + "' is not a readable directory; specify a directory that contains deployed disks");
     }
     BlockMap map = origin.map();
     Candidate nearest = null;

@@ -83,7 +83,9 @@ final class ServerOrigin implements Origin {
     }
     if (objectBytes > Runtime.getRuntime().maxMemory() / 2) {
       throw new LibraryException(
-          "the block maps for " + name() + " take more than half of the heap; use 'checkout'");
+          "the block maps for "
+              + name()
+              + " need more than half of the Java heap; use 'intarsia checkout' instead");
     }
   }
 

@@ -60,7 +60,8 @@ final class WantedChunks {
     pieces -= taken.size();
     for (Piece piece : taken) {
       if ((long) piece.from + piece.length > length) {
-        throw new InvalidObjectException("a block map names bytes past the end of chunk " + chunk);
+        throw new InvalidObjectException(
+            "a block map refers to bytes past the end of chunk " + chunk);
       }
     }
     return taken;

@@ -234,7 +234,7 @@ public final class DerivedFacts {
 
   private static String folder(String kind) {
     if (!kind.matches("[a-z0-9-]{1,40}")) {
-      throw new IllegalArgumentException("no kind of facts: " + kind);
+      throw new IllegalArgumentException("invalid kind of facts: " + kind);
     }
     return FOLDER + kind + "/";
   }

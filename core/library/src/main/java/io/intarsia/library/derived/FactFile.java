@@ -66,7 +66,7 @@ final class FactFile {
       blob.read(end, trailer, 0, TRAILER_LENGTH);
       long length = LittleEndian.i64(trailer, 0) * ENTRY_LENGTH;
       if (length < 0 || length > Math.min(MAX_TABLE_BYTES, end - HEADER_LENGTH)) {
-        throw new DamagedException(key, "it is cut off");
+        throw new DamagedException(key, "it is truncated");
       }
       byte[] table = new byte[(int) length];
       blob.read(end - length, table, 0, table.length);
@@ -75,7 +75,7 @@ final class FactFile {
       }
       return new FactFile(blobs, key, table, blob.size());
     } catch (EOFException | IndexOutOfBoundsException e) {
-      throw new DamagedException(key, "it is cut off");
+      throw new DamagedException(key, "it is truncated");
     }
   }
 
@@ -160,7 +160,7 @@ final class FactFile {
     try (Blob blob = blobs.open(key)) {
       blob.read(position, bytes, 0, length);
     } catch (EOFException e) {
-      throw new DamagedException(key, "it is cut off");
+      throw new DamagedException(key, "it is truncated");
     }
     if (TwinCrc.of(bytes, 0, length) != LittleEndian.i64(table, entry + CHECKSUM)) {
       throw new DamagedException(key, "a checksum is wrong");

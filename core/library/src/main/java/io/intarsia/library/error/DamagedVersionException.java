@@ -15,7 +15,7 @@ public final class DamagedVersionException extends LibraryException {
         version
             + " cannot be read in full: "
             + cause.getMessage()
-            + "; 'intarsia verify' lists all that is damaged",
+            + "; run 'intarsia verify' to list all damage",
         cause);
   }
 }

@@ -17,7 +17,9 @@ public final class MoreHeapException extends LibraryException {
    * @param heapBytes what the heap of another process may have at most
    */
   public MoreHeapException(long heapBytes) {
-    super("the files of this image need a larger heap than " + Runtime.getRuntime().maxMemory());
+    super(
+        "this image has too many files for the Java heap; its limit in bytes is "
+            + Runtime.getRuntime().maxMemory());
     this.heapBytes = heapBytes;
   }
 

@@ -58,10 +58,11 @@ public final class UnwritableException extends LibraryException {
       return "free some space, or write to another disk";
     }
     if (lower.contains("file too large")) {
-      return "raise the limit ('ulimit -f'), or write to a file system for larger files";
+      return "raise the file size limit ('ulimit -f'), or write to a file system that supports"
+          + " larger files";
     }
     if (lower.contains("permission denied") || lower.contains("read-only file system")) {
-      return "choose a directory that you may write to";
+      return "choose a writable directory";
     }
     return null;
   }

@@ -132,6 +132,6 @@ final class EntryStream {
   }
 
   static IOException malformed() {
-    return new IOException("what was sent of the files is damaged");
+    return new IOException("the received file data is damaged");
   }
 }

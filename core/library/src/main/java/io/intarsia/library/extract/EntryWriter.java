@@ -78,7 +78,7 @@ final class EntryWriter {
   /** Makes another name of a file that was written before, of which the data do not come again. */
   void writeLink(byte[] first, DirectoryEntry entry) throws IOException {
     if (isNameGood(entry) && !link(first, entry)) {
-      missing("hard links were skipped, which this machine would not have", entry);
+      missing("hard links were skipped because they could not be created here", entry);
     }
   }
 
@@ -92,7 +92,7 @@ final class EntryWriter {
       posix.close(directory);
     }
     if (result < 0 && result != -Posix.EEXIST) {
-      note("hard links became files of their own", entry);
+      note("hard links were extracted as separate files", entry);
       return false;
     }
     return created(result, entry) || result == -Posix.EEXIST;
@@ -106,7 +106,7 @@ final class EntryWriter {
       case BLOCK_DEVICE -> node(entry, Posix.S_IFBLK);
       case FIFO -> node(entry, Posix.S_IFIFO);
       case SOCKET -> {
-        note("sockets were skipped: they mean nothing without their process", entry);
+        note("sockets were skipped", entry);
         yield false;
       }
       case DIRECTORY -> throw new IllegalArgumentException("a directory");
@@ -118,8 +118,7 @@ final class EntryWriter {
       Absence absence = entry.content().absence();
       missing(
           absence == null
-              ? "files were skipped that could not be read when the image was checked in"
-                  + " ('intarsia show' says why)"
+              ? "files were skipped because they were unreadable at check-in (see 'intarsia show')"
               : "files were skipped: their " + absence.reason(),
           entry);
       return false;
@@ -144,7 +143,8 @@ final class EntryWriter {
   private boolean fill(int descriptor, DirectoryEntry entry) throws IOException {
     int sized = posix.truncate(descriptor, entry.size());
     if (sized == -Posix.EFBIG || sized == -Posix.EINVAL) {
-      missing("files were skipped that are too large for this machine's file system", entry);
+      missing(
+          "files were skipped because they are too large for the destination file system", entry);
       return false;
     }
     if (sized < 0) {
@@ -168,12 +168,14 @@ final class EntryWriter {
       return false;
     }
     if (target == null || target.length > MAX_TARGET_BYTES || HostPath.hasZero(target)) {
-      note("symbolic links were skipped whose targets this machine cannot have", entry);
+      note("symbolic links were skipped because their targets are invalid on this host", entry);
       return false;
     }
     int result = posix.makeSymlink(where.current(), entry.name(), target);
     if (result == -Posix.EPERM) {
-      note("symbolic links were skipped: this file system cannot have them", entry);
+      note(
+          "symbolic links were skipped because the destination file system does not support them",
+          entry);
       return false;
     }
     return created(result, entry) && finishNamed(entry);
@@ -184,7 +186,9 @@ final class EntryWriter {
         posix.makeNode(
             where.current(), entry.name(), type, entry.deviceMajor(), entry.deviceMinor());
     if (result == -Posix.EPERM || result == -Posix.EINVAL) {
-      note("devices and fifos were skipped: this user or file system cannot have them", entry);
+      note(
+          "devices and FIFOs were skipped because this user or file system cannot create them",
+          entry);
       return false;
     }
     return created(result, entry) && finishNamed(entry);
@@ -212,7 +216,7 @@ final class EntryWriter {
     }
     switch (-result) {
       case Posix.EEXIST ->
-          missing("files were skipped whose names stand twice in their directory", entry);
+          missing("files were skipped because their names occur twice in one directory", entry);
       case Posix.ENAMETOOLONG, Posix.EILSEQ, Posix.EINVAL -> noteName(entry);
       default -> throw where.failure(entry.name(), result);
     }
@@ -220,7 +224,7 @@ final class EntryWriter {
   }
 
   private void noteName(DirectoryEntry entry) {
-    missing("files were skipped whose names this machine cannot have", entry);
+    missing("files were skipped because their names are invalid on this host", entry);
   }
 
   private void missing(String what, DirectoryEntry entry) {

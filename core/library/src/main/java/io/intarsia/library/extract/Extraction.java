@@ -88,7 +88,7 @@ final class Extraction {
               + directory
               + "/"
               + HostPath.text(name)
-              + "' exists already; remove it or extract into another directory");
+              + "' already exists; remove it or extract into another directory");
     }
   }
 }

@@ -33,7 +33,7 @@ final class Metadata {
     }
     attributes(node, entry, true, path);
     if (node.changeTime(entry.mtimeSeconds(), entry.mtimeNanos()) < 0) {
-      notes.add("times of modification were not kept", path);
+      notes.add("modification times were not preserved", path);
     }
   }
 
@@ -46,7 +46,7 @@ final class Metadata {
             && entry.gid() != NO_ID
             && node.changeOwner(entry.uid(), entry.gid()) >= 0;
     if (!kept) {
-      notes.add("owners were not kept, which needs root", path);
+      notes.add("ownership was not preserved (requires root)", path);
     }
     return kept;
   }
@@ -56,10 +56,10 @@ final class Metadata {
     int mode = entry.mode();
     if (!ownerKept && entry.type() != FileType.DIRECTORY && (mode & SET_ID_BITS) != 0) {
       mode &= ~SET_ID_BITS;
-      notes.add("set-id bits were not kept where the owner could not be", path);
+      notes.add("setuid and setgid bits were cleared because ownership was not preserved", path);
     }
     if (node.changeMode(mode) < 0) {
-      notes.add("permissions were not kept", path);
+      notes.add("permissions were not preserved", path);
     }
   }
 
@@ -78,13 +78,14 @@ final class Metadata {
   private void attribute(
       HostNode node, byte[] bytes, String name, byte[] value, Notes.PathBytes path) {
     if (name.isEmpty() || name.length() > MAX_ATTRIBUTE_NAME || name.indexOf(0) >= 0) {
-      notes.add("extended attributes whose names this machine cannot have were not kept", path);
+      notes.add(
+          "extended attributes were not preserved because their names are invalid on this host",
+          path);
       return;
     }
     int result = node.setAttribute(bytes, value);
     if (result < 0) {
-      notes.add(
-          kind(name) + " were not kept: this machine says '" + posix.message(-result) + "'", path);
+      notes.add(kind(name) + " were not preserved (" + posix.message(-result) + ")", path);
     }
   }
 
@@ -100,6 +101,6 @@ final class Metadata {
         return "extended attributes " + namespace + "*";
       }
     }
-    return "extended attributes of other kinds";
+    return "other extended attributes";
   }
 }

@@ -282,7 +282,7 @@ final class Posix implements AutoCloseable {
     } catch (RuntimeException | Error failure) {
       throw failure;
     } catch (Throwable failure) {
-      throw new IllegalStateException("a native call throws nothing", failure);
+      throw new IllegalStateException("a native call cannot throw", failure);
     }
   }
 

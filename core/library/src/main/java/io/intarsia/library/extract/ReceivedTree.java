@@ -95,7 +95,7 @@ public final class ReceivedTree implements TreeOrigin {
         case SentTree.HOLE -> visitor.zeros(in.readLong());
         case SentTree.DAMAGE -> {
           dataLeft = false;
-          throw new InvalidObjectException("the server has lost something of the file");
+          throw new InvalidObjectException("part of the file is missing or damaged on the server");
         }
         default -> {
           byte[] bytes = in.readNBytes(EntryStream.bounded(length, MOST_BYTES));

@@ -74,7 +74,9 @@ final class TarExtraction {
             if (HostPath.isName(child.name())) {
               children.push(new Item(path, child));
             } else {
-              notes.addMissing("files were skipped whose names no archive can have", () -> path);
+              notes.addMissing(
+                  "files were skipped because their names are invalid in a tar archive",
+                  () -> path);
             }
           });
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
@@ -86,7 +88,7 @@ final class TarExtraction {
   private void file(Item item, byte[] name, LinkGroups links) throws IOException {
     DirectoryEntry entry = item.entry;
     if (entry.type() == FileType.SOCKET) {
-      notes.add("sockets were skipped: they mean nothing without their process", () -> item.path);
+      notes.add("sockets were skipped", () -> item.path);
       return;
     }
     LinkGroups.Group group = links.of(item.path);
@@ -110,7 +112,8 @@ final class TarExtraction {
     DirectoryEntry entry = item.entry;
     if (entry.content().kind() == ContentId.Kind.UNKNOWN) {
       notes.addMissing(
-          "files were skipped whose data are not known ('intarsia cat' says why)", () -> item.path);
+          "files were skipped because their data is unavailable ('intarsia cat' shows the reason)",
+          () -> item.path);
       return false;
     }
     Data data = new Data(TarHeader.of(name, entry, NONE));

@@ -61,7 +61,7 @@ final class TarHeader {
       case BLOCK_DEVICE -> '4';
       case DIRECTORY -> '5';
       case FIFO -> '6';
-      case SOCKET -> throw new IllegalArgumentException("archives hold no sockets");
+      case SOCKET -> throw new IllegalArgumentException("tar archives cannot contain sockets");
     };
   }
 

@@ -79,7 +79,7 @@ public final class KeepFile {
       DiskSession.endTask();
     }
     throw new LibraryException(
-        file.description() + " does not come back the same; nothing was checked in");
+        file.description() + " could not be reconstructed exactly; nothing was checked in");
   }
 
   private FileRecipe store(List<FilePiece> pieces) throws IOException {
@@ -128,8 +128,7 @@ public final class KeepFile {
     return counts.newChunkBytes() > Math.max(WORTH_A_NOTE, file.size() / 10)
         ? List.of(
             (counts.newChunkBytes() >> 20)
-                + " MiB of the image file were stored beside the disk: it does not have them in"
-                + " this form.")
+                + " MiB of the image file could not be derived from the disk and were stored separately.")
         : List.of();
   }
 

@@ -55,7 +55,8 @@ public final class WriteFile {
 
   private void write(Path target) throws IOException {
     if (Files.exists(target) && !Files.isRegularFile(target)) {
-      throw new LibraryException("'" + target + "' is no file; the image file becomes a new one");
+      throw new LibraryException(
+          "'" + target + "' is not a regular file; specify a file name for the image file");
     }
     try (NewFile made = NewFile.create(target)) {
       FileChannel channel = made.channel();

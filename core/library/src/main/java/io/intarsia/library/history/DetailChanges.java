@@ -58,7 +58,7 @@ public final class DetailChanges {
   public void setOwner(String name, String owner) throws IOException {
     requireSubject(owner);
     if (owner.startsWith("@")) {
-      throw new LibraryException("the owner of an image is a user, no group");
+      throw new LibraryException("the owner of an image must be a user, not a group");
     }
     commit(name, AccessRight.ADMIN, image -> new CatalogChange.OwnerChanged(image.id(), owner));
   }
@@ -120,22 +120,21 @@ public final class DetailChanges {
   private static void requireSubject(String subject) throws LibraryException {
     if (!SUBJECT.matcher(subject).matches()) {
       throw new LibraryException(
-          "'" + subject + "' is no name of a user, and none of a group, which begins with @");
+          "'" + subject + "' is not a valid user or group name; group names begin with @");
     }
   }
 
   private static void requireLabel(ImageLabel label) throws LibraryException {
     if (!KEY.matcher(label.key()).matches()) {
       throw new LibraryException(
-          "'"
+          "invalid label key '"
               + label.key()
-              + "' is no key of a label: up to 63 letters, digits and ._/- after a letter or"
-              + " digit");
+              + "': use up to 63 letters, digits and ._/-, starting with a letter or digit");
     }
     String value = label.value();
     if (value != null && !VALUE.matcher(value).matches()) {
       throw new LibraryException(
-          "the value of label " + label.key() + " is longer than 200 characters, or no plain text");
+          "the value of label " + label.key() + " must be plain text of at most 200 characters");
     }
   }
 
@@ -143,13 +142,13 @@ public final class DetailChanges {
       throws LibraryException {
     if (text != null && text.length() > limit) {
       throw new LibraryException(
-          what + " has at most " + limit + " characters, not " + text.length());
+          what + " can have at most " + limit + " characters, not " + text.length());
     }
   }
 
   private static void requireAtMost(int limit, int count, String what) throws LibraryException {
     if (count > limit) {
-      throw new LibraryException("an image has at most " + limit + " " + what);
+      throw new LibraryException("an image can have at most " + limit + " " + what);
     }
   }
 

@@ -50,7 +50,7 @@ public final class HistoryChanges {
     commit(catalog -> {
       Image image = toChange(catalog, oldName, AccessRight.ADMIN);
       if (newName.equals(oldName)) {
-        throw new LibraryException("'" + newName + "' is the name of this image already");
+        throw new LibraryException("the image is already named '" + newName + "'");
       }
       if (catalog.image(newName) != null) {
         throw ImageRights.nameTaken(newName);
@@ -70,7 +70,7 @@ public final class HistoryChanges {
       throw new LibraryException(
           "'"
               + name
-              + "' has several versions: name one as NAME@VERSION, or use --keep-last N or --all");
+              + "' has several versions: specify one as NAME@VERSION, or use --keep-last N or --all");
     }
     rights.requireRemoval(found.image());
     int number = (int) found.version().id().number();
@@ -84,7 +84,7 @@ public final class HistoryChanges {
   public RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException {
     if (keep < 1) {
       throw new LibraryException(
-          "--keep-last keeps at least 1 version; remove the last one by NAME@VERSION");
+          "--keep-last must be at least 1; to remove the last version, specify it as NAME@VERSION");
     }
     return removeAllBut(name, new Retention(keep, 0, 0, 0), dryRun);
   }

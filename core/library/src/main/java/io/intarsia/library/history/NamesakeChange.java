@@ -31,11 +31,11 @@ public record NamesakeChange(String from, String to) {
             .toList();
     if (!live.isEmpty()) {
       throw new LibraryException(
-          "a removed user of the name '"
+          "a removed user named '"
               + from
-              + "' has live images: "
+              + "' still owns live images: "
               + String.join(", ", live)
-              + "; commit and discard them first, or give them to the new user with --take-over");
+              + "; commit and discard them first, or transfer them to the new user with --take-over");
     }
     for (Image image : catalog.images()) {
       if (image.owner().equals(from)) {

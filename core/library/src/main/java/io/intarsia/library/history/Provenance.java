@@ -70,7 +70,7 @@ public final class Provenance {
     }
     ProvenanceNode tree = nodes.get(root.id());
     if (tree == null) {
-      throw new IllegalStateException("the root of the tree is not in it");
+      throw new IllegalStateException("the tree does not contain its root");
     }
     return tree;
   }

@@ -26,7 +26,7 @@ public record Retention(int last, int daily, int weekly, int monthly) {
 
   public Retention {
     if (Math.min(Math.min(last, daily), Math.min(weekly, monthly)) < 0) {
-      throw new IllegalArgumentException("no number of versions is negative");
+      throw new IllegalArgumentException("retention counts must not be negative");
     }
   }
 

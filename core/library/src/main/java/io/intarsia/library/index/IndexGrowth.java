@@ -87,7 +87,7 @@ final class IndexGrowth {
     private int number(Fingerprint directory) {
       Integer number = known.get(directory);
       if (number == null) {
-        throw new IllegalStateException("a directory comes before one below it");
+        throw new IllegalStateException("a directory precedes one of its subdirectories");
       }
       return number;
     }

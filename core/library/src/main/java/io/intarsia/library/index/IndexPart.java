@@ -51,7 +51,7 @@ final class IndexPart {
    */
   static IndexPart open(String file, ByteBuffer bytes) throws StoreException {
     if (bytes.capacity() < HEADER_LENGTH) {
-      throw new DamagedException(file, "it is cut off");
+      throw new DamagedException(file, "it is truncated");
     }
     byte[] header = new byte[HEADER_LENGTH];
     bytes.get(0, header);

@@ -71,9 +71,9 @@ record LayerFile(Path file, @Nullable String format) {
         source.close();
         throw new LibraryException(
             top.file
-                + ": its chain of backing files is too long; up to "
+                + ": its backing chain is too long; at most "
                 + MAX_LAYERS
-                + " plain files are read");
+                + " uncompressed files are supported");
       }
       layer = new LayerFile(file.path(), name.format());
       below = next.files();

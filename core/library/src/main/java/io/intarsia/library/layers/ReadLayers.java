@@ -55,7 +55,7 @@ public final class ReadLayers {
    * @return what the check-in of the uppermost image did
    */
   public CheckInResult read() throws IOException {
-    Path top = Objects.requireNonNull(request.file(), "a chain begins with a file");
+    Path top = Objects.requireNonNull(request.file(), "a backing chain must begin with a file");
     List<LayerFile> files = LayerFile.chain(top, request.format(), request.allowedBacking());
     Known below = null;
     for (LayerFile each : files.subList(0, files.size() - 1)) {

@@ -69,7 +69,10 @@ public final class WriteLayers {
       VersionDetails version = library.show(ImageReference.parse(name));
       if (version.disks().size() != 1) {
         throw new LibraryException(
-            name + " has " + version.disks().size() + " disks; layers are written of one");
+            name
+                + " has "
+                + version.disks().size()
+                + " disks; layers can only be written for a version with a single disk");
       }
       Path file = directory.resolve(name + ".qcow2");
       Fingerprint id = Fingerprint.parse(version.summary().id());
@@ -101,10 +104,10 @@ public final class WriteLayers {
         throw new LibraryException(
             "'"
                 + layer.file
-                + "' is there, and is not known to be "
+                + "' already exists and cannot be identified as "
                 + layer.name
-                + (below == null ? "" : " on " + below.name)
-                + "; remove it, or name another directory");
+                + (below == null ? "" : " backed by " + below.name)
+                + "; remove it or specify another directory");
       }
       return new Layer(layer.file, layer.name, true, virtualBytes, 0);
     }

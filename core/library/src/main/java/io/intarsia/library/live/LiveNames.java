@@ -52,7 +52,7 @@ record LiveNames(boolean seesAll, Set<String> known, Set<String> taken) {
    */
   String toStore(String name) throws LibraryException {
     if (known.stream().anyMatch(stored -> shown(stored).equals(name))) {
-      throw new LibraryException("there is a live image '" + name + "' already");
+      throw new LibraryException("the live image '" + name + "' already exists");
     }
     String free = name;
     for (int i = 2; taken.contains(free); i++) {

@@ -64,7 +64,7 @@ public final class StoredLiveRecords implements LiveRecords {
         "there is no live image '"
             + name
             + "'"
-            + (meant.isEmpty() ? "; 'intarsia live' shows what there is" : meant));
+            + (meant.isEmpty() ? "; run 'intarsia live' to list live images" : meant));
   }
 
   @Override
@@ -98,7 +98,7 @@ public final class StoredLiveRecords implements LiveRecords {
           StoredImage image = StoredImage.of(workspace.objects(), Fingerprint.read(manifest, 0));
           if (disk == null && image.disks().size() > 1) {
             throw new LibraryException(
-                found.name() + " has " + image.disks().size() + " disks: name one with --disk");
+                found.name() + " has " + image.disks().size() + " disks: choose one with --disk");
           }
           StoredDisk chosen = image.disk(found.name(), disk == null ? 0 : disk);
           long size = chosen.manifest().size();
@@ -164,7 +164,7 @@ public final class StoredLiveRecords implements LiveRecords {
     change((workspace, catalog) -> {
       LiveEntry entry = requirePresent(workspace.rights(), catalog, live);
       if (!LiveNames.of(workspace.rights(), catalog).shown(entry).equals(name)) {
-        throw new LibraryException("another host has just gone on with '" + name + "'");
+        throw new LibraryException("another host has just taken over '" + name + "'");
       }
       return new TakeOver(workspace, catalog).of(entry, preparation);
     });

@@ -23,7 +23,7 @@ record TakeOver(Workspace workspace, Catalog catalog) {
     Home home = new LiveHomes(workspace, catalog).of(live);
     if (here == null || home == null || home.state() == LiveRecord.State.HERE) {
       throw new LibraryException(
-          "the live image '" + live.name() + "' is on this host already: open it as it is");
+          "the live image '" + live.name() + "' is already on this host; no takeover is needed");
     }
     if (home.state() == LiveRecord.State.OPEN) {
       throw new LibraryException(
@@ -31,14 +31,14 @@ record TakeOver(Workspace workspace, Catalog catalog) {
               + live.name()
               + "' is open on host "
               + home.host()
-              + ": end it there; if that host has just died, try again in 30 seconds");
+              + ": close it there first; if that host has just failed, try again in 30 seconds");
     }
     LiveBase base = live.base();
     if (base == null) {
       throw new LibraryException(
           "the live image '"
               + live.name()
-              + "' began empty and was never committed: all that it has is on host "
+              + "' was created empty and never committed: its only data is on host "
               + home.host());
     }
     byte[] key = StoredLiveRecords.newKey(workspace);

@@ -150,7 +150,7 @@ final class DamageReport {
     ordered.sort(null);
     for (Fingerprint lost : ordered) {
       if (reported.add(lost)) {
-        String what = (objects ? "an object" : "a chunk") + " is in no pack";
+        String what = (objects ? "an object" : "a chunk") + " is missing from all packs";
         addLost("packs", what, objects, null, lost, touches);
       }
     }

@@ -264,7 +264,7 @@ public final class BlockMap {
         visitor.zeros(pos, length);
       } else {
         if (content.kind() == ContentId.Kind.EMPTY) {
-          throw new InvalidObjectException("a block map segment names an empty content");
+          throw new InvalidObjectException("a block map segment refers to an empty content");
         }
         long from = body.varint(content.kind() == ContentId.Kind.CHUNK ? MAX_CHUNK : MAX_FROM);
         length = body.varint(end - pos);

@@ -127,7 +127,7 @@ public record ContentId(
       return absent(reason < ABSENCES.length ? ABSENCES[reason] : Absence.ELSEWHERE);
     }
     if (kind >= KINDS.length) {
-      throw new InvalidObjectException("content kind " + kind + " is not known");
+      throw new InvalidObjectException("unknown content kind " + kind);
     }
     return switch (KINDS[kind]) {
       case UNKNOWN -> UNKNOWN;

@@ -119,7 +119,7 @@ public final class ContentList {
    */
   public void visitPieces(long from, long to, PieceVisitor visitor) throws IOException {
     if (to > size) {
-      throw new InvalidObjectException("a block map names bytes past the end of a content");
+      throw new InvalidObjectException("a block map refers to bytes past the end of a content");
     }
     visit(
         from,

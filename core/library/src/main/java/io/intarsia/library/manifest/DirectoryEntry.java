@@ -117,7 +117,7 @@ public record DirectoryEntry(
     int typeAndFlags = body.u8();
     int typeNumber = typeAndFlags & ~HAS_XATTRS;
     if (typeNumber >= TYPES.length) {
-      throw new InvalidObjectException("file type " + typeNumber + " is not known");
+      throw new InvalidObjectException("unknown file type " + typeNumber);
     }
     FileType type = TYPES[typeNumber];
     int mode = body.varintInt(07777);

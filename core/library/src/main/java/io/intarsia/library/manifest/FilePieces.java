@@ -88,7 +88,7 @@ public record FilePieces(List<FilePiece> pieces) {
       return FilePiece.Packing.NONE;
     }
     if (windowBits < 9 || memoryLevel < 1 || memoryLevel > 9) {
-      throw new InvalidObjectException("the packing " + code + " of an image file is not known");
+      throw new InvalidObjectException("unknown packing " + code + " of an image file");
     }
     return new FilePiece.Packing(windowBits, memoryLevel);
   }

@@ -91,7 +91,7 @@ public record FileSystemManifest(
     String reader = Texts.read(body);
     DirectoryEntry root = DirectoryEntry.read(body, object);
     if (root.type() != FileType.DIRECTORY) {
-      throw new InvalidObjectException("the root of a file system is no directory");
+      throw new InvalidObjectException("the root of a file system is not a directory");
     }
     long files = body.varint(Long.MAX_VALUE);
     long directories = body.varint(Long.MAX_VALUE);

@@ -111,7 +111,7 @@ final class DetailChangeCodec {
       case 1 -> AccessRight.READ;
       case 2 -> AccessRight.WRITE;
       case 3 -> AccessRight.ADMIN;
-      default -> throw new InvalidObjectException("right " + code + " is not known");
+      default -> throw new InvalidObjectException("unknown permission " + code);
     };
   }
 }

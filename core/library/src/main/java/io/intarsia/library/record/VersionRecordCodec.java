@@ -193,7 +193,7 @@ public final class VersionRecordCodec {
             case DESCRIBED -> DetailChangeCodec.readDescribed(body);
             case LABELED -> DetailChangeCodec.readLabeled(body);
             case LOCKED_BY -> DetailChangeCodec.readHeldLock(body);
-            default -> throw new InvalidObjectException("record kind " + kind + " is not known");
+            default -> throw new InvalidObjectException("unknown record kind " + kind);
           };
       VersionRecord entry =
           new VersionRecord(
@@ -207,7 +207,7 @@ public final class VersionRecordCodec {
       body.end();
       return entry;
     } catch (IllegalArgumentException e) {
-      throw new InvalidObjectException("a record is not sensible: " + e.getMessage());
+      throw new InvalidObjectException("invalid record: " + e.getMessage());
     }
   }
 

@@ -65,9 +65,9 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
       // said below
     }
     throw new LibraryException(
-        "'"
+        "invalid version in '"
             + text
-            + "': a version is a number from 1, 'latest' or a day, as in NAME@3 or NAME@2026-12-01");
+            + "': expected a positive number, 'latest' or a date, as in NAME@3 or NAME@2026-12-01");
   }
 
   /**
@@ -84,9 +84,9 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
     }
     if (!good) {
       throw new LibraryException(
-          "'"
+          "invalid image name '"
               + name
-              + "' is no image name: use letters, digits, '.', '_' and '-', up to 200, a letter or digit first");
+              + "': use up to 200 letters, digits, '.', '_' and '-', starting with a letter or digit");
     }
   }
 

@@ -31,7 +31,7 @@ public record PathReference(ImageReference image, @Nullable String partition, by
       throw new LibraryException(
           "'"
               + new String(bytes, StandardCharsets.UTF_8)
-              + "': name a path as NAME[@VERSION]:/path or NAME[@VERSION]:PART:/path");
+              + "': specify a path as NAME[@VERSION]:/path or NAME[@VERSION]:PART:/path");
     }
     ImageReference image = ImageReference.parse(text.substring(0, colon));
     String partition =

@@ -50,7 +50,7 @@ final class RecordRepair {
     } catch (CatalogException e) {
       return written; // the check of the catalog, which is next, says what is wrong with it
     } catch (StoreException e) {
-      notes.add("damaged records cannot be written again: " + e.getMessage());
+      notes.add("cannot restore the damaged records: " + e.getMessage());
     }
     return written;
   }
@@ -77,7 +77,7 @@ final class RecordRepair {
     }
     if (contradicted != null && !lost.isEmpty()) {
       // as the catalog of a copy of this store would, with which somebody went on
-      notes.add("damaged records are not written again: the catalog contradicts " + contradicted);
+      notes.add("the damaged records were not restored: the catalog contradicts " + contradicted);
       return List.of();
     }
     return lost;
@@ -91,7 +91,7 @@ final class RecordRepair {
         records.restore(number, kept, VersionRecordCodec.version(kept));
         String file = RecordFile.key(number);
         written.add(file);
-        notes.add(file + " was " + problem + " and was written again from the catalog");
+        notes.add(file + " was " + problem + " and has been restored from the catalog");
       }
     }
   }

@@ -152,7 +152,7 @@ public final class Repair {
     }
     long healed = outcomes.values().stream().filter(Outcome.HEALED::equals).count();
     if (healed > 0) {
-      notes.add(healed + (healed == 1 ? " pack was" : " packs were") + " healed without a copy");
+      notes.add(healed + (healed == 1 ? " pack was" : " packs were") + " repaired from parity");
     }
     return healed > 0 || outcomes.containsValue(Outcome.DAMAGED);
   }
@@ -166,7 +166,7 @@ public final class Repair {
       notes.add(
           packs.size()
               + (packs.size() == 1 ? " pack was" : " packs were")
-              + " measured, to be healed if damaged");
+              + " protected with new parity data");
     }
   }
 
@@ -177,7 +177,7 @@ public final class Repair {
       List<String> repaired = new ArrayList<>(StoreHeaderCopies.repair(raw, coordination));
       repaired.addAll(workspace.keys().repair(raw, coordination));
       for (String file : repaired) {
-        notes.add(file + " was damaged or outdated and was written again from its copy");
+        notes.add(file + " was damaged or outdated and has been restored from its copy");
       }
     }
   }
@@ -187,7 +187,7 @@ public final class Repair {
       StoreSettings.read(workspace.keys().blobs(location.blobs()), Store.header(location));
     } catch (DamagedException e) {
       location.blobs().delete(e.file());
-      notes.add("the settings were damaged; those that stores have at first apply again");
+      notes.add("the settings were damaged and have been reset to the defaults");
     }
   }
 
@@ -207,7 +207,7 @@ public final class Repair {
       try (Position position = new Position(progress, "rebuilding the index")) {
         RebuildIndex.run(location, workspace.keys(), position);
       }
-      notes.add("the index was damaged and was made anew");
+      notes.add("the index was damaged and has been rebuilt");
     }
     return damaged;
   }
@@ -228,9 +228,9 @@ public final class Repair {
     files.add(workspace.catalogName());
     try (Workspace opened = new Workspace(workspace)) {
       new CatalogRebuild(opened).run();
-      notes.add("the catalog was damaged and was made anew");
+      notes.add("the catalog was damaged and has been rebuilt");
     } catch (StoreException e) {
-      notes.add("the catalog cannot be made anew: " + e.getMessage());
+      notes.add("cannot rebuild the catalog: " + e.getMessage());
     }
   }
 

@@ -49,7 +49,8 @@ final class RepairSources implements AutoCloseable {
       throw new LibraryException("'" + path + "' is neither a store nor an image file");
     }
     if (Files.isSameFile(repaired, path)) {
-      throw new LibraryException("'" + path + "' is the store that is to be repaired itself");
+      throw new LibraryException(
+          "'" + path + "' is the store being repaired; specify a different source");
     }
     return StoreRepairSource.open(path, keys);
   }

@@ -47,7 +47,8 @@ final class StoreRepairSource implements RepairSource {
       return new StoreRepairSource(
           path.toString(), Store.open(StoreLocation.of(path), Access.READ, keys));
     } catch (StoreException | KeyException e) {
-      throw new LibraryException("nothing can be taken from '" + path + "': " + e.getMessage(), e);
+      throw new LibraryException(
+          "cannot use '" + path + "' as a repair source: " + e.getMessage(), e);
     }
   }
 

@@ -182,7 +182,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireSending() throws NotAllowedException {
     if (!principal.atMost().allowsVersions()) {
-      throw beyondToken("it may only read");
+      throw beyondToken("it is read-only");
     }
   }
 
@@ -194,7 +194,7 @@ public record ImageRights(Principal principal) {
   public void requireNewImages() throws NotAllowedException {
     requireSending();
     if (!principal.atMost().images().isEmpty()) {
-      throw beyondToken("it is for some images, and this is a new one");
+      throw beyondToken("it is limited to specific images and cannot create new ones");
     }
   }
 
@@ -205,7 +205,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireAllRights() throws NotAllowedException {
     if (principal.isLimited()) {
-      throw beyondToken("that needs one with all rights");
+      throw beyondToken("an unrestricted token is required");
     }
   }
 
@@ -220,7 +220,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireLiveImages() throws NotAllowedException {
     if (!mayHaveLiveImages()) {
-      throw beyondToken("live images need one with all rights");
+      throw beyondToken("live images require an unrestricted token");
     }
   }
 
@@ -236,10 +236,11 @@ public record ImageRights(Principal principal) {
   public void requireAdministrator() throws NotAllowedException {
     if (!principal.administrator()) {
       throw new NotAllowedException(
-          "only administrators may do that: it concerns the images of all users");
+          "only administrators may do that, because it affects the images of all users");
     }
     if (principal.isLimited()) {
-      throw beyondToken("what concerns all users needs an administrator's one with all rights");
+      throw beyondToken(
+          "operations that affect all users require an unrestricted administrator token");
     }
   }
 
@@ -251,8 +252,8 @@ public record ImageRights(Principal principal) {
   public void requireOverview() throws NotAllowedException {
     if (!seesAll()) {
       throw principal.administrator()
-          ? beyondToken("it is for some images, and this concerns all")
-          : new NotAllowedException("only administrators may see what concerns all images");
+          ? beyondToken("it is limited to specific images, but this operation covers all images")
+          : new NotAllowedException("only administrators may see information about all images");
     }
   }
 
@@ -267,7 +268,7 @@ public record ImageRights(Principal principal) {
       throw new NotAllowedException("only administrators may do that for other users");
     }
     if (principal.isLimited()) {
-      throw beyondToken("passwords and tokens need one with all rights");
+      throw beyondToken("managing passwords and tokens requires an unrestricted token");
     }
   }
 
@@ -280,7 +281,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireAdding(String name, @Nullable Image image) throws LibraryException {
     if (!principal.atMost().allowsVersions(name)) {
-      throw beyondToken("it may not write to an image '" + name + "'");
+      throw beyondToken("it may not write to image '" + name + "'");
     }
     if (image == null) {
       return;
@@ -307,7 +308,7 @@ public record ImageRights(Principal principal) {
     }
     ImageLock lock = image.details().lock();
     if (lock == null || !lock.holderMayCommit() || !lock.holder().equals(principal.name())) {
-      requireUnlocked(image, "lets it take new versions");
+      requireUnlocked(image, "to allow new versions");
     }
   }
 
@@ -329,8 +330,8 @@ public record ImageRights(Principal principal) {
     return new LibraryException(
         "the name '"
             + name
-            + "' belongs to another image (perhaps one all of whose versions were removed);"
-            + " choose another");
+            + "' belongs to another image (possibly one whose versions have all been removed);"
+            + " choose another name");
   }
 
   /**
@@ -340,7 +341,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireRemoval(Image image) throws LibraryException {
     require(AccessRight.ADMIN, image);
-    requireUnlocked(image, "allows changes");
+    requireUnlocked(image, "to allow changes");
   }
 
   /**
@@ -353,7 +354,7 @@ public record ImageRights(Principal principal) {
       throw isGiven(needed, image.owner(), image.details())
           ? beyondToken(
               (principal.atMost().allowsVersions(image.name())
-                      ? "it may read and add versions, and change nothing else of image '"
+                      ? "it may only read and add versions of image '"
                       : "it may not change image '")
                   + image.name()
                   + "'")
@@ -364,13 +365,13 @@ public record ImageRights(Principal principal) {
   private NotAllowedException lacking(AccessRight needed, Image image) {
     String right = needed == AccessRight.WRITE ? "write" : "admin";
     return new NotAllowedException(
-        "that needs the right '"
+        "you need '"
             + right
-            + "' to image '"
+            + "' permission on image '"
             + image.name()
             + "'; its owner "
             + image.owner()
-            + " can grant it: intarsia access "
+            + " can grant it with: intarsia access "
             + image.name()
             + " --grant "
             + principal.name()
@@ -395,7 +396,7 @@ public record ImageRights(Principal principal) {
               + image.name()
               + "' is locked"
               + holder(image.details().lock())
-              + "; 'intarsia unlock "
+              + "; run 'intarsia unlock "
               + image.name()
               + "' "
               + effect);

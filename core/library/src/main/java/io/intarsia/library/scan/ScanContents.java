@@ -102,7 +102,8 @@ public final class ScanContents {
       }
     }
     if (unreadable > 0) {
-      notes.add("the file systems do not give the contents of " + unreadable + " files");
+      notes.add(
+          "the contents of " + unreadable + " files could not be read from their file systems");
     }
     long bytes = unknown.stream().mapToLong(DirectoryEntry::size).sum();
     scan(unknown, bytes, temporary);

@@ -118,7 +118,8 @@ public final class StoredFindings {
         try {
           entries.addAll(ScanEntry.LIST.decode(file, ServiceFiles.read(workspace, file)));
         } catch (DamagedException e) {
-          throw new LibraryException(e.getMessage() + "; 'intarsia scan --all' makes it anew", e);
+          throw new LibraryException(
+              e.getMessage() + "; run 'intarsia scan --all' to rebuild it", e);
         }
       }
       return entries.isEmpty()

@@ -107,7 +107,8 @@ public final class FileSearch {
   private FingerprintSet contents(String text) throws IOException {
     FingerprintSet contents = TextIndex.installed().find(workspace.store(), text);
     if (contents == null) {
-      throw new LibraryException("there is no index of words: 'intarsia reindex --text' makes it");
+      throw new LibraryException(
+          "there is no full-text index; run 'intarsia reindex --text' to create it");
     }
     return contents;
   }

@@ -72,7 +72,9 @@ public record PackageCondition(@Nullable VersionOrder manager, String name, List
 
   private static LibraryException wrong(String text) {
     return new LibraryException(
-        "'" + text + "' names no package; write it as 'openssl<3.0.15' or 'openssl>=3,<3.0.15'");
+        "invalid package condition '"
+            + text
+            + "': expected a form such as 'openssl<3.0.15' or 'openssl>=3,<3.0.15'");
   }
 
   private static @Nullable VersionOrder manager(String name) {

@@ -86,7 +86,7 @@ public final class PathPattern {
     if (glob.matches(entry.name())) {
       if (children.size() == MAX_PATHS) {
         throw new LibraryException(
-            "more than " + MAX_PATHS + " files match; name the directory that they are in");
+            "more than " + MAX_PATHS + " files match; specify their directory instead");
       }
       children.add(new TreePath(Paths.child(directory.path(), entry.name()), entry));
     }

@@ -50,7 +50,7 @@ public final class PathSearch {
   /** Searches, once. */
   public RankedPaths run() throws IOException {
     if (query.conditions().owner() != null) {
-      throw new LibraryException("paths are not ranked by their owner: leave the owner out");
+      throw new LibraryException("a ranked path search cannot filter by owner; omit the owner");
     }
     List<VersionFinder.Found> meant =
         SearchedVersions.of(workspace, query.image(), query.allVersions());

@@ -22,8 +22,9 @@ public interface TextIndex {
    */
   static TextIndex installed() throws LibraryException {
     return ifInstalled()
-        .orElseThrow(
-            () -> new LibraryException("text search is not installed: the module 'text' has it"));
+        .orElseThrow(() ->
+            new LibraryException(
+                "text search is not available: the module 'text' is not installed"));
   }
 
   /** The one that is installed, if there is one. */

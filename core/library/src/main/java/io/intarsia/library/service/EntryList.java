@@ -51,13 +51,15 @@ public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Readin
       BodyReader body = new BodyReader(Base64.getDecoder().decode(text.replace("\"", "")));
       if (body.u8() != FORMAT_VERSION) {
         throw new LibraryException(
-            "a newer Intarsia wrote the list of " + what + ": update this one");
+            "the list of "
+                + what
+                + " was written by a newer version of Intarsia; upgrade this installation");
       }
       while (body.remaining() > 0) {
         entries.add(reading.read(body));
       }
     } catch (IllegalArgumentException e) {
-      throw new DamagedException(name, "it is no list of " + what);
+      throw new DamagedException(name, "it is not a list of " + what);
     }
     return entries;
   }

@@ -144,7 +144,7 @@ public final class ServiceFiles {
 
   private static String key(String name) {
     if (!name.matches("[a-zA-Z0-9-]+(/[a-zA-Z0-9-]+)?")) {
-      throw new IllegalArgumentException("'" + name + "' cannot be the name of a file");
+      throw new IllegalArgumentException("invalid file name '" + name + "'");
     }
     return FOLDER + name + END;
   }

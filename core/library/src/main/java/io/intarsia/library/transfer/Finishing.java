@@ -77,13 +77,13 @@ record Finishing(Workspace workspace, SharedNames names, SentVersion sent, Strin
     } catch (AddedMeanwhileException e) {
       return run(manifest, common);
     } catch (InvalidObjectException | IllegalArgumentException e) {
-      throw new LibraryException("what was sent is no version: " + e.getMessage(), e);
+      throw new LibraryException("the received data is not a valid version: " + e.getMessage(), e);
     }
   }
 
   static LibraryException incomplete() {
     return new LibraryException(
-        "something of the version has not arrived, or was freed since: push it again");
+        "part of the version was not received or has since been garbage-collected: push it again");
   }
 
   /**
@@ -113,7 +113,9 @@ record Finishing(Workspace workspace, SharedNames names, SentVersion sent, Strin
     }
     if (!isKnown) {
       throw new LibraryException(
-          "the name '" + name + "' means another image there; choose one with --as NAME");
+          "the name '"
+              + name
+              + "' belongs to a different image at the destination; choose another name with --as NAME");
     }
     return null;
   }

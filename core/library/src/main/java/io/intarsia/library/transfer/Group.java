@@ -127,6 +127,6 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   }
 
   public static LibraryException malformed() {
-    return new LibraryException("what was sent is no part of a version");
+    return new LibraryException("the received data is not part of a version");
   }
 }

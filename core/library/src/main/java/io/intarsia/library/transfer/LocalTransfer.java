@@ -53,8 +53,8 @@ public final class LocalTransfer implements Transfer {
       SharedNames names = names(workspace);
       if (names instanceof KeyedNames && !workspace.isWritable()) {
         throw new LibraryException(
-            "an encrypted store has to be writable to send versions: it notes how others name"
-                + " them");
+            "an encrypted store must be writable to send versions, because it records their IDs"
+                + " in other stores");
       }
       Fingerprint id = names.open(Fingerprint.read(found.version().manifest(), 0));
       return Offering.of(workspace, names, found, id);
@@ -98,7 +98,7 @@ public final class LocalTransfer implements Transfer {
       for (Group group = Group.read(in); group != null; group = Group.read(in)) {
         asked += 1 + group.items().size() + group.bases().size();
         if (asked > 3 * MAX_NAMES) {
-          throw new LibraryException("more is asked for than one call sends");
+          throw new LibraryException("the request asks for more data than one call can return");
         }
         reach.requireAll(group.bases());
         reach.requireAll(group.items().stream().map(Group.Item::name).toList());
@@ -204,7 +204,7 @@ public final class LocalTransfer implements Transfer {
       if (manifest == null) {
         throw Finishing.incomplete();
       }
-      progress.begin("checking what arrived", -1);
+      progress.begin("verifying received data", -1);
       Received received =
           new Finishing(workspace, receiver.names, version, name).run(manifest, receiver.common);
       progress.end();

@@ -95,7 +95,7 @@ final class Needed {
       return;
     }
     if (levels.size() > StoredObject.MAX_DEPTH) {
-      throw new InvalidObjectException("references are nested too deep");
+      throw new InvalidObjectException("references are nested too deeply");
     }
     StoredObject object = names.get(name);
     OlderParts.Part before = older.of(name);

@@ -108,9 +108,10 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
     if (!others.isEmpty()) {
       throw new LibraryException(
           String.join(", ", others)
-              + " there "
-              + (others.size() == 1 ? "is another image" : "are other images")
-              + " of the same name: rename one, or push versions alone with --as NAME");
+              + " at the destination "
+              + (others.size() == 1 ? "is a different image" : "are different images")
+              + " with the same name: rename the image on one side, or push single versions with"
+              + " --as NAME");
     }
   }
 }

@@ -63,7 +63,8 @@ public final class Reach {
   public void requireAll(List<Fingerprint> asked) throws LibraryException {
     for (Fingerprint name : asked) {
       if (!has(name)) {
-        throw new LibraryException("a name belongs to no version that was named with it");
+        throw new LibraryException(
+            "a requested fingerprint does not belong to any of the specified versions");
       }
     }
   }

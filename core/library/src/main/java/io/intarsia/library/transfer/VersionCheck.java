@@ -90,7 +90,7 @@ final class VersionCheck {
       }
       return bytes;
     } catch (InvalidObjectException | IllegalArgumentException e) {
-      throw new LibraryException("what was sent is no version: " + e.getMessage(), e);
+      throw new LibraryException("the received data is not a valid version: " + e.getMessage(), e);
     }
   }
 
@@ -121,7 +121,8 @@ final class VersionCheck {
 
   private void requireObject(Fingerprint name, boolean isObject) throws IOException {
     if (index.isObject(name) != isObject) {
-      throw new InvalidObjectException("it takes bytes for an object, or an object for bytes");
+      throw new InvalidObjectException(
+          "it refers to a chunk as an object, or to an object as a chunk");
     }
   }
 
@@ -172,7 +173,7 @@ final class VersionCheck {
         start + 1,
         (_, chunk, from, length) -> {
           if ((long) from + length > length(chunk)) {
-            throw new InvalidObjectException("a block map names bytes past the end of a chunk");
+            throw new InvalidObjectException("a block map refers to bytes past the end of a chunk");
           }
         });
     cells.check(map, reader);
@@ -218,14 +219,14 @@ final class VersionCheck {
         counts.put(level.directory, level.names);
       } else if (count == null) {
         if (levels.size() >= StoredObject.MAX_DEPTH) {
-          throw new InvalidObjectException("directories are nested too deep");
+          throw new InvalidObjectException("directories are nested too deeply");
         }
         levels.push(open(next));
       } else {
         level.below.pop();
         level.names += count;
         if (level.names > MAX_NAMES) {
-          throw new InvalidObjectException("a directory has more than " + MAX_NAMES + " names");
+          throw new InvalidObjectException("a directory has more than " + MAX_NAMES + " entries");
         }
       }
     }
@@ -252,7 +253,7 @@ final class VersionCheck {
     ContentId content = entry.content();
     if (content.kind() == ContentId.Kind.CHUNK) {
       if (length(content.requireFingerprint()) != entry.size()) {
-        throw new InvalidObjectException("a file is longer or shorter than its content");
+        throw new InvalidObjectException("the size of a file does not match its content");
       }
     } else if (content.kind() == ContentId.Kind.LIST && isNew(content.requireFingerprint())) {
       ContentList list = ContentList.open(objects, content.requireFingerprint());
@@ -263,7 +264,7 @@ final class VersionCheck {
             @Override
             public void chunk(long offset, int length, Fingerprint fingerprint) throws IOException {
               if (length(fingerprint) != length) {
-                throw new InvalidObjectException("a chunk of a file has another length");
+                throw new InvalidObjectException("a chunk of a file has the wrong length");
               }
             }
 

@@ -103,7 +103,7 @@ public final class TreeDirectory {
     if (found instanceof TreeCache.Entries entries && entries.list().size() <= 1 << PART_BITS) {
       return entries.list();
     }
-    throw new InvalidObjectException("a part of a directory is split again, or too long");
+    throw new InvalidObjectException("a part of a directory is nested or too long");
   }
 
   private TreeEntry entry(DirectoryEntry entry, int position) throws IOException {

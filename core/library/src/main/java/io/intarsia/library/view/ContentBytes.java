@@ -58,8 +58,11 @@ public final class ContentBytes {
   /** Why a file has no content that is known, as a message. */
   public static String whyUnknown(@Nullable Absence absence) {
     return absence == null
-        ? "this file could not be read when its image was checked in; 'intarsia show' says why"
-        : "this file cannot be read: its " + absence.reason() + "; the disk itself is stored whole";
+        ? "this file was unreadable when its image was checked in; run 'intarsia show' for the"
+            + " reason"
+        : "this file cannot be read: its "
+            + absence.reason()
+            + "; the disk itself is stored completely";
   }
 
   /** Writes all bytes of a content. */

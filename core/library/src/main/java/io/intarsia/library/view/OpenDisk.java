@@ -69,7 +69,8 @@ public final class OpenDisk implements ByteSource {
     try {
       manifest = Fingerprint.parse(id);
     } catch (IllegalArgumentException e) {
-      throw new LibraryException("'" + id + "' is no id of a version: it has 64 digits 0-9, a-f");
+      throw new LibraryException(
+          "invalid version id '" + id + "': expected 64 hexadecimal digits (0-9, a-f)");
     }
     return open(
         library,
@@ -113,7 +114,9 @@ public final class OpenDisk implements ByteSource {
       throw new DamagedVersionException(name, e);
     }
     throw new LibraryException(
-        "the image file of " + name + " was not kept; 'intarsia checkin --keep-file' keeps it");
+        "the original image file of "
+            + name
+            + " was not kept; use 'intarsia checkin --keep-file' to keep it");
   }
 
   @FunctionalInterface

@@ -72,7 +72,7 @@ record PathWalk(
       }
       if (++links > MAX_LINKS || todo.size() > MAX_NAMES) {
         throw new LibraryException(
-            "too many symbolic links in the path; up to " + MAX_LINKS + " are followed");
+            "too many symbolic links in the path; the limit is " + MAX_LINKS);
       }
       if (target[0] == '/') {
         way.clear();

@@ -180,8 +180,8 @@ public final class StoredFileSystems {
       }
       throw new LibraryException(
           (named.isEmpty()
-                  ? "no file system of this version is understood"
-                  : "this version has several file systems and none is its root; name one of "
+                  ? "this version has no supported file system"
+                  : "this version has several file systems but no root file system; specify one of "
                       + names())
               + problems);
     }
@@ -191,9 +191,9 @@ public final class StoredFileSystems {
       }
     }
     throw new NotFoundException(
-        "there is no file system '"
+        "there is no supported file system '"
             + partition
-            + "' that is understood; there are: "
+            + "'; available file systems: "
             + names()
             + problems);
   }

@@ -68,7 +68,12 @@ public record StoredImage(
   public StoredDisk disk(String imageName, int number) throws LibraryException {
     if (number < 0 || number >= disks.size()) {
       throw new NotFoundException(
-          imageName + " has no disk d" + number + "; it has " + disks.size() + " from d0");
+          imageName
+              + " has no disk d"
+              + number
+              + "; it has "
+              + disks.size()
+              + ", numbered from d0");
     }
     return disks.get(number);
   }

@@ -130,7 +130,7 @@ final class SystemRootFinder {
   private SystemRoot root(String path, Map<String, String> usualMounts) throws IOException {
     TreePath directory = find(path, true);
     if (directory == null) {
-      throw new IllegalStateException("the root of the system was there a moment ago");
+      throw new IllegalStateException("the root file system has disappeared");
     }
     Map<String, String> named = new HashMap<>(usualMounts);
     named.putAll(subvolumes(path));

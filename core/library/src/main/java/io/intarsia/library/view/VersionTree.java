@@ -73,9 +73,9 @@ public final class VersionTree {
               + text(path.path())
               + "' in "
               + found.name()
-              + "; 'intarsia ls "
+              + "; run 'intarsia ls "
               + found.name()
-              + ":/' shows what there is");
+              + ":/' to list its files");
     }
     return there;
   }
@@ -141,7 +141,7 @@ public final class VersionTree {
               + found.name()
               + " is a link to '"
               + text(target)
-              + "', which is not there");
+              + "', which does not exist");
     }
   }
 

@@ -59,7 +59,7 @@ public final class VersionFinder {
         "there is no image '"
             + name
             + "'"
-            + (meant.isEmpty() ? "; 'intarsia list' shows what there is" : meant));
+            + (meant.isEmpty() ? "; run 'intarsia list' to see all images" : meant));
   }
 
   /**
@@ -115,9 +115,9 @@ public final class VersionFinder {
               + image.name()
               + "' "
               + state
-              + "; 'intarsia versions "
+              + "; run 'intarsia versions "
               + image.name()
-              + "' shows what there is");
+              + "' to list its versions");
     }
     return new Found(image, version);
   }
@@ -135,9 +135,9 @@ public final class VersionFinder {
             + image.name()
             + "' has no version from "
             + lastDay
-            + " or before; 'intarsia versions "
+            + " or earlier; run 'intarsia versions "
             + image.name()
-            + "' shows what there is");
+            + "' to list its versions");
   }
 
   /** The same of a library, from its records where the catalog is damaged. */
@@ -156,7 +156,10 @@ public final class VersionFinder {
       List<Found> all = byId(workspace, catalog, reference.name());
       if (all.size() > 1) {
         throw new LibraryException(
-            "several versions are '" + reference + "': name one of " + VersionIds.names(all));
+            "'"
+                + reference
+                + "' matches several versions: specify one of "
+                + VersionIds.names(all));
       }
       return all.getFirst();
     }
@@ -208,8 +211,8 @@ public final class VersionFinder {
       throw new NoSuchVersionException(
           "there is no image '"
               + digits
-              + "', and no version whose id begins so, or whose disk's SHA-256 does;"
-              + " 'intarsia digest NAME' computes one that is not known yet");
+              + "', and no version id or disk SHA-256 starts with these digits; run 'intarsia digest"
+              + " NAME' to compute a missing SHA-256");
     }
     return all;
   }

@@ -64,7 +64,7 @@ final class VersionIds {
       throw new LibraryException(
           "'"
               + digits
-              + "' is the beginning of several ids: "
+              + "' is ambiguous; it matches these ids: "
               + ids.found.entrySet().stream()
                   .map(each -> each.getKey() + " (" + names(each.getValue()) + ")")
                   .collect(Collectors.joining(", ")));

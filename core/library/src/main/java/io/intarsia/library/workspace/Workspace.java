@@ -284,8 +284,7 @@ public final class Workspace implements AutoCloseable {
         rights.seesAll()
             ? found
             : new CatalogDamagedException(
-                "The catalog is damaged. An administrator can make it anew: intarsia rebuild"
-                    + " catalog",
+                "the catalog is damaged; an administrator can rebuild it with 'intarsia rebuild catalog'",
                 null);
     try {
       Catalog made = catalogInMemory(records());
@@ -342,10 +341,11 @@ public final class Workspace implements AutoCloseable {
       damages.addAll(store.damages());
       List<String> healed = store.files().healed();
       if (!healed.isEmpty()) {
-        String others = healed.size() == 1 ? "" : ", and of " + (healed.size() - 1) + " others";
+        String others = healed.size() == 1 ? "" : " and " + (healed.size() - 1) + " other packs";
         damages.add(
             new DamagedException(
-                healed.getFirst(), "what was read of it" + others + " was healed in memory"));
+                healed.getFirst(),
+                "the data read from it" + others + " was repaired in memory from parity"));
       }
     }
     return damages;

@@ -99,7 +99,7 @@ class SectorSizeTest {
       assertThat(checkOut(format))
           .singleElement()
           .asString()
-          .contains("sectors of 4096 bytes", "logical_block_size=4096");
+          .contains("sector size of 4096 bytes", "logical_block_size=4096");
     }
   }
 

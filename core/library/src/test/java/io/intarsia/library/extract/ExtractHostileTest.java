@@ -66,7 +66,7 @@ class ExtractHostileTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith("files were skipped whose names this machine cannot have: 10 files");
+        .startsWith("files were skipped because their names are invalid on this host: 10 files");
     assertThat(names()).containsExactly("good");
   }
 
@@ -98,7 +98,7 @@ class ExtractHostileTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith("files were skipped whose names stand twice in their directory: 2 files");
+        .startsWith("files were skipped because their names occur twice in one directory: 2 files");
     assertThat(elsewhere).isEmptyDirectory();
     assertThat(into.resolve("d/x")).isSymbolicLink();
   }
@@ -114,7 +114,7 @@ class ExtractHostileTest {
 
     assertThatThrownBy(() -> tree.extract(root, into))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("/etc' exists already");
+        .hasMessageContaining("/etc' already exists");
     assertThat(elsewhere).isEmptyDirectory();
     assertThat(names()).containsExactly("etc");
   }
@@ -147,8 +147,8 @@ class ExtractHostileTest {
         .isEqualTo(0755);
     assertThat(notes)
         .containsExactly(
-            "owners were not kept, which needs root: /nobody",
-            "set-id bits were not kept where the owner could not be: /nobody");
+            "ownership was not preserved (requires root): /nobody",
+            "setuid and setgid bits were cleared because ownership was not preserved: /nobody");
   }
 
   @Test
@@ -165,7 +165,7 @@ class ExtractHostileTest {
 
     assertThat(tree.extract(root, into))
         .hasSize(2)
-        .anySatisfy(note -> assertThat(note).startsWith("extended attributes of other kinds"))
+        .anySatisfy(note -> assertThat(note).startsWith("other extended attributes"))
         .allSatisfy(note -> assertThat(note).endsWith("files, the first is /a"));
   }
 
@@ -178,7 +178,7 @@ class ExtractHostileTest {
     assertThat(tree.extract(root, into))
         .singleElement()
         .asString()
-        .contains("too large for this machine's file system", "/huge");
+        .contains("too large for the destination file system", "/huge");
     assertThat(names()).containsExactly("small");
   }
 
@@ -199,7 +199,7 @@ class ExtractHostileTest {
     assertThat(notes).hasSize(4);
     assertThat(notes.getFirst()).endsWith("/log?[2J");
     assertThat(notes).anySatisfy(note -> assertThat(note).contains("encrypted: /empty"));
-    assertThat(notes.getLast()).contains("targets this machine cannot have: 2 files");
+    assertThat(notes.getLast()).contains("targets are invalid on this host: 2 files");
     assertThat(into).isEmptyDirectory();
   }
 

@@ -67,7 +67,7 @@ class ExtractImageTest {
 
     assertThat(extract("/", out))
         .as("lost+found belongs to root")
-        .allSatisfy(note -> assertThat(note.what()).startsWith("owners were not kept"));
+        .allSatisfy(note -> assertThat(note.what()).startsWith("ownership was not preserved"));
 
     assertThat(listing(out, "! -path './lost+found*'"))
         .isEqualTo(listing(source, ""))
@@ -98,7 +98,7 @@ class ExtractImageTest {
     assertThat(out.resolve("hostname")).hasContent("host\n");
     assertThatThrownBy(() -> extract("/etc/hostname", out))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining(out + "/hostname' exists already");
+        .hasMessageContaining(out + "/hostname' already exists");
   }
 
   @Test

@@ -58,7 +58,7 @@ class ExtractRandomTreeTest {
     try {
       tree.extract(root, into);
     } catch (LibraryException e) {
-      assertThat(e).hasMessageContaining("exists already");
+      assertThat(e).hasMessageContaining("already exists");
     }
   }
 

@@ -154,7 +154,7 @@ class RecordRepairTest {
                 RecordFile.key(number)
                     + " "
                     + fate.words()
-                    + " and was written again from the catalog");
+                    + " and has been restored from the catalog");
         if (!isEncrypted) {
           assertThat(record(number)).as(what).hasBinaryContent(before);
         }
@@ -283,7 +283,7 @@ class RecordRepairTest {
     Files.delete(record(1));
     RepairResult result = repaired();
     assertThat(result.notes())
-        .contains(RecordFile.key(1) + " was missing and was written again from the catalog");
+        .contains(RecordFile.key(1) + " was missing and has been restored from the catalog");
     assertThat(result.damaged()).anyMatch(damage -> damage.what().contains("newer"));
     assertThat(record(3)).hasBinaryContent(newer);
   }

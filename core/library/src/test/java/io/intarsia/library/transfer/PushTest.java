@@ -100,7 +100,7 @@ class PushTest {
     assertThatThrownBy(
             () -> new PushAll(from.transfer(), to.transfer(), Progress.none()).run(sent -> {}))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("'base' there is another image");
+        .hasMessageContaining("'base' at the destination is a different image");
   }
 
   @Test

@@ -69,7 +69,7 @@ class ReceiverRightsTest {
     assertThatThrownBy(() -> receiver.missing(List.of(secret.id()), new ByteArrayInputStream(name)))
         .hasMessageContaining("no version with the id");
     assertThatThrownBy(() -> receiver.finish(secret, List.of(), "mine", Progress.none()))
-        .hasMessageContaining("has not arrived");
+        .hasMessageContaining("was not received");
   }
 
   @Test
@@ -154,7 +154,7 @@ class ReceiverRightsTest {
       SentVersion version = withId(object.fingerprint().toHex());
       assertThatThrownBy(() -> receiver.finish(version, List.of(), "none", Progress.none()))
           .isInstanceOf(LibraryException.class)
-          .hasMessageContaining("no version");
+          .hasMessageContaining("not a valid version");
     }
     assertThat(administrator.list()).hasSize(1);
   }
@@ -184,7 +184,7 @@ class ReceiverRightsTest {
               receiver.finish(
                   withId(object.fingerprint().toHex()), List.of(), "none", Progress.none()))
           .isInstanceOf(LibraryException.class)
-          .hasMessageContaining("no version");
+          .hasMessageContaining("not a valid version");
     }
     receiver.finish(withId(good.fingerprint().toHex()), List.of(), "none", Progress.none());
     assertThat(administrator.gc(false, Progress.none())).isNotNull();
@@ -226,7 +226,7 @@ class ReceiverRightsTest {
     SentVersion old = withId(image.toHex(), never, "anna.test");
     assertThatThrownBy(() -> receiver.finish(old, List.of(), "none", Progress.none()))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("no version");
+        .hasMessageContaining("not a valid version");
     administrator.rebuildCatalog();
     assertThat(administrator.list()).hasSize(1);
   }

@@ -143,7 +143,7 @@ class OpenDiskTest {
           .hasMessageContaining(id);
       assertThatThrownBy(() -> library.openDisk("image@1", 0))
           .isInstanceOf(LibraryException.class)
-          .hasMessageContaining("64 digits");
+          .hasMessageContaining("64 hexadecimal digits");
     }
   }
 }

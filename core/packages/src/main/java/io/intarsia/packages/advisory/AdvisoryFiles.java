@@ -158,7 +158,8 @@ public final class AdvisoryFiles {
     }
     if ((!isWhole || count == before) && !OTHER.matcher(name).matches()) {
       unread.add(
-          new Unread(path, "it is neither an advisory of osv.dev nor Debian's security tracker"));
+          new Unread(
+              path, "it is neither an osv.dev advisory nor data from the Debian security tracker"));
     }
   }
 

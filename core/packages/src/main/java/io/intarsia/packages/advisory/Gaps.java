@@ -27,25 +27,25 @@ final class Gaps {
 
   private String reason(InstalledPackage each, List<Subject> names) {
     if (each.version().isEmpty()) {
-      return each.manager() + ": they state no version";
+      return each.manager() + ": no version is recorded";
     }
     if (Distributed.isOfSystem(each)) {
       return (software.system() == null ? "an unknown system" : software.system().name())
-          + ": the advisories have nothing on it";
+          + ": not covered by the advisories";
     }
     if (!names.isEmpty()) {
       String registry = names.getFirst().ecosystem().family();
-      return registry + ": no file has advisories of " + registry;
+      return registry + ": none of the files contains advisories for " + registry;
     }
     return each.manager().equals("java")
-        ? "java: their archives do not say of which group they are"
-        : each.manager() + ": this version of Intarsia does not know them";
+        ? "java: the archives do not specify a group id"
+        : each.manager() + ": not supported by this version of Intarsia";
   }
 
   List<String> texts() {
     List<String> texts = new ArrayList<>();
     if (software.packages().stream().noneMatch(Distributed::isOfSystem)) {
-      texts.add("no database of a package manager was found");
+      texts.add("no package database was found");
     }
     packages.forEach((reason, count) ->
         texts.add(count + (count == 1 ? " package of " : " packages of ") + reason));

@@ -93,7 +93,7 @@ final class ElfFile {
         return address - first + number(segments, at + (isLong ? 8 : 4));
       }
     }
-    throw new InvalidFileException("it names memory that is not in it");
+    throw new InvalidFileException("it refers to an address outside its segments");
   }
 
   private ByteBuffer read(long offset, int length) throws IOException {

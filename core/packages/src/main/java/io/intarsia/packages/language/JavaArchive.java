@@ -99,7 +99,7 @@ public final class JavaArchive {
       throws IOException {
     bytesLeft -= entry.bytes();
     if (bytesLeft < 0) {
-      throw new InvalidFileException("the archives in it have more than 1 GiB");
+      throw new InvalidFileException("its nested archives exceed 1 GiB");
     }
     return archive.open(entry, maxBytes);
   }

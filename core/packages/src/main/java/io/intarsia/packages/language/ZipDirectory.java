@@ -44,14 +44,15 @@ final class ZipDirectory {
       end--;
     }
     if (end < 0) {
-      throw new InvalidFileException("it is no ZIP archive");
+      throw new InvalidFileException("it is not a ZIP archive");
     }
     long length = LittleEndian.u32(tail, end + 12);
     // A program may stand before the archive, so that its offsets count from a later byte.
     long at = tailAt + end - length;
     long shift = at - LittleEndian.u32(tail, end + 16);
     if (length > MAX_DIRECTORY_BYTES || at < 0) {
-      throw new InvalidFileException("its directory is broken, or that of an archive over 4 GiB");
+      throw new InvalidFileException(
+          "its directory is damaged, or the archive is larger than 4 GiB");
     }
     readEntries(source.read(at, (int) length), shift);
   }
@@ -62,7 +63,7 @@ final class ZipDirectory {
       int name = LittleEndian.u16(directory, at + 28);
       int next = at + ENTRY_BYTES + name;
       if (LittleEndian.i32(directory, at) != ENTRY_MAGIC || next > directory.length) {
-        throw new InvalidFileException("its directory is broken");
+        throw new InvalidFileException("its directory is damaged");
       }
       entries.add(
           new Entry(
@@ -91,7 +92,8 @@ final class ZipDirectory {
       return source.slice(entry.name, at, entry.bytes);
     }
     if (entry.method != DEFLATED || entry.bytes > maxBytes || entry.packedBytes > maxBytes) {
-      throw new InvalidFileException(entry.name + " in it is too large, or compressed otherwise");
+      throw new InvalidFileException(
+          entry.name + " in it is too large or uses an unsupported compression method");
     }
     byte[] bytes = new byte[(int) entry.bytes];
     try (Inflater inflater = new Inflater(true)) {
@@ -100,12 +102,12 @@ final class ZipDirectory {
       while (done < bytes.length) {
         int step = inflater.inflate(bytes, done, bytes.length - done);
         if (step == 0) {
-          throw new InvalidFileException(entry.name + " in it is cut off");
+          throw new InvalidFileException(entry.name + " in it is truncated");
         }
         done += step;
       }
     } catch (DataFormatException e) {
-      throw new InvalidFileException(entry.name + " in it is broken");
+      throw new InvalidFileException(entry.name + " in it is damaged");
     }
     return new MemorySource(entry.name, bytes);
   }

@@ -82,7 +82,7 @@ final class FoundPackages {
     } catch (InvalidFileException | OutOfRangeException e) {
       problem = e.getMessage();
     } catch (RuntimeException e) {
-      problem = "it is broken"; // its bytes led a reader astray
+      problem = "it is damaged"; // its bytes led a reader astray
     } catch (LostFileException e) {
       lost(path, e);
       return new InstalledSoftware(null, found, List.of());

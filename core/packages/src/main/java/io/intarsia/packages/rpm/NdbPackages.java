@@ -32,7 +32,7 @@ final class NdbPackages {
       byte[] slots = source.read(page * PAGE_BYTES, PAGE_BYTES);
       for (int at = page == 0 ? HEADER_BYTES : 0; at < PAGE_BYTES; at += SLOT_BYTES) {
         if (LittleEndian.i32(slots, at) != SLOT_MAGIC) {
-          throw new InvalidFileException("its table of packages is broken");
+          throw new InvalidFileException("its package table is damaged");
         }
         long block = LittleEndian.u32(slots, at + 8);
         if (block != 0) {
@@ -46,7 +46,7 @@ final class NdbPackages {
     byte[] start = source.read(offset, BLOB_HEADER_BYTES);
     long length = LittleEndian.u32(start, 12);
     if (LittleEndian.i32(start, 0) != BLOB_MAGIC || length > RpmDatabase.MAX_HEADER_BYTES) {
-      throw new InvalidFileException("the place of a package is wrong");
+      throw new InvalidFileException("a package has an invalid offset");
     }
     return source.read(offset + BLOB_HEADER_BYTES, (int) length);
   }

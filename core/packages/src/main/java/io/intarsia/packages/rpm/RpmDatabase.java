@@ -30,7 +30,7 @@ public final class RpmDatabase {
         header -> {
           left[0] -= header.length;
           if (left[0] < 0) {
-            throw new InvalidFileException("its packages take more bytes than it has");
+            throw new InvalidFileException("its packages are larger than the file");
           }
           RpmHeader.read(header, packages);
         };
@@ -41,7 +41,7 @@ public final class RpmDatabase {
     } else if (BerkeleyHash.isDatabase(magic)) {
       new BerkeleyHash(database).read(headers);
     } else {
-      throw new InvalidFileException("it is none of rpm's databases");
+      throw new InvalidFileException("it is not an rpm database");
     }
   }
 }

@@ -62,7 +62,7 @@ final class SqliteTable {
     while (!todo.isEmpty()) {
       long number = todo.pop();
       if (--pagesLeft < 0) {
-        throw new InvalidFileException("its pages go round in circles");
+        throw new InvalidFileException("its pages form a cycle");
       }
       byte[] page = pages.page(number);
       int start = number == 1 ? DATABASE_HEADER_BYTES : 0;
@@ -70,7 +70,7 @@ final class SqliteTable {
       boolean isLeaf = page[start] == LEAF;
       int pointers = start + (isLeaf ? LEAF_HEADER_BYTES : INTERIOR_HEADER_BYTES);
       if ((!isLeaf && page[start] != INTERIOR) || pointers + 2 * cells > page.length) {
-        throw new InvalidFileException("page " + number + " is no part of a table");
+        throw new InvalidFileException("page " + number + " is not part of a table");
       }
       if (!isLeaf) {
         todo.push(BigEndian.u32(page, start + 8));
@@ -78,7 +78,7 @@ final class SqliteTable {
       for (int i = cells - 1; i >= 0; i--) {
         int cell = BigEndian.u16(page, pointers + 2 * i);
         if (cell + Integer.BYTES > page.length) {
-          throw new InvalidFileException("page " + number + " is broken");
+          throw new InvalidFileException("page " + number + " is damaged");
         }
         if (isLeaf) {
           visitor.record(new Columns(record(new Varints(page, cell))));
@@ -149,7 +149,7 @@ final class SqliteTable {
 
     void copy(byte[] target, int length) throws InvalidFileException {
       if (length < 0 || length > bytes.length - at) {
-        throw new InvalidFileException("a row leaves its page");
+        throw new InvalidFileException("a row extends past its page");
       }
       System.arraycopy(bytes, at, target, 0, length);
       at += length;
@@ -190,7 +190,7 @@ final class SqliteTable {
       }
       long length = index < types.length && index >= 0 ? length(types[index]) : -1;
       if (at < 0 || length < 0 || length > record.length - at) {
-        throw new InvalidFileException("a column leaves its row");
+        throw new InvalidFileException("a column extends past its row");
       }
       return Arrays.copyOfRange(record, (int) at, (int) (at + length));
     }

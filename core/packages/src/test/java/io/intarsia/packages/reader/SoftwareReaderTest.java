@@ -217,7 +217,7 @@ class SoftwareReaderTest {
     assertThat(software.packages()).hasSize(2);
     assertThat(software.notes())
         .containsExactly(
-            "/var/lib/rpm/Packages: it is none of rpm's databases",
-            "/srv/app.jar: it is no ZIP archive");
+            "/var/lib/rpm/Packages: it is not an rpm database",
+            "/srv/app.jar: it is not a ZIP archive");
   }
 }

@@ -90,7 +90,7 @@ public interface BlobStore {
    * when it is committed.
    */
   default BlobWriter restore(String key) throws IOException {
-    throw new UnsupportedOperationException("blobs cannot be restored here");
+    throw new UnsupportedOperationException("this location does not support restoring blobs");
   }
 
   boolean exists(String key) throws IOException;

@@ -97,7 +97,9 @@ public final class KeyChanges {
       KeyFile file = now.file();
       if (file.slots().size() == KeyFile.MAX_SLOTS) {
         throw new KeyException(
-            "a store has at most " + KeyFile.MAX_SLOTS + " keys: remove one (intarsia key remove)");
+            "a store can have at most "
+                + KeyFile.MAX_SLOTS
+                + " keys: remove one with 'intarsia key remove'");
       }
       List<KeySlot> slots = new ArrayList<>(file.slots());
       int id = file.nextSlotId();
@@ -113,7 +115,7 @@ public final class KeyChanges {
     for (KeySlot slot : file.slots()) {
       if (slot.isFor(secret) && SlotKey.of(secret, slot).unwrap(slot, file.storeId()) != null) {
         throw new KeyException(
-            "this key opens the store already, as key " + slot.id() + ": give another one");
+            "this key already opens the store, as key " + slot.id() + ": specify a different one");
       }
     }
   }
@@ -133,7 +135,7 @@ public final class KeyChanges {
         throw new KeyException("the store has no key " + id + " (see intarsia key list)");
       }
       if (file.slots().size() == 1) {
-        throw new KeyException("key " + id + " is the last one: nothing would open the store");
+        throw new KeyException("cannot remove key " + id + ": it is the last key of the store");
       }
       List<KeySlot> slots = new ArrayList<>(file.slots());
       slots.remove(gone);
@@ -153,7 +155,8 @@ public final class KeyChanges {
       Replacement replacement = Replacement.begin(raw, KeyFile.KEY);
       KeyRing.Opened now = keys.reloadToChange();
       if (now.set().epoch() == KeySet.MAX_EPOCHS) {
-        throw new KeyException("the key was rotated " + KeySet.MAX_EPOCHS + " times already");
+        throw new KeyException(
+            "the key has already been rotated " + KeySet.MAX_EPOCHS + " times, which is the limit");
       }
       byte[] master = RandomKeys.bytes(Primitives.KEY_LENGTH);
       List<KeySlot> slots = new ArrayList<>();

@@ -80,7 +80,8 @@ final class KeyCopies {
       KeyFile file = KeyFile.read(raw, name);
       if (storeId != null && !Arrays.equals(storeId, file.storeId())) {
         throw new DamagedException(
-            name, "it does not have the id that is in the file store: one of them is another's");
+            name,
+            "its id does not match the file 'store': one of the two files belongs to another store");
       }
       return file;
     } catch (StoreException e) {
@@ -172,7 +173,7 @@ final class KeyCopies {
   private static DamagedException forked() {
     return new DamagedException(
         KeyFile.COPY,
-        "it is not a copy of " + KeyFile.KEY + ", and nothing says which of the two is newer");
+        "it differs from " + KeyFile.KEY + ", and it is not known which of the two is newer");
   }
 
   /** What is wrong with the two. */

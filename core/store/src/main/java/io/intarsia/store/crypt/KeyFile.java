@@ -146,7 +146,7 @@ record KeyFile(
     if (count < 1
         || count > MAX_SLOTS
         || sealedAt + LittleEndian.u32(bytes, NONCE_AT + Primitives.NONCE_LENGTH) != end) {
-      throw new DamagedException(key, "its length is not that of its header");
+      throw new DamagedException(key, "its length does not match its header");
     }
     try {
       return new KeyFile(

@@ -61,7 +61,7 @@ public final class KeyRing implements StoreKeys {
         return keys;
       }
     }
-    throw new KeyException("the key is wrong: it opens none of the store's key slots");
+    throw new KeyException("the key is wrong: it does not unlock any of the store's key slots");
   }
 
   private static @Nullable KeyRing open(
@@ -91,7 +91,7 @@ public final class KeyRing implements StoreKeys {
   }
 
   static DamagedException changed(String name) {
-    return new DamagedException(name, "its keys were changed");
+    return new DamagedException(name, "its keys have been modified");
   }
 
   /** What the key that this was opened with says about a file of keys. */
@@ -134,7 +134,7 @@ public final class KeyRing implements StoreKeys {
           return master == null ? null : opened(name, file, master);
         });
     if (now == null) {
-      throw new KeyException("the key that the store was opened with has been removed from it");
+      throw new KeyException("the key that was used to open the store has been removed");
     }
     opened = now;
     return now;
@@ -232,7 +232,7 @@ public final class KeyRing implements StoreKeys {
       now = reload();
     }
     if (epoch < 1 || epoch > now.set().epoch()) {
-      throw new KeyException("a file of the store is under a key that the store does not have");
+      throw new KeyException("a file in the store is encrypted with an unknown key");
     }
     byte[] storeId = now.file().storeId();
     byte[] all = new byte[info.length + storeId.length];

@@ -65,7 +65,7 @@ record KeySet(byte[] fingerprintKey, byte[] anchorKey, List<byte[]> dataKeys) {
     if (count < 1
         || count > MAX_EPOCHS
         || bytes.length != DATA_KEYS + count * Primitives.KEY_LENGTH) {
-      throw new IllegalArgumentException("the set of keys has an impossible length");
+      throw new IllegalArgumentException("the key set has an invalid length");
     }
     List<byte[]> keys = new ArrayList<>((int) count);
     for (int at = DATA_KEYS; at < bytes.length; at += Primitives.KEY_LENGTH) {

@@ -84,13 +84,13 @@ record KeySlot(
             LittleEndian.i32(bytes, at + 20),
             LittleEndian.i32(bytes, at + 24));
     if (kind < 1 || kind > KINDS.length || wrap < 0 || wrap > 1) {
-      throw new IllegalArgumentException("a key slot is of an unknown kind");
+      throw new IllegalArgumentException("a key slot has an unknown type");
     }
     if (!stretch.isAllowed()) {
-      throw new IllegalArgumentException("a key slot asks for too much memory or time");
+      throw new IllegalArgumentException("a key slot requires too much memory or time");
     }
     if (millis < 0 || millis > 253_402_300_799_999L) {
-      throw new IllegalArgumentException("a key slot has an impossible time");
+      throw new IllegalArgumentException("a key slot has an invalid timestamp");
     }
     return new KeySlot(
         LittleEndian.i32(bytes, at),

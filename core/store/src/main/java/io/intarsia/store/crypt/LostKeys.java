@@ -38,7 +38,7 @@ public final class LostKeys {
         KeyFile.KEY,
         "it is missing, and so is "
             + KeyFile.COPY
-            + "; nothing of this encrypted store can be read without them: put one of them back"
-            + " from a copy of the store");
+            + "; this encrypted store cannot be read without them: restore one of them from a"
+            + " backup of the store");
   }
 }

@@ -109,9 +109,7 @@ final class SealedBlob implements Blob {
       DamagedException damaged =
           new DamagedException(
               file,
-              "what was encrypted at byte "
-                  + unit * SealedLayout.UNIT
-                  + " is not what was written there");
+              "the encrypted data at byte " + unit * SealedLayout.UNIT + " failed authentication");
       damaged.initCause(e);
       throw damaged;
     }

@@ -43,7 +43,7 @@ public final class Secret {
    */
   public static Secret of(byte[] bytes) throws KeyException {
     if (bytes.length > MAX_LENGTH) {
-      throw new KeyException("a key has at most " + MAX_LENGTH + " bytes");
+      throw new KeyException("a key can have at most " + MAX_LENGTH + " bytes");
     }
     Secret exact = exact(bytes);
     String text;

@@ -7,6 +7,7 @@ package io.intarsia.store.error;
  */
 public final class CondemnedException extends StoreException {
   public CondemnedException(String pack) {
-    super("a garbage collection condemned " + pack + " meanwhile: run the command again");
+    super(
+        "a concurrent garbage collection marked " + pack + " for deletion: run the command again");
   }
 }

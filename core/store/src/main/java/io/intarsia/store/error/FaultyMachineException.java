@@ -4,7 +4,7 @@ package io.intarsia.store.error;
 public final class FaultyMachineException extends StoreException {
   public FaultyMachineException() {
     super(
-        "data that was just compressed does not decompress to the same bytes, so it was not stored:"
-            + " the memory or the processor of this machine is faulty");
+        "newly compressed data failed verification and was not stored: the memory or CPU of"
+            + " this machine is faulty");
   }
 }

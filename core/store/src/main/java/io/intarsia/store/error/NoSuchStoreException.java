@@ -14,6 +14,6 @@ public final class NoSuchStoreException extends StoreException {
    * @param place as people call it
    */
   public NoSuchStoreException(String place) {
-    super("there is no store in " + place + ": intarsia init creates one");
+    super("there is no store in " + place + ": run 'intarsia init' to create one");
   }
 }

@@ -8,7 +8,6 @@ public final class ReadOnlyStoreException extends StoreException {
     super(
         "the store "
             + store
-            + " can only be read here: its directory is not writable, or lies on a read-only file"
-            + " system");
+            + " is read-only: its directory is not writable or is on a read-only file system");
   }
 }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /** A store cannot be created where one is, or where other files are. */
 public final class StoreExistsException extends StoreException {
   public StoreExistsException(Path directory) {
-    this(directory + " already holds a store or other files: choose an empty directory");
+    this(directory + " already contains a store or other files: choose an empty directory");
   }
 
   /** For another place than a directory. */

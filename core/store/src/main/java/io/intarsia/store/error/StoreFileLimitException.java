@@ -6,10 +6,10 @@ import java.io.IOException;
 public final class StoreFileLimitException extends StoreException {
   public StoreFileLimitException(String file, IOException cause) {
     super(
-        "the store's file "
+        "the store file "
             + file
-            + " would be larger than is allowed here: raise the limit (ulimit -f), or keep the"
-            + " store on a file system for larger files",
+            + " would exceed the file size limit: raise the limit (ulimit -f), or move the store"
+            + " to a file system that supports larger files",
         cause);
   }
 }

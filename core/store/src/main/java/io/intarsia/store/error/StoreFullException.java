@@ -8,8 +8,8 @@ public final class StoreFullException extends StoreException {
     super(
         "no space left for "
             + file
-            + ": remove versions that are no longer needed and run intarsia gc, which works on a"
-            + " full disk",
+            + ": remove versions that are no longer needed and run intarsia gc, which works even"
+            + " on a full disk",
         cause);
   }
 }

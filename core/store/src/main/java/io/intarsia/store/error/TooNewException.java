@@ -7,8 +7,8 @@ public final class TooNewException extends StoreException {
         file
             + " has format version "
             + found
-            + ", newer than "
+            + ", but this program supports only versions up to "
             + newestKnown
-            + ", the newest that this Intarsia reads: use a newer Intarsia");
+            + ": use a newer Intarsia");
   }
 }

@@ -7,8 +7,8 @@ public final class TooOldException extends StoreException {
         file
             + " has format version "
             + found
-            + ", older than "
+            + ", but this program supports only version "
             + oldestKnown
-            + ", the oldest that this Intarsia reads: use an older Intarsia");
+            + " and later: use an older Intarsia");
   }
 }

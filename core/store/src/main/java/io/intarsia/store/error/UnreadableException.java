@@ -24,8 +24,8 @@ public final class UnreadableException extends IOException {
         file
             + ": "
             + what
-            + "; if that stays so, copy the store without this file to a sound disk and run"
-            + " intarsia repair there",
+            + "; if the error persists, copy the store without this file to a healthy disk and run"
+            + " intarsia repair on the copy",
         cause);
     this.file = file;
     this.what = what;

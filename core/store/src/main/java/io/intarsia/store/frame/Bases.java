@@ -60,11 +60,11 @@ public final class Bases {
       throws InvalidObjectException {
     int count = length < COUNT_LENGTH ? 0 : LittleEndian.u16(stored, offset);
     if (count < 1 || count > MAX || length(count) > length) {
-      throw new InvalidObjectException("a frame cannot have " + count + " bases");
+      throw new InvalidObjectException("a frame cannot have " + count + " delta bases");
     }
     int end = length(count) - CHECKSUM_LENGTH;
     if (TwinCrc.of(stored, offset, end) != LittleEndian.i64(stored, offset + end)) {
-      throw new InvalidObjectException("the checksum of a frame's bases is wrong");
+      throw new InvalidObjectException("the checksum of a frame's delta bases is wrong");
     }
     List<Fingerprint> bases = new ArrayList<>(count);
     for (int at = COUNT_LENGTH; at < end; at += Fingerprint.LENGTH) {

@@ -53,9 +53,9 @@ public final class Magic {
           "the checksum is wrong"
               + (found == version
                   ? ""
-                  : ", or it was written by another Intarsia, in format version "
+                  : ", or another version of Intarsia wrote it in format version "
                       + found
-                      + " (this one knows "
+                      + " (this program uses "
                       + version
                       + ")"));
     }
@@ -72,7 +72,7 @@ public final class Magic {
       throws DamagedException {
     for (int i = 0; i < magic.length(); i++) {
       if (bytes[offset + i] != magic.charAt(i)) {
-        throw new DamagedException(file, "the magic " + magic.trim() + " is not where it belongs");
+        throw new DamagedException(file, "the magic number " + magic.trim() + " is missing");
       }
     }
   }

@@ -75,7 +75,7 @@ final class DependentMoves {
     boolean staysWhole = true;
     for (Fingerprint base : bases) {
       if (!target.hasBase(base)) {
-        throw new DamagedException(PackLayout.key(pack.id()), "a frame builds on what is lost");
+        throw new DamagedException(PackLayout.key(pack.id()), "the delta base of a frame is lost");
       }
       staysWhole &= !marks.isReleased(base);
     }

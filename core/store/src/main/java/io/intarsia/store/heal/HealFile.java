@@ -163,12 +163,12 @@ final class HealFile implements Closeable {
         || width < 1
         || width > blocks
         || blocks > (long) width * Deal.ROWS) {
-      throw new DamagedException(key, "its header says what cannot be");
+      throw new DamagedException(key, "its header has invalid values");
     }
     Deal deal = new Deal((int) blocks, width);
     if (header[PARITIES] != deal.parities()
         || LittleEndian.i32(header, STRIPES) != deal.stripes()) {
-      throw new DamagedException(key, "its header contradicts itself");
+      throw new DamagedException(key, "its header is inconsistent");
     }
     byte[] table = new byte[tableLength(deal)];
     for (long from : new long[] {HEADER_LENGTH, length(deal) - HEADER_LENGTH - table.length}) {

@@ -52,7 +52,7 @@ final class FrameNumbers {
   /** The new number of a frame; negative if it is left out. */
   int of(int frame) throws DamagedException {
     if (frame < 0 || frame >= segment.frameCount()) {
-      throw IndexSegment.damaged(segment.key(), "a row names frame " + frame);
+      throw IndexSegment.damaged(segment.key(), "a row refers to frame " + frame);
     }
     return numbers == null ? base + frame : numbers[frame];
   }

@@ -22,7 +22,7 @@ public final class IndexLayout {
 
   /** Ends the description of each damage of the index. */
   public static final String ADVICE =
-      "; run intarsia rebuild index, on a copy of the store if it is read-only";
+      "; run intarsia rebuild index (on a copy, if the store is read-only)";
 
   static final String HEADER_MAGIC = "INTINDX\n";
   static final String FOOTER_MAGIC = "INTIEND\n";

@@ -142,7 +142,7 @@ public final class IndexSegment {
   public int frameOrdinal(long entry) throws DamagedException {
     int frame = entryInt(entry, IndexLayout.ENTRY_FRAME);
     if (frame < 0 || frame >= shape.frames()) {
-      throw damaged("an entry names frame " + frame);
+      throw damaged("an entry refers to frame " + frame);
     }
     return frame;
   }
@@ -187,7 +187,7 @@ public final class IndexSegment {
     int stored = bytes.getInt(at + IndexLayout.FRAME_STORED);
     int plain = bytes.getInt(at + IndexLayout.FRAME_PLAIN);
     if (plain <= 0 || plain > PackLayout.MAX_FRAME || stored <= 0 || stored > plain) {
-      throw damaged("frame " + frame + " is impossible");
+      throw damaged("frame " + frame + " is invalid");
     }
     return new FrameId(
         packs.get(pack).id(),
@@ -241,7 +241,7 @@ public final class IndexSegment {
     pages.raw(0, page);
     for (int at = IndexLayout.HEADER_LENGTH; at < page.length; at++) {
       if (page[at] != 0) {
-        throw damaged("the room after the header is not zero");
+        throw damaged("the padding after the header is not zero");
       }
     }
   }

@@ -198,7 +198,7 @@ public final class IndexView {
     int offset = segment.offset(entry);
     int length = segment.length(entry);
     if (offset < 0 || length < 0 || offset > segment.plainLength(frame) - length) {
-      throw new DamagedException(segment.key(), "an entry lies outside of its frame");
+      throw new DamagedException(segment.key(), "an entry is outside its frame");
     }
     return new Place(segment.frame(frame), offset, length);
   }

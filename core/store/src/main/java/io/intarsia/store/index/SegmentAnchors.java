@@ -81,7 +81,7 @@ public final class SegmentAnchors {
     long page = firstPage + entry / PER_PAGE;
     int frame = pages.page(page).getInt(at(page, entry) + IndexLayout.ANCHOR_FRAME);
     if (frame < 0 || frame >= frameCount) {
-      throw pages.damaged("an anchor names frame " + frame);
+      throw pages.damaged("an anchor refers to frame " + frame);
     }
     return frame;
   }

@@ -88,7 +88,7 @@ final class SegmentFilter {
     int begin = bucket == 0 ? 0 : number(first, bucket - 1);
     int end = number(first, bucket);
     if (begin > end || end > entries) {
-      throw pages.damaged("the filter of group " + group + " is impossible");
+      throw pages.damaged("the filter of group " + group + " is invalid");
     }
     int tag = GroupFilter.tag(word, firsts[group], shifts[group]);
     for (int entry = Math.max(begin, from); entry < end; entry++) {
@@ -121,7 +121,7 @@ final class SegmentFilter {
       found[i] = (char) number(page, i);
     }
     if (!fences || !Arrays.equals(expected, found)) {
-      throw pages.damaged("the filter of group " + group + " is not that of its entries");
+      throw pages.damaged("the filter of group " + group + " does not match its entries");
     }
   }
 }

@@ -69,7 +69,7 @@ final class SegmentHeader {
         return shape;
       }
     }
-    throw pages.damaged("its length is not that of its header");
+    throw pages.damaged("its length does not match its header");
   }
 
   static byte[] footer(SegmentPages pages) throws DamagedException {

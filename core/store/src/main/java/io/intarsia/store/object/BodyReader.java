@@ -106,7 +106,7 @@ public final class BodyReader {
   public void skip(long count) throws InvalidObjectException {
     if (count < 0 || count > end - at) {
       throw new InvalidObjectException(
-          "it ends " + (end - at) + " bytes on, where " + count + " are needed");
+          "only " + (end - at) + " bytes remain, but " + count + " are needed");
     }
     at += (int) count;
   }
@@ -125,7 +125,7 @@ public final class BodyReader {
   /** Checks that everything was read. */
   public void end() throws InvalidObjectException {
     if (at != end) {
-      throw new InvalidObjectException(remaining() + " bytes too many");
+      throw new InvalidObjectException(remaining() + " trailing bytes");
     }
   }
 }

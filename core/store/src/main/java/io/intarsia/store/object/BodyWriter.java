@@ -77,7 +77,7 @@ public final class BodyWriter {
     if (bytes.length - length < count) {
       long wanted = Math.max((long) length + count, bytes.length * 2L);
       if (wanted > StoredObject.MAX_LENGTH * 2L) {
-        throw new IllegalStateException("an object's body would pass " + StoredObject.MAX_LENGTH);
+        throw new IllegalStateException("an object's body would exceed " + StoredObject.MAX_LENGTH);
       }
       bytes = Arrays.copyOf(bytes, (int) wanted);
     }

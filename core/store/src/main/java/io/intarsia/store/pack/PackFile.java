@@ -35,7 +35,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     long length = blob.size();
     if (length < PackLayout.HEADER_LENGTH + PackLayout.FOOTER_LENGTH
         || length > PackLayout.MAX_PACK) {
-      throw new DamagedException(key, "a pack cannot have " + length + " bytes");
+      throw new DamagedException(key, "invalid pack length of " + length + " bytes");
     }
     try {
       byte kind = readHeader(id, key, blob);
@@ -68,10 +68,10 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         key, header, PackLayout.HEADER_MAGIC, PackLayout.VERSION, PackLayout.HEADER_CHECKSUM);
     byte kind = header[PackLayout.HEADER_KIND];
     if (!PackLayout.isKind(kind)) {
-      throw new DamagedException(key, "a pack cannot be of kind " + kind);
+      throw new DamagedException(key, "invalid pack kind " + kind);
     }
     if (LittleEndian.i64(header, PackLayout.HEADER_SESSION) != id.session()) {
-      throw new DamagedException(key, "it is not the pack of its name");
+      throw new DamagedException(key, "its id does not match its file name");
     }
     return kind;
   }
@@ -91,7 +91,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         || tocLength <= 0
         || tocLength > PackLayout.MAX_TOC
         || tocLength != LittleEndian.u32(footer, PackLayout.FOOTER_TOC_STORED)) {
-      throw new DamagedException(key, "the table of contents is not where the footer says");
+      throw new DamagedException(key, "the footer has an invalid offset for the table of contents");
     }
     byte[] stored = new byte[(int) tocLength];
     blob.read(tocOffset, stored, 0, stored.length);
@@ -130,7 +130,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     if (end != tocOffset
         || PackWriter.checksumOfFrames(frames)
             != LittleEndian.i64(footer, PackLayout.FOOTER_FRAMES_CHECKSUM)) {
-      throw new DamagedException(key, "the frames are not those of the footer");
+      throw new DamagedException(key, "the frames do not match the footer");
     }
   }
 }

@@ -116,7 +116,7 @@ public final class PackToc {
         };
     // each chunk takes a byte for its length here and 32 for its fingerprint further on
     if (!lengths || !codecs || count <= 0 || count > reader.remaining() / 33) {
-      throw new InvalidObjectException("a frame has impossible lengths, codec or count");
+      throw new InvalidObjectException("a frame has an invalid length, codec or count");
     }
     int[] chunkLengths = new int[count];
     int sum = 0;

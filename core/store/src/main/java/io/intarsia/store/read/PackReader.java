@@ -182,7 +182,7 @@ public final class PackReader implements AutoCloseable {
           prefix = bases.prefix(needed);
         } catch (StoreException e) {
           DamagedException damaged =
-              damaged(frame, "what a frame builds on cannot be read: " + e.getMessage());
+              damaged(frame, "the delta base of a frame cannot be read: " + e.getMessage());
           damaged.initCause(e);
           throw damaged;
         }
@@ -244,7 +244,7 @@ public final class PackReader implements AutoCloseable {
     try {
       return Bases.read(head, 0, length);
     } catch (InvalidObjectException e) {
-      throw damaged(frame, "it cannot be told what a frame builds on");
+      throw damaged(frame, "the delta base of a frame cannot be determined");
     }
   }
 
@@ -286,7 +286,8 @@ public final class PackReader implements AutoCloseable {
     if (plainLength > into.length
         || plainLength > PackLayout.MAX_FRAME
         || frame.storedLength() > plainLength) {
-      throw new IllegalArgumentException("no room for a frame of " + plainLength + " bytes");
+      throw new IllegalArgumentException(
+          "the buffer is too small for a frame of " + plainLength + " bytes");
     }
   }
 
@@ -312,7 +313,7 @@ public final class PackReader implements AutoCloseable {
     try {
       readFrom(frame, into, length);
     } catch (EOFException e) {
-      throw damaged(frame, "it ends too early");
+      throw damaged(frame, "it is truncated");
     } catch (NoSuchFileException e) {
       throw damaged(frame, "it is missing");
     } catch (UnreadableException e) {

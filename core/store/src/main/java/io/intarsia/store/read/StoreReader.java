@@ -133,7 +133,7 @@ public final class StoreReader implements ChunkReader {
       if (fingerprints.ofObject(encoded, 0, object.identityLength(encoded)).equals(fingerprint)) {
         return object;
       }
-      throw damaged(fingerprint, "an object is not that of its fingerprint");
+      throw damaged(fingerprint, "an object does not match its fingerprint");
     } catch (InvalidObjectException e) {
       throw damaged(fingerprint, e.getMessage());
     }

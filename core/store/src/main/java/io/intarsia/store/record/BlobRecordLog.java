@@ -98,7 +98,7 @@ public final class BlobRecordLog implements RecordLog {
 
   private byte[] encode(long number, byte[] payload, int version) {
     if (!writable.get()) {
-      throw new IllegalStateException("records are written only inside of a commit");
+      throw new IllegalStateException("records can only be written during a commit");
     }
     if (payload.length > MAX_PAYLOAD) {
       throw new IllegalArgumentException("a record of " + payload.length + " bytes is too long");

@@ -72,10 +72,10 @@ public final class RecordFile {
     }
     if (LittleEndian.u32(bytes, 12) != end - HEADER_LENGTH
         || end - HEADER_LENGTH > RecordLog.MAX_PAYLOAD) {
-      throw new DamagedException(key, "its length is not that of its header");
+      throw new DamagedException(key, "its length does not match its header");
     }
     if (LittleEndian.i64(bytes, 16) != number) {
-      throw new DamagedException(key, "it is not the record of its name");
+      throw new DamagedException(key, "its record number does not match its file name");
     }
     return Arrays.copyOfRange(bytes, HEADER_LENGTH, end);
   }

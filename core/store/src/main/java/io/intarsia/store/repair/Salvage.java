@@ -142,7 +142,8 @@ final class Salvage {
       offset += entry.length;
     }
     if (offset != id.plainLength()) {
-      throw new DamagedException(PackLayout.key(id.pack()), "nobody knows all of a frame's chunks");
+      throw new DamagedException(
+          PackLayout.key(id.pack()), "the chunk list of a frame is incomplete");
     }
     return new PackFrame(
         id.storedLength(),

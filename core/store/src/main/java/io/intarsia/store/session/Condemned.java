@@ -143,17 +143,17 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     Magic.check(KEY, bytes, MAGIC, VERSION, end);
     long count = LittleEndian.u32(bytes, 12);
     if (HEADER_LENGTH + count * ENTRY_LENGTH != end) {
-      throw damaged("its length is not that of " + count + " packs");
+      throw damaged("its length does not match its count of " + count + " packs");
     }
     long epoch = LittleEndian.i64(bytes, 16);
     if (epoch < 0 || epoch >= Session.ALL_SEEN) {
-      throw damaged("its epoch cannot be " + epoch);
+      throw damaged("invalid epoch " + epoch);
     }
     Map<PackId, State> packs = HashMap.newHashMap((int) count);
     for (int at = HEADER_LENGTH; at < end; at += ENTRY_LENGTH) {
       byte state = bytes[at + 12];
       if (state != RETIRED && state != CONDEMNED) {
-        throw damaged("a pack has the state " + state);
+        throw damaged("invalid pack state " + state);
       }
       PackId id = new PackId(LittleEndian.i64(bytes, at), LittleEndian.i32(bytes, at + 8));
       packs.put(id, new State(state, LittleEndian.i64(bytes, at + 16)));

@@ -27,7 +27,7 @@ public final class Onlooker implements Coordination {
 
   @Override
   public Session begin() {
-    throw new IllegalStateException("nothing can be written here");
+    throw new IllegalStateException("the store is open read-only");
   }
 
   @Override

@@ -66,7 +66,7 @@ final class FrameCheck {
     } catch (ClosedChannelException | KeyException e) {
       throw e; // an interrupt, or a key that was removed: nothing is known of the frame
     } catch (IOException e) {
-      unreadable(id, stored.frame, "what it builds on cannot be read: " + e.getMessage(), findings);
+      unreadable(id, stored.frame, "its delta base cannot be read: " + e.getMessage(), findings);
       return;
     }
     List<Fingerprint> wrong = new ArrayList<>();
@@ -83,7 +83,7 @@ final class FrameCheck {
     checkedChunks.addAndGet(stored.frame.chunkCount());
     if (!wrong.isEmpty()) {
       damagedFrames.add(id);
-      String what = "bytes are not those of their fingerprint" + at(id);
+      String what = "data does not match its fingerprint" + at(id);
       findings.problem(id.offset(), what, wrong);
     }
   }

@@ -93,7 +93,7 @@ final class LossCount {
     addDependents(
         frame -> now.state(frame.pack()) != 0 && !hasBases(frame, this::isThere),
         (pack, chunks) -> {
-          String what = "what frames build on is gone (chunks: " + chunks.size() + ")";
+          String what = "delta bases are missing (chunks: " + chunks.size() + ")";
           damages.add(new Damages.Found(PackLayout.key(pack), what, chunks, true));
         });
   }
@@ -103,7 +103,7 @@ final class LossCount {
     addDependents(
         frame -> !hasBases(frame, this::isIntact),
         (pack, chunks) -> {
-          String what = "what frames build on is damaged (chunks: " + chunks.size() + ")";
+          String what = "delta bases are damaged (chunks: " + chunks.size() + ")";
           damages.add(PackLayout.key(pack), what, chunks);
         });
   }

@@ -138,7 +138,7 @@ final class PackCheck implements AutoCloseable {
     if (segment != null) {
       damages.add(
           segment,
-          "it does not agree with the table of contents of "
+          "it does not match the table of contents of "
               + PackLayout.key(pack.id())
               + IndexLayout.ADVICE);
     }

@@ -168,7 +168,7 @@ public final class Verify {
     try {
       StoreHeader header = Store.header(location);
       if (header.isEncrypted() != keys.isEncrypted()) {
-        damages.add("store", "it says wrongly whether the store is encrypted");
+        damages.add("store", "its encryption flag is wrong");
       }
       checkSettings(header);
     } catch (NoSuchStoreException e) {
@@ -220,7 +220,7 @@ public final class Verify {
       last = Math.max(last, number);
     }
     if (last > 1_000_000_000_000L) {
-      damages.add(RecordFile.key(last), "its number cannot be");
+      damages.add(RecordFile.key(last), "its number is invalid");
       return;
     }
     for (long number = 1; number <= last; number++) {

@@ -36,7 +36,7 @@ public record VerifyOptions(double percent, int threads, boolean resume, Set<Pac
       throw new IllegalArgumentException("percent " + percent + ", threads " + threads);
     }
     if (resume && percent < 100) {
-      throw new IllegalArgumentException("only a verification of all can be resumed");
+      throw new IllegalArgumentException("only a full verification can be resumed");
     }
     suspects = Set.copyOf(suspects);
   }

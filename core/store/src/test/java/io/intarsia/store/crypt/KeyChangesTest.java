@@ -113,7 +113,7 @@ class KeyChangesTest {
         new Secret[] {random(1), passphrase(recoveryKey), passphrase("correct horse\n")}) {
       assertThatThrownBy(() -> changes.add(known))
           .isInstanceOf(KeyException.class)
-          .hasMessageContaining("opens the store already, as key ");
+          .hasMessageContaining("already opens the store, as key ");
     }
     assertThat(changes.list()).hasSize(3);
   }

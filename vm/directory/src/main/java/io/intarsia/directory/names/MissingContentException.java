@@ -7,6 +7,6 @@ public final class MissingContentException extends IOException {
   private static final long serialVersionUID = 1L;
 
   MissingContentException(long id) {
-    super("content " + id + " is missing among the names");
+    super("content " + id + " is missing from the directory database");
   }
 }

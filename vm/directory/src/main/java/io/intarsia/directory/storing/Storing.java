@@ -113,7 +113,7 @@ public final class Storing implements Closeable {
       } catch (IOException | RuntimeException | Error e) {
         if (!closed) {
           notes.accept(
-              "some of what was written is not stored yet: "
+              "some written data has not been stored yet: "
                   + Objects.requireNonNullElse(e.getMessage(), e));
           pause(AFTER_FAILURE);
         }

@@ -114,7 +114,9 @@ final class Fusermount {
     if (error != 0) {
       throw new IOException(
           (int) error == ENOENT
-              ? "there is no " + PROGRAM + ", which users other than root need: install fuse3"
+              ? ""
+                  + PROGRAM
+                  + " was not found; users other than root need it to mount: install fuse3"
               : PROGRAM + ": " + system.message((int) error));
     }
     return process.get(ValueLayout.JAVA_INT, 0);
@@ -146,7 +148,7 @@ final class Fusermount {
     message.setAtIndex(ValueLayout.JAVA_LONG, 5, control.byteSize());
     system.require(PROGRAM, Native.function("recvmsg"), socket, message.address(), 0x40000000);
     if (message.getAtIndex(ValueLayout.JAVA_LONG, 5) == 0) {
-      throw new IOException(PROGRAM + " sent no device");
+      throw new IOException(PROGRAM + " did not return a FUSE device");
     }
     return control.get(ValueLayout.JAVA_INT, 2L * Long.BYTES);
   }

@@ -153,7 +153,7 @@ public final class Mount implements AutoCloseable {
    */
   public static void unmount(Path directory) throws IOException {
     if (!MountTable.has(directory)) {
-      throw new LibraryException("'intarsia mount' shows nothing in " + directory);
+      throw new LibraryException("nothing is mounted by 'intarsia mount' at " + directory);
     }
     unmount(directory, false);
   }

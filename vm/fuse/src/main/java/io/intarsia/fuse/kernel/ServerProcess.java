@@ -66,7 +66,7 @@ public final class ServerProcess {
         }
       }
       system.require(
-          "the program cannot start again",
+          "cannot restart the program",
           Native.function("execv"),
           system.text("/proc/self/exe"),
           pointers.address());

@@ -27,7 +27,7 @@ final class LayerDirectory {
    */
   LayerDirectory(Path path, byte[] key) {
     if (key.length != 0 && key.length != BlockCipher.KEY_BYTES) {
-      throw new IllegalArgumentException("a key has 64 bytes, or none");
+      throw new IllegalArgumentException("a key must be 64 bytes long or empty");
     }
     this.path = path;
     this.key = key.clone();
@@ -95,7 +95,7 @@ final class LayerDirectory {
       for (int number = first; number < end; number++) {
         layers.add(open(number));
         if (layers.getLast().size() != layers.getFirst().size()) {
-          throw new IOException(path(number) + " belongs to a disk of another size");
+          throw new IOException(path(number) + " belongs to a disk of a different size");
         }
       }
       return layers;

@@ -63,7 +63,8 @@ public final class LayeredDisk implements WritableDisk {
    */
   public static void create(Path directory, long size, byte[] key) throws IOException {
     if (size <= 0 || size > Layer.MAX_DISK_BYTES) {
-      throw new IOException("a disk of " + size + " bytes: the size must be 1 byte to 64 TiB");
+      throw new IOException(
+          "invalid disk size of " + size + " bytes: the size must be 1 byte to 64 TiB");
     }
     new LayerDirectory(directory, key).create(0, size);
   }
@@ -116,7 +117,7 @@ public final class LayeredDisk implements WritableDisk {
       throws IOException {
     LayerDirectory files = new LayerDirectory(directory, key);
     if (size > Layer.MAX_DISK_BYTES) {
-      throw new IOException("a disk of " + size + " bytes: the largest has 64 TiB");
+      throw new IOException("invalid disk size of " + size + " bytes: the maximum is 64 TiB");
     }
     if (!files.isSingle(firstLayer)) {
       return false;
@@ -259,7 +260,7 @@ public final class LayeredDisk implements WritableDisk {
     SyncFailedException failure = lost;
     if (failure != null) {
       throw new IOException(
-          "the disk must be opened anew, since data were lost: " + failure.getMessage(), failure);
+          "the disk must be reopened because data was lost: " + failure.getMessage(), failure);
     }
   }
 

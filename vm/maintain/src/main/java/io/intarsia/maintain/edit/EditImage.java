@@ -46,7 +46,7 @@ public final class EditImage {
         int status = mounted.run(request.command(), request.inside(), request.keepsOutput());
         if (status != 0) {
           throw new LibraryException(
-              "the command ended with status " + status + ": the image stays as it is");
+              "the command exited with status " + status + ": the image was not changed");
         }
         if (!mounted.isChanged()) {
           return null;

@@ -32,7 +32,7 @@ public record FlushImage(LiveImages images, Path disks, Consumer<CheckInResult> 
     }
     String base = images.find(live).base();
     if (base == null) {
-      throw new LibraryException("nothing was written to '" + live + "' yet");
+      throw new LibraryException("nothing has been written to '" + live + "' yet");
     }
     return base;
   }

@@ -46,7 +46,7 @@ public final class PutFile {
     SearchHit found = find(sha256, false);
     found = found == null ? find(sha256, true) : found;
     if (found == null) {
-      throw new LibraryException("no file of a version has the content " + sha256);
+      throw new LibraryException("no file in any version has the content " + sha256);
     }
     PathReference source =
         new PathReference(

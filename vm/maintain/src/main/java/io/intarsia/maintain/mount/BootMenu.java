@@ -118,10 +118,9 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
     }
     String problem =
         missing != null
-            ? "its boot menu names " + missing + ", which is not there"
+            ? "its boot menu refers to " + missing + ", which does not exist"
             : options.contains("root=/dev/loop")
-                ? "its boot menu has a device of this machine as root, since"
-                    + " GRUB_DISABLE_LINUX_UUID is set"
+                ? "its boot menu uses a device of this host as root, because GRUB_DISABLE_LINUX_UUID is set"
                 : null;
     return new BootMenu(true, problem, options);
   }
@@ -145,9 +144,9 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
   void requireAlso(BootMenu now) throws LibraryException {
     if (isThere && problem == null && now.problem != null) {
       throw new LibraryException(
-          "the machine would not start any more: "
+          "the image would no longer boot: "
               + now.problem
-              + "; the image stays as it is. If that is meant, remove the menu (grub.cfg), too");
+              + "; the image was not changed. If this is intended, also remove the boot menu (grub.cfg)");
     }
   }
 }

@@ -102,7 +102,7 @@ final class HostMounts {
   static Mounted around(Path directory) throws IOException {
     return those(mounted -> directory.startsWith(mounted.directory())).stream()
         .max(Comparator.comparingInt(mounted -> mounted.directory().getNameCount()))
-        .orElseThrow(() -> new IOException(directory + " is in no mounted file system"));
+        .orElseThrow(() -> new IOException(directory + " is not on a mounted file system"));
   }
 
   /** What is mounted at a directory and below it, the last one first. */

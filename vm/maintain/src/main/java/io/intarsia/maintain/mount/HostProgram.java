@@ -33,7 +33,11 @@ final class HostProgram {
     try {
       process = new ProcessBuilder(words).redirectErrorStream(true).start();
     } catch (IOException e) {
-      throw new LibraryException("this needs the program '" + words.getFirst() + "'", e);
+      throw new LibraryException(
+          "the required program '"
+              + words.getFirst()
+              + "' could not be started; check that it is installed",
+          e);
     }
     try {
       process.getOutputStream().close();

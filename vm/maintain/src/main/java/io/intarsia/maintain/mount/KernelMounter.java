@@ -20,7 +20,7 @@ record KernelMounter(boolean isPublic) implements PartMounter {
       throws IOException {
     if (subvolume != null && subvolume.contains(",")) {
       throw new LibraryException( // the rest would be options, such as other devices to mount
-          "subvolume '" + subvolume + "' cannot be mounted: its name has a comma");
+          "subvolume '" + subvolume + "' cannot be mounted: its name contains a comma");
     }
     List<String> options = new ArrayList<>(List.of("noatime", "nodev"));
     if (isPublic) {

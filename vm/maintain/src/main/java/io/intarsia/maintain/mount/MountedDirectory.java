@@ -50,7 +50,7 @@ public record MountedDirectory(Path path, String live, Path parts) {
     for (int i = 0; !HostMounts.below(parts).isEmpty(); i++) {
       if (i == MAX_PAUSES) {
         throw new LibraryException(
-            path + " is unmounted, but the process that shows '" + live + "' does not end");
+            path + " is unmounted, but the process that serves '" + live + "' has not exited");
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }

@@ -101,7 +101,7 @@ public final class MountedImage implements AutoCloseable {
       throws IOException {
     LiveRecord.Base base = library.liveRecords().find(live).base();
     if (base == null) {
-      throw new LibraryException("'" + live + "' began empty: commit it before you mount it");
+      throw new LibraryException("'" + live + "' was created empty: commit it before you mount it");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     DiskDetails disk = library.show(version).disks().get(base.disk());
@@ -223,10 +223,10 @@ public final class MountedImage implements AutoCloseable {
         && !processor.equals(System.getProperty("os.arch").replace("aarch64", "arm64"))
         && !inside(List.of("/bin/sh", "-c", ":"), null).succeeds()) {
       throw new LibraryException(
-          "the image's programs are for "
+          "this host cannot run the image's "
               + processor
-              + ", and this machine cannot run them: install the package 'qemu-user-static' on it,"
-              + " which enters itself in binfmt_misc with flag F");
+              + " programs: install the package 'qemu-user-static', which registers itself in"
+              + " binfmt_misc with flag F");
     }
   }
 

@@ -76,9 +76,9 @@ final class MountedSystem {
         .findAny()
         .orElseThrow(() ->
             Part.refusal(
-                "there is no part '"
+                "there is no mountable partition or volume '"
                     + name
-                    + "' that can be mounted, but "
+                    + "'; available: "
                     + String.join(", ", parts.stream().map(Part::name).toList()),
                 places.stream().filter(place -> place.name().equals(name)).toList()));
   }
@@ -90,8 +90,8 @@ final class MountedSystem {
             .findAny()
             .orElseThrow(() ->
                 Part.refusal(
-                    "no root file system was found that can be mounted: name a part as 'show' lists"
-                        + " them",
+                    "no mountable root file system was found: specify a partition or volume as listed by"
+                        + " 'intarsia show'",
                     places));
     PartitionDetails details = system.details();
     String directory = details.rootDirectory();
@@ -100,24 +100,24 @@ final class MountedSystem {
       throw new LibraryException(
           "the system in "
               + system.name()
-              + " begins at "
+              + " has its root at "
               + directory
               + ", which is not supported");
     }
     mount(system, root, isBtrfs && directory != null ? directory : null);
     if (SecurityLabels.areUsed(root)) {
       notes.add(
-          "files that are added or replaced get their SELinux labels when the system starts next,"
-              + " which takes it some minutes");
+          "added or replaced files get their SELinux labels at the next boot, which will take"
+              + " a few minutes longer");
     }
     if (mounter instanceof KernelMounter) {
       mountWhatItNames();
     } else if (!system.fileSystem().type().equals("ntfs")) {
       notes.add(
-          "without root only "
+          "without root, only "
               + system.name()
-              + " is mounted, and new files have your user number as owner: 'chown 0:0' gives them"
-              + " to the image's root");
+              + " is mounted, and new files are owned by your user id; use 'chown 0:0' to give them"
+              + " to the image's root user");
     }
   }
 
@@ -146,7 +146,7 @@ final class MountedSystem {
     try {
       mount(part, directory, line.subvolume());
     } catch (LibraryException e) {
-      notes.add(line.directory() + " of the image is left out: " + e.getMessage());
+      notes.add(line.directory() + " of the image was not mounted: " + e.getMessage());
       HostProgram.run(
           List.of("mount", "-t", "tmpfs", "-o", "ro", "--", "tmpfs", directory.toString()));
     }
@@ -196,7 +196,7 @@ final class MountedSystem {
           part.name() + " cannot be mounted: " + e.getMessage(), List.of(part.details()));
     }
     if (Files.getFileStore(directory).isReadOnly()) {
-      throw Part.refusal(part.name() + " cannot be mounted to be written", List.of(part.details()));
+      throw Part.refusal(part.name() + " cannot be mounted read-write", List.of(part.details()));
     }
     if (isKernel) {
       settle(directory);

@@ -139,7 +139,7 @@ record Part(PartitionDetails details, List<Piece> pieces) {
   FileSystemDetails fileSystem() throws LibraryException {
     FileSystemDetails fileSystem = details.filesystem();
     if (fileSystem == null) {
-      throw new LibraryException(name() + " holds no file system that is known");
+      throw new LibraryException(name() + " contains no known file system");
     }
     return fileSystem;
   }

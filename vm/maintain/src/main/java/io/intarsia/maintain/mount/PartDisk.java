@@ -40,7 +40,7 @@ final class PartDisk implements WritableDisk {
         length,
         step,
         (_, _, _) -> {
-          throw new IOException("this range of the disk belongs to a group of volumes or an array");
+          throw new IOException("this range of the disk belongs to a volume group or RAID array");
         });
   }
 

@@ -37,21 +37,21 @@ public final class ReplacedFile {
     try {
       name = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(path)).toString();
     } catch (CharacterCodingException e) {
-      throw new LibraryException("only files whose names are UTF-8 can be replaced", e);
+      throw new LibraryException("only files with UTF-8 names can be replaced", e);
     }
     int slash = name.lastIndexOf('/');
     Path directory = InsidePath.directory(root, name.substring(0, slash));
     if (directory == null) {
       throw new LibraryException(
           name.substring(0, slash)
-              + " is no directory of the image; if it is a link, name where it leads, as /usr/bin"
-              + " for /bin");
+              + " is not a directory in the image; if it is a symbolic link, specify its target,"
+              + " such as /usr/bin for /bin");
     }
     Path file = directory.resolve(name.substring(slash + 1));
     if (file.equals(directory)
         || (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
             && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))) {
-      throw new LibraryException(name + " is no regular file");
+      throw new LibraryException(name + " is not a regular file");
     }
     return new ReplacedFile(file);
   }

@@ -29,23 +29,26 @@ record UserMounter() implements PartMounter {
       case "ntfs" -> {
         if (!needsOthers()) {
           throw new LibraryException(
-              "ntfs-3g runs as root and cannot see your files: " + SETTINGS + " needs " + OTHERS);
+              "ntfs-3g runs as root and cannot access your files: "
+                  + SETTINGS
+                  + " must contain "
+                  + OTHERS);
         }
         run("ntfs-3g", "ntfs-3g", file.toString(), directory.toString());
       }
       default ->
           throw new LibraryException(
-              "only root can mount " + type + " to write it; others can mount ext and NTFS");
+              "only root can mount " + type + " read-write; other users can mount ext and NTFS");
     }
     if (MountedDirectory.find(directory) == null) {
-      throw new LibraryException(directory + " is not empty, or cannot be mounted at");
+      throw new LibraryException(directory + " is not empty or cannot be used as a mount point");
     }
   }
 
   private static void run(String debianPackage, String... words) throws IOException {
     if (!HostProgram.exists(words[0])) {
       throw new LibraryException(
-          "without root this needs the program '"
+          "mounting without root requires the program '"
               + words[0]
               + "' (Debian package "
               + debianPackage

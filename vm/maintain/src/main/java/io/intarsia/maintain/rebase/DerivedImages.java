@@ -92,7 +92,7 @@ public final class DerivedImages {
             new Outcome(
                 each.image() + "@" + each.version(),
                 null,
-                "it was made from " + waitsFor(each, outdated) + ", which is still outdated"));
+                "it is derived from " + waitsFor(each, outdated) + ", which is still outdated"));
       }
     }
   }

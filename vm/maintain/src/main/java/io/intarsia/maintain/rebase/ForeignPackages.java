@@ -31,8 +31,8 @@ final class ForeignPackages {
       DirectoryEntry their = theirs.stored(path);
       if (!isSame(before, our) && !isSame(before, their) && !isSame(our, their)) {
         throw new LibraryException(
-            "both the image and its base changed their packages, and only those of dpkg can be"
-                + " merged: see '"
+            "packages changed in both the image and its parent image, but only dpkg packages can"
+                + " be merged: see '"
                 + path
                 + "'");
       }

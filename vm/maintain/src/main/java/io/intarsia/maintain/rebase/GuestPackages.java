@@ -49,7 +49,8 @@ final class GuestPackages implements AutoCloseable {
           List.of(
               "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
       if (mounted.run(command, true, true) != 0) {
-        throw new LibraryException("the base's diversion of " + each.path() + " cannot be made");
+        throw new LibraryException(
+            "cannot apply the parent image's dpkg diversion of " + each.path());
       }
     }
   }
@@ -60,7 +61,7 @@ final class GuestPackages implements AutoCloseable {
    * @throws LibraryException if the packages do not fit together, or some of the image would go
    */
   List<PackageChange> upgrade(MountedImage mounted, Progress progress) throws IOException {
-    progress.begin("packing the base's packages", -1);
+    progress.begin("repacking the parent image's packages", -1);
     PackageArchive archive = new PackageArchive(choice.theirs(), theirs, directory);
     for (DpkgPackage each : choice.offered()) {
       archive.add(each);
@@ -75,7 +76,7 @@ final class GuestPackages implements AutoCloseable {
     write("unused", lines(choice.removed()));
     write("kept", request.allowsRemovals() ? "" : lines(choice.kept()));
     progress.end();
-    progress.begin(request.dryRun() ? "asking apt" : "upgrading packages", -1);
+    progress.begin(request.dryRun() ? "planning the upgrade with apt" : "upgrading packages", -1);
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -101,8 +102,8 @@ final class GuestPackages implements AutoCloseable {
     }
     if (status != 0 && status != WOULD_GO) {
       throw new LibraryException(
-          "the packages of both sides do not fit together, as apt says above; the image stays as it"
-              + " is");
+          "the packages of the image conflict with those of its parent image (see the apt"
+              + " output above); the image was not changed");
     }
     return plan;
   }
@@ -118,8 +119,8 @@ final class GuestPackages implements AutoCloseable {
     return new LibraryException(
         "the image would lose "
             + String.join(", ", gone)
-            + ": the base has no version that fits its packages. --online takes them from the"
-            + " image's own sources, --allow-removals lets them go");
+            + ": the parent image has no compatible version. Use --online to fetch packages from"
+            + " the image's own sources, or --allow-removals to remove them");
   }
 
   private static String script() throws IOException {

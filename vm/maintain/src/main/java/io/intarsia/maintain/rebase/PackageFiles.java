@@ -122,7 +122,7 @@ final class PackageFiles {
       byte[] sum = MessageDigest.getInstance("MD5").digest(SystemFiles.bytes(text));
       return HexFormat.of().formatHex(sum);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has MD5", e);
+      throw new IllegalStateException("every JDK has MD5", e);
     }
   }
 }

@@ -151,7 +151,7 @@ public final class Rebase {
       if (ancestor.image().equals(base.name()) && !ancestor.removed()) {
         Integer onto = base.version();
         if (onto != null && onto < ancestor.version()) {
-          throw new LibraryException(image + " was made from " + ancestor + ", which is newer");
+          throw new LibraryException(image + " is derived from " + ancestor + ", which is newer");
         }
         return new ImageReference(ancestor.image(), ancestor.version());
       }
@@ -159,12 +159,16 @@ public final class Rebase {
     }
     throw new LibraryException(
         wasRemoved
-            ? "the version of " + base.name() + " that " + image + " was made from was removed"
-            : image
-                + " was not made from a version of "
+            ? "the version of "
                 + base.name()
-                + "; 'intarsia provenance "
+                + " that "
                 + image
-                + "' shows from which, and 'checkin --derived-from' says it");
+                + " is derived from has been removed"
+            : image
+                + " is not derived from a version of "
+                + base.name()
+                + "; run 'intarsia provenance "
+                + image
+                + "' to see its ancestors, or record its parent with 'checkin --derived-from'");
   }
 }

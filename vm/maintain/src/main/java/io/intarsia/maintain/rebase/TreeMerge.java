@@ -73,9 +73,7 @@ final class TreeMerge {
   private void mergeFolder(String folder, int depth) throws IOException {
     if (depth > MAX_DEPTH) {
       throw new LibraryException(
-          "directories are nested too deeply to be merged; up to "
-              + MAX_DEPTH
-              + " levels are possible");
+          "directories are nested too deeply to be merged; the limit is " + MAX_DEPTH + " levels");
     }
     Map<String, TreeEntry> our = ours.children(folder);
     Map<String, TreeEntry> their = theirs.children(folder);

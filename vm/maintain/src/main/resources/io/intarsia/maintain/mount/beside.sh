@@ -1,6 +1,6 @@
-# Runs a command of the host in the directory of a mounted system, as root in a namespace of its own
-# for mounts. Links of that system may lead to any file of the host. So the host can only be read
-# here, except for temporary files.
+# Runs a host command as root in the directory of a mounted system, in a private mount namespace.
+# Symbolic links in that system may point to any host file, so the host is mounted read-only here,
+# except for the temporary directories.
 #
 # $0         the directory in which the system is mounted
 # $1 ...     the command
@@ -15,8 +15,8 @@ while read -r _ _ _ _ point _; do
   point=$(printf %b "$point")
   case $point/ in
     "$0"/* | /tmp/* | /var/tmp/* | /dev/?*) ;;
-    /dev/) mount -o remount,bind,nodev /dev ;; # disks
-    *) mount -o remount,bind,ro "$point" 2>/dev/null || true ;; # fails where root may not go
+    /dev/) mount -o remount,bind,nodev /dev ;; # no access to the host's disks
+    *) mount -o remount,bind,ro "$point" 2>/dev/null || true ;; # fails where root has no access
   esac
 done <<EOF
 $mounted

@@ -1,11 +1,11 @@
-# Runs a command inside a mounted system. Begins in namespaces of its own for mounts, processes,
-# names and IPC, as their first process: all that is made here ends with it.
+# Runs a command inside a mounted system. Starts as the first process of private mount, PID, UTS
+# and IPC namespaces, so everything created here goes away when it exits.
 #
 # $0         the directory in which the system is mounted
-# $1         its devices, a line each: MAJOR MINOR NAME OTHER-NAME...
-# $2         options of its kernel
+# $1         its devices, one per line: MAJOR MINOR NAME ALIAS...
+# $2         its kernel command line
 # $3         its host name
-# $4         a directory of the host that the command can read in /run/packages, or nothing
+# $4         a host directory to mount read-only at /run/packages, or empty
 # $5 ...     the command
 set -e
 umask 022
@@ -18,14 +18,14 @@ shift 4
 
 for each in proc sys dev run; do
   if test -L $each || ! test -d $each; then
-    echo "this system has no directory /$each: leave out --chroot" >&2
+    echo "the image has no directory /$each: omit --chroot" >&2
     exit 125
   fi
 done
 
 mount -t proc -o nosuid,nodev,noexec proc proc
 echo "$name" > proc/sys/kernel/hostname
-for each in sys sysrq-trigger; do # these change the host
+for each in sys sysrq-trigger; do # writing to these would affect the host
   if test -e proc/$each; then
     mount --bind proc/$each proc/$each
     mount -o remount,bind,ro proc/$each
@@ -34,7 +34,7 @@ done
 
 mount -t sysfs -o ro,nosuid,nodev,noexec sysfs sys
 if test -d sys/firmware; then
-  mount -t tmpfs -o ro,nosuid,nodev,noexec tmpfs sys/firmware # else boot loaders look for the host's EFI
+  mount -t tmpfs -o ro,nosuid,nodev,noexec tmpfs sys/firmware # hides the host's EFI from boot loaders
 fi
 
 mount -t tmpfs -o nosuid,nodev,mode=755 tmpfs run
@@ -45,12 +45,12 @@ if test -n "$packages"; then
   mount -o remount,bind,ro,nosuid,nodev run/packages
 fi
 
-# Packages of kernels copy these options into the entries that they make for boot loaders.
+# Kernel packages copy this command line into the boot loader entries that they create.
 echo "$options" > run/cmdline
 mount --bind run/cmdline proc/cmdline
 
-# Only devices that belong to nobody, and those of the system's own disk: boot loaders and
-# initramfs tools look for them.
+# Create only the standard pseudo-devices and the system's own disk, which boot loaders and
+# initramfs tools look for.
 mount -t tmpfs -o nosuid,noexec,mode=755 tmpfs dev
 mkdir dev/pts dev/shm
 mount -t tmpfs -o nosuid,nodev,noexec,mode=1777 tmpfs dev/shm
@@ -75,16 +75,17 @@ while read -r major minor file names; do
 done <<EOF
 $devices
 EOF
-mount -o remount,bind,ro,nosuid,noexec dev # else 'mknod' reaches the host's disks from here
+mount -o remount,bind,ro,nosuid,noexec dev # keeps 'mknod' from exposing the host's disks
 
-# The system takes the place of the host's root, so that no way leads out of it.
+# Move the system over the host's root, so that a process cannot escape from the chroot.
 mount --move . /
-# Package scripts need these rights. All others reach the host's kernel, network or files.
-rights=-all
+# Keep only the capabilities that package scripts need; others give access to the host's kernel,
+# network or files.
+capabilities=-all
 for each in chown dac_override fowner fsetid kill setgid setuid setpcap setfcap linux_immutable \
   net_bind_service ipc_lock ipc_owner sys_chroot sys_nice sys_resource mknod lease audit_write; do
-  rights=$rights,+$each
+  capabilities=$capabilities,+$each
 done
 set +e
-setpriv --bounding-set="$rights" chroot . "$@"
+setpriv --bounding-set="$capabilities" chroot . "$@"
 exit $?

@@ -1,15 +1,14 @@
-# Upgrades the packages of a system from an archive in /run/packages, by its own apt. Prints apt's
-# plan; what the programs say otherwise is shown if they fail.
+# Upgrades the packages of a system with its own apt, from a repository in /run/packages. Prints
+# apt's plan; other output is shown only on failure.
 #
-# $1         what to do: plan, upgrade, or upgrade with the packages that the system's own sources
-#            have, too: online
+# $1         plan, upgrade, or online (an upgrade that also uses the system's own sources)
 # $2 ...     packages to install
 #
-# /run/packages/released, held      selections for dpkg before and afterwards
-# /run/packages/defaults            changes in dpkg's status, for sed
-# /run/packages/unused              packages that may go if nothing needs them
-# /run/packages/kept                packages that must not go
-# Exit status: 3 if one of these would go, 1 for other failures
+# /run/packages/released, held      dpkg selections to set before and after the upgrade
+# /run/packages/defaults            sed script that edits dpkg's status file
+# /run/packages/unused              packages that may be removed if nothing depends on them
+# /run/packages/kept                packages that must not be removed
+# Exit status: 3 if a kept package would be removed, 1 for other failures
 task=$1
 shift
 from=/run/packages
@@ -48,7 +47,7 @@ try() {
 }
 
 command -v apt-get >/dev/null || {
-  echo "the image has packages of dpkg, and no apt-get to upgrade them" >&2
+  echo "the image has dpkg packages, but apt-get is not installed in it" >&2
   exit 1
 }
 mkdir -p /run/lists/partial /run/sources.list.d

@@ -61,14 +61,14 @@ final class PeerCipher {
     int pieces = (sealed.length - SALT_BYTES + piece - 1) / piece;
     int length = sealed.length - SALT_BYTES - pieces * TAG_BYTES;
     if (pieces < 1 || length < 0) {
-      throw new IOException("a message of a node is cut off");
+      throw new IOException("a message from a node is truncated");
     }
     byte[] plain = new byte[length];
     try {
       run(Cipher.DECRYPT_MODE, salt(sealed), context, sealed, SALT_BYTES, piece, plain, 0);
       return plain;
     } catch (GeneralSecurityException e) {
-      throw new IOException("a message does not come from a node of this cluster", e);
+      throw new IOException("a message did not come from a node of this cluster", e);
     }
   }
 

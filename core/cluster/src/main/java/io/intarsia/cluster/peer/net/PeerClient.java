@@ -140,8 +140,8 @@ public final class PeerClient {
         }
       }
       case HttpURLConnection.HTTP_FORBIDDEN ->
-          throw new IOException(address + " is no node of this cluster");
-      default -> throw new IOException(address + " answers " + status);
+          throw new IOException(address + " is not a node of this cluster");
+      default -> throw new IOException(address + " returned status " + status);
     }
   }
 }

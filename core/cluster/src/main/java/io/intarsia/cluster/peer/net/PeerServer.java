@@ -106,7 +106,7 @@ public final class PeerServer implements AutoCloseable {
     } catch (Exception e) {
       close();
       throw new ClusterException(
-          "other nodes cannot be listened to at "
+          "cannot listen for other nodes on "
               + address.getHostString()
               + ":"
               + address.getPort()

@@ -85,7 +85,7 @@ sealed interface Question {
         || range.position() < 0
         || range.length() < 1
         || range.length() > MOST_RANGE_BYTES) {
-      throw new IOException("a node asks for what no store has");
+      throw new IOException("a node sent an invalid request");
     }
     return new ForRange(asker, range, kind == 2);
   }

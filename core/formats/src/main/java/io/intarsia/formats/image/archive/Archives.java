@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 /** Which file of an archive is the disk. */
 public final class Archives {
   /** What to do about an archive that cannot be read as an image. */
-  public static final String UNPACK_IT = "unpack it and check in the disk in it";
+  public static final String UNPACK_IT = "unpack it and check in the disk that it contains";
 
   /** What to do about a disk that was taken for an archive. */
   public static final String NO_ARCHIVE =
-      "if these bytes are a disk after all, check them in uncompressed with --format raw";
+      "if the file really is a disk, check it in uncompressed with --format raw";
 
   private static final int MAX_NAMED = 10;
   private static final int SECTOR = 512;

@@ -46,7 +46,7 @@ final class SparseParts implements DiskMap {
       places[i + 1] = places[i] + length;
     }
     if (size < 0 || places[starts.length] > stored.size()) {
-      throw new MalformedException(stored.description(), "a sparse file is cut off");
+      throw new MalformedException(stored.description(), "a sparse file is truncated");
     }
     return new MappedDisk(
         stored.description(), size, new SparseParts(stored, starts, places), null);

@@ -120,7 +120,7 @@ public final class TarReader {
     long data = place + BLOCK + partBlocks(map.length / 2) * BLOCK;
     if (!Ranges.fits(data, size, file.size())) {
       throw new MalformedException(
-          file.description(), "the tar member at byte " + place + " is cut off");
+          file.description(), "the tar member at byte " + place + " is truncated");
     }
     switch (kind) {
       case 'x' -> readPax(extension(data, size));
@@ -300,7 +300,7 @@ public final class TarReader {
     long number = header[offset] & 0x7F;
     for (int i = 1; i < NUMBER_BYTES; i++) {
       if (number >>> 55 != 0) {
-        throw new MalformedException(file.description(), "an impossible size of a tar member");
+        throw new MalformedException(file.description(), "invalid size of a tar member");
       }
       number = (number << 8) | (header[offset + i] & 0xFF);
     }
@@ -311,7 +311,7 @@ public final class TarReader {
     try {
       return digits.isEmpty() ? 0 : Long.parseUnsignedLong(digits, radix);
     } catch (NumberFormatException e) {
-      throw new MalformedException(file.description(), "a tar header has no number: " + digits);
+      throw new MalformedException(file.description(), "invalid number in a tar header: " + digits);
     }
   }
 

@@ -61,12 +61,12 @@ record ZipMember(
 
   private PlainStream stream() throws IOException {
     if (!Ranges.fits(place, LOCAL_BYTES, archive.size())) {
-      throw new MalformedException(archive.description(), "its file " + name + " is cut off");
+      throw new MalformedException(archive.description(), "its file " + name + " is truncated");
     }
     byte[] header = archive.read(place, LOCAL_BYTES);
     long data = place + LOCAL_BYTES + LittleEndian.u16(header, 26) + LittleEndian.u16(header, 28);
     if (!Ranges.fits(data, packed, archive.size())) {
-      throw new MalformedException(archive.description(), "its file " + name + " is cut off");
+      throw new MalformedException(archive.description(), "its file " + name + " is truncated");
     }
     return ZipMethods.open(archive.slice(name, data, packed), method, size, crc);
   }

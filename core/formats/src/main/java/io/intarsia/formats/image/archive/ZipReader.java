@@ -79,7 +79,7 @@ public final class ZipReader {
     if (directory.size > MAX_DIRECTORY_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "a zip archive whose list of files has more than "
+          "a zip archive whose central directory exceeds "
               + (MAX_DIRECTORY_BYTES >> 20)
               + " MiB; "
               + Archives.UNPACK_IT);
@@ -130,7 +130,7 @@ public final class ZipReader {
     }
     if (LittleEndian.u16(tail, at + 4) != 0 && LittleEndian.u16(tail, at + 4) != 0xFFFF) {
       throw new UnsupportedException(
-          file.description(), "one of several pieces of a zip archive; " + Archives.UNPACK_IT);
+          file.description(), "one part of a split zip archive; " + Archives.UNPACK_IT);
     }
     return directory(start + at, LittleEndian.u32(tail, at + 12), LittleEndian.u32(tail, at + 16));
   }

@@ -60,7 +60,7 @@ final class GzipMembers extends BulkStream {
       if (inflater.finished()) {
         endMember();
       } else if (inflater.needsDictionary()) {
-        throw new IOException("a preset dictionary");
+        throw new IOException("preset dictionaries are not supported");
       } else {
         int available = more();
         inflater.setInput(buffer, next, available);
@@ -127,7 +127,9 @@ final class GzipMembers extends BulkStream {
       next = limit;
       if (ignored > MAX_IGNORED_BYTES) {
         throw new IOException(
-            "more than " + (MAX_IGNORED_BYTES >> 20) + " MiB follow that are no gzip data");
+            "the gzip data is followed by more than "
+                + (MAX_IGNORED_BYTES >> 20)
+                + " MiB of other data");
       }
     }
     ended = true;
@@ -182,7 +184,7 @@ final class GzipMembers extends BulkStream {
         LittleEndian.u32(trailer, 0) == crc.getValue()
             && LittleEndian.u32(trailer, 4) == (inflater.getBytesWritten() & 0xFFFFFFFFL);
     if (!good) {
-      throw new IOException("a checksum does not agree");
+      throw new IOException("checksum mismatch");
     }
     inMember = false;
   }

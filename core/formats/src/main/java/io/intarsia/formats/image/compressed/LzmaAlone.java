@@ -35,7 +35,7 @@ final class LzmaAlone extends BulkStream {
   public int read(byte[] target, int offset, int length) throws IOException {
     int n = plain.read(target, offset, length);
     if (n < 0 && in.read() >= 0) {
-      throw new IOException("other bytes follow");
+      throw new IOException("trailing data");
     }
     return n;
   }

@@ -74,12 +74,13 @@ public final class PlainStream extends BulkStream {
     }
     IOException typed =
         isBeyondLimits(e)
-            ? new UnsupportedException(file.description(), "decompressing it: " + e.getMessage())
+            ? new UnsupportedException(
+                file.description(), "cannot decompress it: " + e.getMessage())
             : new MalformedException(
                 file.description(),
-                "its compressed data are damaged or cut off: "
+                "its compressed data is damaged or truncated: "
                     + reason(e)
-                    + "; --format raw stores the file's bytes as they are");
+                    + "; use --format raw to store the file unchanged");
     typed.initCause(e);
     return typed;
   }

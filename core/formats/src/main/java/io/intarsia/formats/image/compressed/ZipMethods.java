@@ -90,7 +90,7 @@ public final class ZipMethods {
         count += n;
       }
       if (count > size || (n < 0 && count == size && found.getValue() != crc)) {
-        throw new IOException("a checksum does not agree");
+        throw new IOException("checksum mismatch");
       }
       if (n < 0 && count < size) {
         throw new EOFException("unexpected end");

@@ -26,7 +26,7 @@ public final class DataBlocks {
     this.blockBits = Integer.numberOfTrailingZeros(blockBytes);
     long count = diskSize <= 0 ? 0 : ((diskSize - 1) >>> (blockBits + AREA_BITS)) + 1;
     if (diskSize < 0 || diskSize > 1L << 55 || count > Integer.MAX_VALUE / 8) {
-      throw new IllegalArgumentException("no disk of " + diskSize + " bytes can be written");
+      throw new IllegalArgumentException("cannot write a disk of " + diskSize + " bytes");
     }
     this.diskSize = diskSize;
     this.areas = new long[(int) count][];

@@ -62,11 +62,11 @@ record ApplianceArchive(
     return new UnsupportedException(
         where,
         name
-            + " has "
+            + " is too large ("
             + bytes
-            + " bytes; up to "
+            + " bytes); the limit is "
             + (Attachment.MAX_BYTES >> 20)
-            + " MiB are read. Check in the disks alone");
+            + " MiB. Check in the disks separately");
   }
 
   private static Attachment attachment(String where, Member member) throws IOException {

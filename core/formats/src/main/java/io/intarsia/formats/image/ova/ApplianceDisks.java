@@ -34,7 +34,7 @@ final class ApplianceDisks implements AutoCloseable {
     for (OvfDescriptor.Disk disk : descriptor.disks()) {
       if (disk.inPieces()) {
         throw new UnsupportedException(
-            where, "the file " + disk.file() + ", which is in pieces; join them with 'cat' first");
+            where, "the file " + disk.file() + " is split into parts; join them with 'cat' first");
       }
       add(disk, files);
     }
@@ -57,7 +57,9 @@ final class ApplianceDisks implements AutoCloseable {
       } else {
         throw new MalformedException(
             where,
-            "it has no member '" + disk.file() + "'; --skip-manifest takes the disks that it has");
+            "it has no member '"
+                + disk.file()
+                + "'; use --skip-manifest to check in the remaining disks");
       }
     }
     if (disks.isEmpty()) {
@@ -86,7 +88,7 @@ final class ApplianceDisks implements AutoCloseable {
     images.add(image);
     if (image.format().equals(ApplianceImage.OVA) || image.format().equals(ApplianceImage.OVF)) {
       throw new UnsupportedException(
-          backing.source().description(), "an appliance inside an appliance");
+          backing.source().description(), "nested appliances are not supported");
     }
     disks.add(image.disk());
     sectorBytes.add(image.sectorBytes().getFirst());

@@ -65,7 +65,8 @@ record OvfDescriptor(List<Disk> disks) {
     }
     if (disks.isEmpty() || disks.size() > MAX_DISKS) {
       throw new UnsupportedException(
-          where, "an appliance of " + disks.size() + " disks; 1 to " + MAX_DISKS + " are read");
+          where,
+          "the appliance has " + disks.size() + " disks; 1 to " + MAX_DISKS + " are supported");
     }
     return new OvfDescriptor(disks);
   }
@@ -85,7 +86,8 @@ record OvfDescriptor(List<Disk> disks) {
       throws IOException {
     String id = attribute(disk, "diskId");
     if (!attribute(disk, "parentRef").isEmpty()) {
-      throw new UnsupportedException(where, "the disk " + id + ", which has a parent");
+      throw new UnsupportedException(
+          where, "the disk " + id + " has a parent disk, which is not supported");
     }
     String reference = attribute(disk, "fileRef");
     if (reference.isEmpty()) {
@@ -94,7 +96,8 @@ record OvfDescriptor(List<Disk> disks) {
     Element file = files.get(reference);
     String name = file == null ? "" : attribute(file, "href");
     if (file == null || name.isEmpty()) {
-      throw new MalformedException(where, "the disk " + id + " names a file that is not listed");
+      throw new MalformedException(
+          where, "the disk " + id + " refers to a file that is not listed");
     }
     return new Disk(name, 0, !attribute(file, "chunkSize").isEmpty());
   }
@@ -102,16 +105,18 @@ record OvfDescriptor(List<Disk> disks) {
   private static long capacity(String where, Element disk) throws IOException {
     String capacity = attribute(disk, "capacity");
     if (capacity.startsWith("$")) {
-      throw new UnsupportedException(where, "a disk whose capacity is the variable " + capacity);
+      throw new UnsupportedException(
+          where, "variable disk capacities are not supported: " + capacity);
     }
     String stated = attribute(disk, "capacityAllocationUnits").strip();
     BigInteger unit = unit(stated.toLowerCase(Locale.ROOT).replaceAll("\\s", ""));
     if (unit.signum() == 0 || !capacity.matches("\\d{1,18}")) {
-      throw new MalformedException(where, "a disk of " + capacity + " times " + stated);
+      throw new MalformedException(
+          where, "unsupported disk capacity: " + capacity + " times " + stated);
     }
     BigInteger bytes = new BigInteger(capacity).multiply(unit);
     if (bytes.bitLength() > Long.SIZE - 1 || bytes.longValue() > MAX_BYTES) {
-      throw new MalformedException(where, "a disk of " + bytes + " bytes");
+      throw new MalformedException(where, "unsupported disk capacity: " + bytes + " bytes");
     }
     return bytes.longValue();
   }
@@ -167,7 +172,7 @@ record OvfDescriptor(List<Disk> disks) {
       throw damaged;
     }
     if (!"Envelope".equals(document.getDocumentElement().getLocalName())) {
-      throw new MalformedException(where, "the OVF descriptor is no Envelope");
+      throw new MalformedException(where, "the root element of the OVF descriptor is not Envelope");
     }
     return document;
   }

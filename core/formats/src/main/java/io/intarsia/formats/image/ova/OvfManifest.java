@@ -24,7 +24,7 @@ record OvfManifest(List<Line> lines) {
   /** {@code SHA256}, {@code SHA-256}, and since OpenSSL 3 {@code SHA2-256}. */
   private static final Pattern SHA = Pattern.compile("(?i)SHA-?(?:2-)?(1|256|384|512)");
 
-  private static final String GO_ON = "; --skip-manifest goes on without the manifest";
+  private static final String GO_ON = "; use --skip-manifest to ignore the manifest";
   private static final int MAX_LINES = 4096;
   private static final int STEP_BYTES = 1 << 20;
 
@@ -69,7 +69,8 @@ record OvfManifest(List<Line> lines) {
   private static String algorithm(String where, String stated) throws UnsupportedException {
     Matcher sha = SHA.matcher(stated);
     if (!sha.matches()) {
-      throw new UnsupportedException(where, "a manifest with digests by " + stated + GO_ON);
+      throw new UnsupportedException(
+          where, "unsupported digest algorithm in the manifest: " + stated + GO_ON);
     }
     return "SHA-" + sha.group(1);
   }
@@ -117,9 +118,9 @@ record OvfManifest(List<Line> lines) {
               + line.algorithm
               + " is "
               + found
-              + ", and the manifest says "
+              + ", but the manifest says "
               + line.digest
-              + "; where it was changed on purpose, --skip-manifest goes on");
+              + "; if it was changed on purpose, use --skip-manifest");
     }
   }
 

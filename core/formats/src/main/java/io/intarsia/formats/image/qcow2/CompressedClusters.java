@@ -84,8 +84,7 @@ final class CompressedClusters implements PackedBlocks, AutoCloseable {
   private long host(long l2Entry) throws MalformedException {
     long host = l2Entry & ((1L << offsetBits()) - 1);
     if (host >= file.size()) {
-      throw new MalformedException(
-          file.description(), "a compressed cluster lies outside the file");
+      throw new MalformedException(file.description(), "a compressed cluster is outside the file");
     }
     return host;
   }

@@ -68,7 +68,7 @@ record Qcow2Header(
     }
 
     Qcow2Header parse() throws IOException {
-      require(file.size() >= Qcow2Layout.V2_HEADER_BYTES, "the header is cut short");
+      require(file.size() >= Qcow2Layout.V2_HEADER_BYTES, "the header is truncated");
       byte[] fixed = file.read(0, Qcow2Layout.V2_HEADER_BYTES);
       require(BigEndian.i32(fixed, 0) == Qcow2Layout.MAGIC, "it is not a qcow2 file");
       long version = BigEndian.u32(fixed, Qcow2Layout.VERSION_OFFSET);
@@ -78,7 +78,7 @@ record Qcow2Header(
       long bits = BigEndian.u32(fixed, Qcow2Layout.CLUSTER_BITS_OFFSET);
       require(
           bits >= Qcow2Layout.MIN_CLUSTER_BITS && bits <= Qcow2Layout.MAX_CLUSTER_BITS,
-          "the cluster size is impossible");
+          "the cluster size is invalid");
       clusterBits = (int) bits;
       head = file.read(0, (int) Math.min(1L << clusterBits, file.size()));
       return version == 2 ? v2() : v3();
@@ -90,11 +90,11 @@ record Qcow2Header(
     }
 
     private Qcow2Header v3() throws IOException {
-      require(head.length >= Qcow2Layout.V3_MIN_HEADER_BYTES, "the header is cut short");
+      require(head.length >= Qcow2Layout.V3_MIN_HEADER_BYTES, "the header is truncated");
       long length = BigEndian.u32(head, Qcow2Layout.HEADER_LENGTH_OFFSET);
       require(
           length >= Qcow2Layout.V3_MIN_HEADER_BYTES && length <= head.length && length % 8 == 0,
-          "the header length is impossible");
+          "the header length is invalid");
       require(
           BigEndian.u32(head, Qcow2Layout.REFCOUNT_ORDER_OFFSET) <= 6, "refcounts are too wide");
       long incompatible = BigEndian.i64(head, Qcow2Layout.INCOMPATIBLE_OFFSET);
@@ -129,7 +129,7 @@ record Qcow2Header(
       require(
           type == Qcow2Header.COMPRESSION_ZLIB
               || (incompatible & Qcow2Layout.FEATURE_COMPRESSION_TYPE) != 0,
-          "the compression type is stated without its feature bit");
+          "the compression type is set without its feature bit");
       if (type > Qcow2Header.COMPRESSION_ZSTD) {
         throw new UnsupportedException(where, "compression type " + type + " is not supported");
       }
@@ -164,7 +164,8 @@ record Qcow2Header(
       long method = BigEndian.u32(head, Qcow2Layout.ENCRYPTION_OFFSET);
       if (method != 0) {
         String name = method == 1 ? "AES" : method == 2 ? "LUKS" : "method " + method;
-        throw new UnsupportedException(where, "it is encrypted (" + name + ")");
+        throw new UnsupportedException(
+            where, "it is encrypted (" + name + "), which is not supported");
       }
     }
 
@@ -176,7 +177,7 @@ record Qcow2Header(
       }
       require(
           length <= Qcow2Layout.MAX_BACKING_NAME_BYTES && Ranges.fits(offset, length, head.length),
-          "the name of the backing file lies outside the first cluster");
+          "the name of the backing file is outside the first cluster");
       return length == 0 ? null : Qcow2Extensions.text(head, (int) offset, (int) length);
     }
 
@@ -185,14 +186,14 @@ record Qcow2Header(
       long bytes = entries * Qcow2Layout.ENTRY_BYTES;
       require(
           bytes <= Qcow2Layout.MAX_L1_BYTES,
-          "the L1 table has more than " + (Qcow2Layout.MAX_L1_BYTES >> 20) + " MiB");
+          "the L1 table is larger than " + (Qcow2Layout.MAX_L1_BYTES >> 20) + " MiB");
       require(
           (header.l1Offset() & (header.clusterSize() - 1)) == 0
               && Ranges.fits(header.l1Offset(), bytes, file.size()),
-          "the L1 table lies outside the file or is not aligned");
+          "the L1 table is outside the file or is not aligned");
       int shift = header.clusterBits() + header.l2Bits();
       long size = header.virtualSize();
-      require(size >= 0, "the virtual size is impossible");
+      require(size >= 0, "the virtual size is invalid");
       long needed = (size >>> shift) + ((size & ((1L << shift) - 1)) == 0 ? 0 : 1);
       require(needed <= entries, "the L1 table is too small for the virtual size");
     }

@@ -89,7 +89,8 @@ public final class Qcow2Image implements DiskImage {
     }
     String name = header.extensions().dataFile();
     if (name == null) {
-      throw new MalformedException(file.description(), "it does not name its external data file");
+      throw new MalformedException(
+          file.description(), "the name of its external data file is missing");
     }
     return files.open(name).source();
   }

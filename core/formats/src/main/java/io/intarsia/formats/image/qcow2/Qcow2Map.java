@@ -59,7 +59,7 @@ final class Qcow2Map implements DiskMap {
     }
     if (!isAligned(table) || !Ranges.fits(table, header.clusterSize(), file.size())) {
       throw new MalformedException(
-          file.description(), "an L2 table lies outside the file or is not aligned");
+          file.description(), "an L2 table is outside the file or is not aligned");
     }
     return extended ? extendedRun(table, offset, limit) : plainRun(table, offset, limit);
   }
@@ -71,7 +71,7 @@ final class Qcow2Map implements DiskMap {
       case UNALLOCATED -> new Mapping.Absent(length);
       case DATA -> {
         if (!Ranges.fits(host, length, data.size())) {
-          throw new MalformedException(file.description(), "a data cluster lies outside the file");
+          throw new MalformedException(file.description(), "a data cluster is outside the file");
         }
         yield new Mapping.Stored(data, host, length);
       }
@@ -161,7 +161,7 @@ final class Qcow2Map implements DiskMap {
     int allocated = (int) bitmap;
     int zero = (int) (bitmap >>> 32);
     if ((allocated & zero) != 0 || (allocated != 0 && !isAllocated(l2Entry))) {
-      throw new MalformedException(file.description(), "a subcluster bitmap contradicts itself");
+      throw new MalformedException(file.description(), "a subcluster bitmap is inconsistent");
     }
     int unitBits = header.clusterBits() - Qcow2Layout.SUBCLUSTER_BITS;
     int first = (int) (inCluster >>> unitBits);

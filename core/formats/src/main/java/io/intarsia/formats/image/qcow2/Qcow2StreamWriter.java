@@ -85,7 +85,7 @@ public final class Qcow2StreamWriter {
     long tables = Math.max(1, Math.ceilDiv(diskSize, perTable));
     if (diskSize < 0 || tables * Qcow2Layout.ENTRY_BYTES > Qcow2Layout.MAX_L1_BYTES) {
       throw new IllegalArgumentException(
-          "no qcow2 disk with such clusters has " + diskSize + " bytes");
+          "a qcow2 disk with this cluster size cannot have " + diskSize + " bytes");
     }
     if (backing != null && nameBytes(backing).length > Qcow2Layout.MAX_BACKING_NAME_BYTES) {
       throw new IllegalArgumentException("the name of the backing file is too long");

@@ -41,7 +41,7 @@ public final class Qcow2Writer implements BlockWriter {
   public static Qcow2Writer create(FileChannel file, DataBlocks data) throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
       throw new IllegalArgumentException(
-          "a qcow2 disk holds 2 PiB at most, not " + data.diskSize());
+          "the maximum size of a qcow2 disk is 2 PiB, not " + data.diskSize());
     }
     // QEMU wants an entry even for an empty disk.
     int entries = (int) Math.max(1, Math.ceilDiv(data.blockCount(), CLUSTERS_PER_TABLE));

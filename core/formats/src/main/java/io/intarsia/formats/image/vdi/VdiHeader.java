@@ -52,23 +52,23 @@ record VdiHeader(
     int version = LittleEndian.i32(bytes, VdiLayout.VERSION_OFFSET);
     if (version != VdiLayout.VERSION) {
       throw new UnsupportedException(
-          where, "VDI version " + (version >>> 16) + "." + (version & 0xFFFF));
+          where, "unsupported VDI version " + (version >>> 16) + "." + (version & 0xFFFF));
     }
     int kind = LittleEndian.i32(bytes, VdiLayout.KIND_OFFSET);
     boolean hasParent = !Zeros.isZero(bytes, VdiLayout.PARENT_UUID_OFFSET, VdiLayout.UUID_BYTES);
     if (kind == VdiLayout.KIND_DIFFERENCING || hasParent) {
       throw new UnsupportedException(
           where,
-          "a differencing VDI image, made of the image with UUID "
+          "it is a differencing VDI image whose parent has UUID "
               + uuid(bytes, VdiLayout.PARENT_UUID_OFFSET)
-              + "; convert it into a full one with VirtualBox");
+              + "; convert it to a full image with VirtualBox");
     }
     if (kind != VdiLayout.KIND_DYNAMIC && kind != VdiLayout.KIND_FIXED) {
-      throw new UnsupportedException(where, "VDI images of kind " + kind);
+      throw new UnsupportedException(where, "unsupported VDI image type " + kind);
     }
     int sector = LittleEndian.i32(bytes, VdiLayout.SECTOR_SIZE_OFFSET);
     if (sector != VdiLayout.SECTOR) {
-      throw new UnsupportedException(where, "VDI sectors of " + sector + " bytes");
+      throw new UnsupportedException(where, "unsupported VDI sector size of " + sector + " bytes");
     }
   }
 
@@ -88,13 +88,13 @@ record VdiHeader(
         || Integer.bitCount(blockBytes) != 1
         || blockExtra < 0
         || blockExtra > VdiLayout.MAX_BLOCK_BYTES) {
-      throw new MalformedException(where, "an impossible VDI block size: " + blockBytes);
+      throw new MalformedException(where, "invalid VDI block size: " + blockBytes);
     }
     if (diskSize < 0 || diskSize > blocks * blockBytes) {
-      throw new MalformedException(where, "an impossible VDI disk size: " + diskSize);
+      throw new MalformedException(where, "invalid VDI disk size: " + diskSize);
     }
     if (!Ranges.fits(map, blocks * VdiLayout.ENTRY_BYTES, fileSize)) {
-      throw new MalformedException(where, "the VDI block map does not lie in the file");
+      throw new MalformedException(where, "the VDI block map is outside the file");
     }
   }
 }

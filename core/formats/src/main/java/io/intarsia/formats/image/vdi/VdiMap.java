@@ -55,7 +55,7 @@ final class VdiMap implements DiskMap {
     long place = header.data() + block * stride + header.blockExtra() + inBlock;
     if (!Ranges.fits(place, length, file.size())) {
       throw new MalformedException(
-          file.description(), "VDI block " + block + " does not lie in the file");
+          file.description(), "VDI block " + block + " is outside the file");
     }
     return new Mapping.Stored(file, place, length);
   }

@@ -26,7 +26,7 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
   static DynamicHeader read(ByteSource file, long place, long diskSize) throws IOException {
     String where = file.description();
     if (!Ranges.fits(place, VhdLayout.HEADER_BYTES, file.size())) {
-      throw new MalformedException(where, "the VHD header does not lie in the file");
+      throw new MalformedException(where, "the VHD header is outside the file");
     }
     byte[] bytes = file.read(place, VhdLayout.HEADER_BYTES);
     if (BigEndian.i64(bytes, 0) != VhdLayout.HEADER_MAGIC
@@ -36,7 +36,8 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
     }
     long version = BigEndian.u32(bytes, VhdLayout.HEADER_VERSION_OFFSET);
     if (version >>> 16 != VhdLayout.VERSION >>> 16) {
-      throw new UnsupportedException(where, "VHD header version " + Long.toHexString(version));
+      throw new UnsupportedException(
+          where, "unsupported VHD header version " + Long.toHexString(version));
     }
     DynamicHeader header =
         new DynamicHeader(
@@ -55,13 +56,13 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
     if (blockBytes < VhdLayout.SECTOR
         || blockBytes > VhdLayout.MAX_BLOCK_BYTES
         || Integer.bitCount(blockBytes) != 1) {
-      throw new MalformedException(where, "an impossible VHD block size: " + blockBytes);
+      throw new MalformedException(where, "invalid VHD block size: " + blockBytes);
     }
     if (entries * blockBytes < diskSize) {
       throw new MalformedException(where, "the VHD block table is too short for the disk");
     }
     if (!Ranges.fits(table, entries * VhdLayout.ENTRY_BYTES, fileSize)) {
-      throw new MalformedException(where, "the VHD block table does not lie in the file");
+      throw new MalformedException(where, "the VHD block table is outside the file");
     }
   }
 

@@ -89,13 +89,13 @@ record VhdFooter(
 
   private void requireKnown(String where, long version) throws IOException {
     if (version >>> 16 != VhdLayout.VERSION >>> 16) {
-      throw new UnsupportedException(where, "VHD version " + Long.toHexString(version));
+      throw new UnsupportedException(where, "unsupported VHD version " + Long.toHexString(version));
     }
     if (kind < VhdLayout.KIND_FIXED || kind > VhdLayout.KIND_DIFFERENCING) {
-      throw new UnsupportedException(where, "VHD images of kind " + kind);
+      throw new UnsupportedException(where, "unsupported VHD image type " + kind);
     }
     if (currentSize < 0 || currentSize > 1L << 50) {
-      throw new MalformedException(where, "an impossible VHD disk size: " + currentSize);
+      throw new MalformedException(where, "invalid VHD disk size: " + currentSize);
     }
   }
 

@@ -74,7 +74,7 @@ public final class VhdImage implements DiskImage {
       parent.close();
       throw new MalformedException(
           file.description(),
-          "'" + header.parentName() + "' is not the parent that it was made of");
+          "'" + header.parentName() + "' is not the parent that it was created from");
     }
     return parent;
   }

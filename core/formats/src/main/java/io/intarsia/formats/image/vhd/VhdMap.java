@@ -56,7 +56,7 @@ final class VhdMap implements DiskMap {
     long data = place + bitmapBytes + inBlock;
     if (!Ranges.fits(data, length, file.size())) {
       throw new MalformedException(
-          file.description(), "the VHD block at byte " + place + " is cut off");
+          file.description(), "the VHD block at byte " + place + " is truncated");
     }
     return new Mapping.Stored(file, data, length);
   }
@@ -65,7 +65,7 @@ final class VhdMap implements DiskMap {
     byte[] bitmap = bitmaps.get(place);
     if (bitmap == null) {
       if (!Ranges.fits(place, bitmapBytes, file.size())) {
-        throw new MalformedException(file.description(), "a VHD block lies outside the file");
+        throw new MalformedException(file.description(), "a VHD block is outside the file");
       }
       bitmap = file.read(place, bitmapBytes);
       bitmaps.put(place, bitmap);

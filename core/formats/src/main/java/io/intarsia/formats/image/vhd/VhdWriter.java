@@ -46,7 +46,7 @@ public final class VhdWriter implements BlockWriter {
    */
   public static VhdWriter create(FileChannel file, DataBlocks data) throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("no VHD image of " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("a VHD image cannot have " + data.diskSize() + " bytes");
     }
     long tableBytes = data.blockCount() * VhdLayout.ENTRY_BYTES;
     long dataPlace = (TABLE_PLACE + tableBytes + VhdLayout.SECTOR - 1) & -VhdLayout.SECTOR;

@@ -26,7 +26,8 @@ record ParentLocator(String name, Set<String> linkages) {
 
   static ParentLocator parse(String where, byte[] bytes) throws IOException {
     if (!VhdxLayout.guid(bytes, 0).equals(VhdxLayout.VHDX_LOCATOR)) {
-      throw new UnsupportedException(where, "the VHDX parent locator " + VhdxLayout.guid(bytes, 0));
+      throw new UnsupportedException(
+          where, "unsupported VHDX parent locator " + VhdxLayout.guid(bytes, 0));
     }
     String relative = null;
     String absolute = null;
@@ -35,7 +36,7 @@ record ParentLocator(String name, Set<String> linkages) {
     for (int i = 0; i < count; i++) {
       int at = ENTRIES_OFFSET + i * ENTRY_BYTES;
       if (at + ENTRY_BYTES > bytes.length) {
-        throw new MalformedException(where, "the VHDX parent locator is cut off");
+        throw new MalformedException(where, "the VHDX parent locator is truncated");
       }
       String key = text(where, bytes, LittleEndian.u32(bytes, at), LittleEndian.u16(bytes, at + 8));
       String value =
@@ -69,7 +70,7 @@ record ParentLocator(String name, Set<String> linkages) {
       throws MalformedException {
     String name = relative == null ? absolute : relative;
     if (name == null) {
-      throw new MalformedException(where, "it has a parent but does not name it");
+      throw new MalformedException(where, "it has a parent, but the parent's file name is missing");
     }
     return name;
   }

@@ -61,10 +61,10 @@ record VhdxHeader(
 
   private void requireKnown(String where) throws UnsupportedException {
     if (version != VhdxLayout.VERSION) {
-      throw new UnsupportedException(where, "VHDX version " + version);
+      throw new UnsupportedException(where, "unsupported VHDX version " + version);
     }
     if (hasLog() && logVersion != 0) {
-      throw new UnsupportedException(where, "a VHDX log of version " + logVersion);
+      throw new UnsupportedException(where, "unsupported VHDX log version " + logVersion);
     }
   }
 

@@ -79,7 +79,8 @@ public final class VhdxImage implements DiskImage {
         && !locator.linkages().contains(vhdx.header.dataWriteId().toString())) {
       parent.close();
       throw new MalformedException(
-          file.description(), "its parent '" + locator.name() + "' was changed since it was made");
+          file.description(),
+          "its parent '" + locator.name() + "' has changed since this image was created");
     }
     return parent;
   }

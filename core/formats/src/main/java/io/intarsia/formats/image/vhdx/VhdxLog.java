@@ -66,17 +66,17 @@ final class VhdxLog {
     if (header.logBytes() > MAX_LOG_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "a VHDX log of "
+          "the VHDX log needs replay but is too large ("
               + header.logBytes()
-              + " bytes that was not replayed; up to "
+              + " bytes); the limit is "
               + (MAX_LOG_BYTES >> 20)
-              + " MiB are read");
+              + " MiB");
     }
     this.logBytes = (int) header.logBytes();
     if (logBytes == 0
         || logBytes % SECTOR != 0
         || !Ranges.fits(header.log(), logBytes, file.size())) {
-      throw new MalformedException(file.description(), "the VHDX log does not lie in the file");
+      throw new MalformedException(file.description(), "the VHDX log is outside the file");
     }
   }
 
@@ -178,7 +178,7 @@ final class VhdxLog {
   private byte[] whole(int place, int length) throws IOException {
     effort += length;
     if (effort > (long) MAX_EFFORT * logBytes) {
-      throw new MalformedException(file.description(), "the VHDX log contradicts itself");
+      throw new MalformedException(file.description(), "the VHDX log is inconsistent");
     }
     byte[] bytes = new byte[length];
     readRing(place, bytes);

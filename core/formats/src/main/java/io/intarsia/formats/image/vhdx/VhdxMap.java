@@ -47,7 +47,8 @@ final class VhdxMap implements DiskMap {
           new Mapping.Zero(length);
       case VhdxLayout.STATE_PRESENT -> stored(entry, inBlock, length);
       case VhdxLayout.STATE_PARTIAL -> partial(entry, block, inBlock, length);
-      default -> throw new MalformedException(file.description(), "a VHDX block in state " + state);
+      default ->
+          throw new MalformedException(file.description(), "invalid VHDX block state " + state);
     };
   }
 
@@ -61,7 +62,7 @@ final class VhdxMap implements DiskMap {
     long place = place(entry) + inBlock;
     if (!Ranges.fits(place, length, file.size())) {
       throw new MalformedException(
-          file.description(), "the VHDX block at byte " + place + " does not lie in the file");
+          file.description(), "the VHDX block at byte " + place + " is outside the file");
     }
     return new Mapping.Stored(file, place, length);
   }
@@ -74,7 +75,8 @@ final class VhdxMap implements DiskMap {
   /** A bit is set, the lowest first, for each sector that is not the parent's. */
   private Mapping partial(long entry, long block, int inBlock, long limit) throws IOException {
     if (metadata.parent() == null) {
-      throw new MalformedException(file.description(), "a part of a VHDX block has no parent");
+      throw new MalformedException(
+          file.description(), "a VHDX block is partially present, but the image has no parent");
     }
     long chunk = block / metadata.chunkBlocks();
     long bitmapEntry = entry(chunk * (metadata.chunkBlocks() + 1) + metadata.chunkBlocks());
@@ -83,8 +85,7 @@ final class VhdxMap implements DiskMap {
     long place = place(bitmapEntry) + sector / 8 / BITMAP_STEP * BITMAP_STEP;
     if ((bitmapEntry & VhdxLayout.STATE_MASK) != VhdxLayout.STATE_PRESENT
         || !Ranges.fits(place, BITMAP_STEP, file.size())) {
-      throw new MalformedException(
-          file.description(), "a VHDX sector bitmap does not lie in the file");
+      throw new MalformedException(file.description(), "a VHDX sector bitmap is outside the file");
     }
     byte[] bitmap = new byte[BITMAP_STEP];
     bitmaps.read(place, bitmap, 0, bitmap.length);

@@ -34,7 +34,7 @@ record VhdxMetadata(
   static VhdxMetadata read(ByteSource region) throws IOException {
     String where = region.description();
     if (region.size() < VhdxLayout.TABLE_BYTES) {
-      throw new MalformedException(where, "the VHDX metadata are cut off");
+      throw new MalformedException(where, "the VHDX metadata is truncated");
     }
     byte[] table = region.read(0, VhdxLayout.TABLE_BYTES);
     int count = LittleEndian.u16(table, VhdxLayout.METADATA_COUNT_OFFSET);
@@ -50,7 +50,7 @@ record VhdxMetadata(
       if (KNOWN.contains(id) && (flags & VhdxLayout.METADATA_USER) == 0) {
         items.put(id, item(region, table, at));
       } else if ((flags & VhdxLayout.METADATA_REQUIRED) != 0) {
-        throw new UnsupportedException(where, "the VHDX metadata item " + id);
+        throw new UnsupportedException(where, "unsupported VHDX metadata item " + id);
       } else {
         foreign++;
       }
@@ -63,7 +63,7 @@ record VhdxMetadata(
     long length = LittleEndian.u32(table, at + 20);
     if (length > VhdxLayout.MAX_ITEM_BYTES || !Ranges.fits(place, length, region.size())) {
       throw new MalformedException(
-          region.description(), "a VHDX metadata item does not lie in its region");
+          region.description(), "a VHDX metadata item is outside its region");
     }
     return region.read(place, (int) length);
   }
@@ -77,13 +77,13 @@ record VhdxMetadata(
     if (blockBytes < VhdxLayout.MIN_BLOCK_BYTES
         || blockBytes > VhdxLayout.MAX_BLOCK_BYTES
         || Integer.bitCount(blockBytes) != 1) {
-      throw new MalformedException(where, "an impossible VHDX block size: " + blockBytes);
+      throw new MalformedException(where, "invalid VHDX block size: " + blockBytes);
     }
     if (sector != 512 && sector != 4096) {
-      throw new MalformedException(where, "an impossible VHDX sector size: " + sector);
+      throw new MalformedException(where, "invalid VHDX sector size: " + sector);
     }
     if (size < 0 || size > VhdxLayout.MAX_DISK_BYTES || size % sector != 0) {
-      throw new MalformedException(where, "an impossible VHDX disk size: " + size);
+      throw new MalformedException(where, "invalid VHDX disk size: " + size);
     }
     boolean hasParent = (LittleEndian.i32(parameters, 4) & VhdxLayout.HAS_PARENT) != 0;
     ParentLocator parent =

@@ -21,7 +21,7 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
     ByteSource metadata = null;
     long count = LittleEndian.u32(table, VhdxLayout.REGION_COUNT_OFFSET);
     if (count > VhdxLayout.MAX_ENTRIES) {
-      throw new MalformedException(file.description(), "an impossible VHDX region table");
+      throw new MalformedException(file.description(), "invalid VHDX region table");
     }
     for (int i = 0; i < count; i++) {
       int at = VhdxLayout.REGIONS_OFFSET + i * VhdxLayout.ENTRY_BYTES;
@@ -31,12 +31,12 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
       } else if (id.equals(VhdxLayout.METADATA)) {
         metadata = region(file, "metadata", table, at);
       } else if ((LittleEndian.i32(table, at + 28) & 1) != 0) {
-        throw new UnsupportedException(file.description(), "the VHDX region " + id);
+        throw new UnsupportedException(file.description(), "unsupported VHDX region " + id);
       }
     }
     if (blockTable == null || metadata == null) {
       throw new MalformedException(
-          file.description(), "a VHDX file without block table or metadata");
+          file.description(), "the VHDX file has no block table or no metadata");
     }
     return new VhdxRegions(blockTable, metadata);
   }
@@ -59,8 +59,7 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
     long place = LittleEndian.i64(table, at + 16);
     long length = LittleEndian.u32(table, at + 24);
     if (!Ranges.fits(place, length, file.size())) {
-      throw new MalformedException(
-          file.description(), "the VHDX " + name + " does not lie in the file");
+      throw new MalformedException(file.description(), "the VHDX " + name + " is outside the file");
     }
     return file.slice(name, place, length);
   }

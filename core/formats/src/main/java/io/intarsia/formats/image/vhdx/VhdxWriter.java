@@ -58,7 +58,7 @@ public final class VhdxWriter implements BlockWriter {
   public static VhdxWriter create(FileChannel file, DataBlocks data, int sectorBytes)
       throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {
-      throw new IllegalArgumentException("no VHDX image of " + data.diskSize() + " bytes");
+      throw new IllegalArgumentException("a VHDX image cannot have " + data.diskSize() + " bytes");
     }
     long dataPlace = TABLE_PLACE + roundedToMib(tableBytes(data, sectorBytes));
     long size = dataPlace + data.dataCount() * data.blockBytes();

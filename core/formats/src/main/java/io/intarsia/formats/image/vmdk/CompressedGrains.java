@@ -113,7 +113,7 @@ final class CompressedGrains implements PackedBlocks, AutoCloseable {
   private byte[] markedInput(long place, long grain) throws IOException {
     byte[] marker = new byte[VmdkLayout.GRAIN_DATA_OFFSET];
     if (place > file.size() - marker.length) {
-      throw new MalformedException(file.description(), "a VMDK grain lies outside the file");
+      throw new MalformedException(file.description(), "a VMDK grain is outside the file");
     }
     file.read(place, marker, 0, marker.length);
     long size = LittleEndian.u32(marker, VmdkLayout.MARKER_SIZE_OFFSET);

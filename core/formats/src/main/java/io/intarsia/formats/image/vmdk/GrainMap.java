@@ -66,7 +66,7 @@ final class GrainMap implements DiskMap {
     long place = first * VmdkLayout.SECTOR + inGrain;
     if (!Ranges.fits(place, length, file.size())) {
       throw new MalformedException(
-          file.description(), "the VMDK grain at byte " + place + " is cut off");
+          file.description(), "the VMDK grain at byte " + place + " is truncated");
     }
     return new Mapping.Stored(file, place, length);
   }

@@ -32,7 +32,7 @@ final class GrainTables {
     this.sectors = (file.size() + VmdkLayout.SECTOR - 1) / VmdkLayout.SECTOR;
     if (!isDirectory(header.directory()) && !isDirectory(header.redundantDirectory())) {
       throw new MalformedException(
-          file.description(), "the VMDK grain directory does not lie in the file");
+          file.description(), "the VMDK grain directory is outside the file");
     }
   }
 
@@ -76,7 +76,7 @@ final class GrainTables {
     if (table == null) {
       throw new MalformedException(
           file.description(),
-          "VMDK grain table " + number + " is damaged, and there is no sound copy of it");
+          "VMDK grain table " + number + " is damaged, and there is no intact copy of it");
     }
     return table;
   }

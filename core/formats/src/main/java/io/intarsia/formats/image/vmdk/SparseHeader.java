@@ -77,7 +77,7 @@ record SparseHeader(
     int version = LittleEndian.i32(bytes, VmdkLayout.VERSION_OFFSET);
     if (version != 1) {
       throw new UnsupportedException(
-          file.description(), "an ESX sparse extent (COWD) of version " + version);
+          file.description(), "unsupported ESX sparse extent (COWD) version " + version);
     }
     SparseHeader header =
         new SparseHeader(
@@ -104,7 +104,7 @@ record SparseHeader(
     }
     int version = LittleEndian.i32(bytes, VmdkLayout.VERSION_OFFSET);
     if (version < 1 || version > VmdkLayout.MAX_VERSION) {
-      throw new UnsupportedException(where, "VMDK version " + version);
+      throw new UnsupportedException(where, "unsupported VMDK version " + version);
     }
     int flags = LittleEndian.i32(bytes, VmdkLayout.FLAGS_OFFSET);
     requireLineEnds(where, flags, bytes);
@@ -130,7 +130,7 @@ record SparseHeader(
     int at = VmdkLayout.LINE_ENDS_OFFSET;
     byte[] found = Arrays.copyOfRange(bytes, at, at + VmdkLayout.LINE_ENDS.length);
     if ((flags & VmdkLayout.FLAG_LINE_ENDS) != 0 && !Arrays.equals(found, VmdkLayout.LINE_ENDS)) {
-      throw new MalformedException(where, "the VMDK file was damaged by a transfer as text");
+      throw new MalformedException(where, "the VMDK file was damaged by a transfer in text mode");
     }
   }
 
@@ -138,19 +138,19 @@ record SparseHeader(
       throws UnsupportedException {
     if ((flags & VmdkLayout.FLAG_COMPRESSED) != 0
         && compression != VmdkLayout.COMPRESSION_DEFLATE) {
-      throw new UnsupportedException(where, "VMDK compression " + compression);
+      throw new UnsupportedException(where, "unsupported VMDK compression " + compression);
     }
   }
 
   private void requireSound(String where, long fileSize) throws IOException {
     if (capacity < 0 || capacity > VmdkLayout.MAX_SECTORS) {
-      throw new MalformedException(where, "an impossible VMDK capacity: " + capacity);
+      throw new MalformedException(where, "invalid VMDK capacity: " + capacity);
     }
     if (descriptor < 0
         || descriptorSectors < 0
         || descriptorSectors > VmdkLayout.MAX_DESCRIPTOR_BYTES / VmdkLayout.SECTOR
         || descriptor > fileSize / VmdkLayout.SECTOR - descriptorSectors) {
-      throw new MalformedException(where, "the VMDK descriptor does not lie in the file");
+      throw new MalformedException(where, "the VMDK descriptor is outside the file");
     }
     if (capacity > 0) {
       requireSoundGrains(where);
@@ -161,13 +161,14 @@ record SparseHeader(
     if (grainSectors < 1
         || grainSectors > VmdkLayout.MAX_GRAIN_SECTORS
         || Integer.bitCount(grainSectors) != 1) {
-      throw new MalformedException(where, "an impossible VMDK grain size: " + grainSectors);
+      throw new MalformedException(where, "invalid VMDK grain size: " + grainSectors);
     }
     if (isCompressed() && grainBytes() > VmdkLayout.MAX_COMPRESSED_GRAIN_BYTES) {
-      throw new UnsupportedException(where, "compressed VMDK grains of " + grainBytes() + " bytes");
+      throw new UnsupportedException(
+          where, "compressed VMDK grains of " + grainBytes() + " bytes are not supported");
     }
     if (tableEntries < 1 || tableEntries > VmdkLayout.MAX_TABLE_ENTRIES) {
-      throw new MalformedException(where, "an impossible VMDK grain table: " + tableEntries);
+      throw new MalformedException(where, "invalid VMDK grain table: " + tableEntries);
     }
   }
 

@@ -75,14 +75,14 @@ record VmdkDescriptor(
         case "parentfilenamehint" -> parentName = value;
         case "changetrackpath" -> tracked = true;
         case "ddb.logicalsectorsize" -> sectorBytes = value.equals("4096") ? 4096 : 512;
-        case "encryption.keysafe" -> throw new UnsupportedException(where, "VMDK encryption");
+        case "encryption.keysafe" ->
+            throw new UnsupportedException(where, "VMDK encryption is not supported");
         default -> {}
       }
     }
     if (extents.size() > MAX_EXTENTS) {
       throw new UnsupportedException(
-          where,
-          "a VMDK disk of " + extents.size() + " extents; up to " + MAX_EXTENTS + " are read");
+          where, "the VMDK disk has " + extents.size() + " extents; the limit is " + MAX_EXTENTS);
     }
     return new VmdkDescriptor(
         contentId, parentContentId, parentName, extents, tracked, sectorBytes);
@@ -101,7 +101,7 @@ record VmdkDescriptor(
     if (extent.sectors == 0
         || extent.sectors > VmdkLayout.MAX_SECTORS
         || extent.place > VmdkLayout.MAX_SECTORS) {
-      throw new MalformedException(where, "an impossible VMDK extent: " + line.group());
+      throw new MalformedException(where, "invalid VMDK extent: " + line.group());
     }
     return extent;
   }
@@ -115,7 +115,7 @@ record VmdkDescriptor(
     try {
       return Long.parseLong(hex, 16) & 0xFFFFFFFFL;
     } catch (NumberFormatException e) {
-      throw new MalformedException(where, "a VMDK content id that is no number: " + hex);
+      throw new MalformedException(where, "invalid VMDK content id: " + hex);
     }
   }
 

@@ -39,7 +39,7 @@ final class VmdkExtents implements AutoCloseable {
   /** Opens what a descriptor names and adds it. */
   void add(VmdkDescriptor.Extent extent, BackingFiles allowed) throws IOException {
     if (extent.access().equals("NOACCESS")) {
-      throw new UnsupportedException(description, "a VMDK extent that must not be read");
+      throw new UnsupportedException(description, "a VMDK extent is marked NOACCESS");
     }
     switch (extent.type()) {
       case "ZERO" -> add(new ZeroDisk(description, extent.sectors() * VmdkLayout.SECTOR));
@@ -50,7 +50,7 @@ final class VmdkExtents implements AutoCloseable {
               description,
               "VMDK extents of type "
                   + extent.type()
-                  + "; consolidate the snapshots or export the machine first");
+                  + " are not supported; consolidate the snapshots or export the VM first");
     }
   }
 
@@ -74,7 +74,7 @@ final class VmdkExtents implements AutoCloseable {
     SparseHeader header = SparseHeader.read(file);
     if (header.capacity() != extent.sectors()) {
       throw new MalformedException(
-          file.description(), "its capacity is not what the VMDK descriptor says");
+          file.description(), "its capacity does not match the VMDK descriptor");
     }
     addSparse(file, header);
   }
@@ -83,7 +83,7 @@ final class VmdkExtents implements AutoCloseable {
     parts.add(part);
     size += part.size();
     if (size > VmdkLayout.MAX_SECTORS * VmdkLayout.SECTOR) {
-      throw new MalformedException(description, "an impossible VMDK capacity: " + size);
+      throw new MalformedException(description, "invalid VMDK capacity: " + size);
     }
   }
 
@@ -99,7 +99,7 @@ final class VmdkExtents implements AutoCloseable {
   /** The whole disk. */
   ByteSource disk() throws MalformedException {
     if (parts.isEmpty()) {
-      throw new MalformedException(description, "the VMDK descriptor names no extents");
+      throw new MalformedException(description, "the VMDK descriptor lists no extents");
     }
     return parts.size() == 1 ? parts.getFirst() : new JoinedDisk(description + " > disk", parts);
   }

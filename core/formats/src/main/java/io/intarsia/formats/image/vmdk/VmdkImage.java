@@ -79,8 +79,8 @@ public final class VmdkImage implements DiskImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "one piece of a VMDK disk; check in the small .vmdk file that names it, with"
-              + " --allow-backing and their folder; --format vmdk takes this piece alone");
+          "one extent of a split VMDK disk; check in the small .vmdk descriptor file instead,"
+              + " and pass its directory to --allow-backing; use --format vmdk to store only this extent");
     }
   }
 
@@ -120,7 +120,8 @@ public final class VmdkImage implements DiskImage {
     }
     String name = descriptor.parentName();
     if (name == null) {
-      throw new MalformedException(file.description(), "it has a parent but does not name it");
+      throw new MalformedException(
+          file.description(), "it has a parent, but the parent's file name is missing");
     }
     BackingFiles.Backing backing = files.open(name);
     DiskImage parent;
@@ -135,7 +136,7 @@ public final class VmdkImage implements DiskImage {
         && vmdk.descriptor.contentId() != descriptor.parentContentId()) {
       parent.close();
       throw new MalformedException(
-          file.description(), "its parent '" + name + "' was changed since it was made");
+          file.description(), "its parent '" + name + "' has changed since this image was created");
     }
     return parent;
   }

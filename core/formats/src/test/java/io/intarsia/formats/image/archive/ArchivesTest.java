@@ -56,11 +56,12 @@ class ArchivesTest {
     }
     open(nested).close();
     byte[] ninth = zip(ZipEntry.DEFLATED, "disk.raw", nested);
-    assertThatThrownBy(() -> open(ninth)).hasMessageContaining("may be nested 8 times");
+    assertThatThrownBy(() -> open(ninth))
+        .hasMessageContaining("can be nested at most 8 levels deep");
 
     byte[] descriptor = ("<ovf:Envelope>" + " ".repeat(1 << 20)).getBytes(StandardCharsets.UTF_8);
     for (byte[] file : new byte[][] {descriptor, zip(ZipEntry.DEFLATED, "a.ovf", descriptor)}) {
-      assertThatThrownBy(() -> open(file)).hasMessageContaining("up to 1 MiB");
+      assertThatThrownBy(() -> open(file)).hasMessageContaining("the limit is 1 MiB");
     }
 
     ByteArrayOutputStream many = new ByteArrayOutputStream();
@@ -218,7 +219,7 @@ class ArchivesTest {
     assertThatThrownBy(() ->
             DiskImages.open(new MemorySource(name, new byte[512]), null, BackingFiles.none(name)))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContaining("one piece of an archive");
+        .hasMessageContaining("one part of a split archive");
   }
 
   @ParameterizedTest

@@ -300,13 +300,13 @@ class ApplianceImageTest {
             .add("disk", filled(1))
             .bytes();
     byte[] cut = Arrays.copyOf(whole, whole.length - 2048);
-    assertThatThrownBy(() -> open(cut)).hasMessageContaining("cut off");
+    assertThatThrownBy(() -> open(cut)).hasMessageContaining("truncated");
     byte[] inside =
         new TestAppliance()
             .add("box.ovf", TestAppliance.descriptor("inner.ova"))
             .add("inner.ova", whole)
             .bytes();
-    assertThatThrownBy(() -> open(inside)).hasMessageContaining("inside an appliance");
+    assertThatThrownBy(() -> open(inside)).hasMessageContaining("nested appliances");
   }
 
   @ParameterizedTest

@@ -246,7 +246,7 @@ class VhdxImageTest {
       parent[header + 32] ^= 1;
       TestVhdx.putChecksum(parent, header, 4096);
     }
-    assertThatThrownBy(() -> open(image, allowed)).hasMessageContaining("was changed");
+    assertThatThrownBy(() -> open(image, allowed)).hasMessageContaining("has changed since");
   }
 
   private static int newest(byte[] file) {

@@ -101,9 +101,9 @@ class VmdkSnapshotTest {
         "3G");
     assertThatThrownBy(() -> open("disk-s002.vmdk"))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContaining("one piece");
+        .hasMessageContaining("one extent of a split");
     Files.write(directory.resolve("disk-f002.vmdk"), new byte[512]);
-    assertThatThrownBy(() -> open("disk-f002.vmdk")).hasMessageContaining("one piece");
+    assertThatThrownBy(() -> open("disk-f002.vmdk")).hasMessageContaining("one extent of a split");
     try (DiskImage image = open("disk.vmdk")) {
       assertThat(image.disk().size()).isEqualTo(3L << 30);
     }

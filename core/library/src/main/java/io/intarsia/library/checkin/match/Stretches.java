@@ -53,7 +53,8 @@ final class Stretches implements BlockMap.Visitor {
     Stretch.Piece first = pieces.getFirst();
     Stretch.Piece last = pieces.getLast();
     if (last.from() + last.length() > place.length()) {
-      throw new InvalidObjectException("a block map names bytes past the end of chunk " + ended);
+      throw new InvalidObjectException(
+          "a block map refers to bytes past the end of chunk " + ended);
     }
     taker.take(
         first.length() == place.length()
@@ -88,7 +89,7 @@ final class Stretches implements BlockMap.Visitor {
   public void cell(long diskOffset, long length, Fingerprint fingerprint) throws IOException {
     end();
     if (diskOffset < covered || length == 0) {
-      throw new InvalidObjectException("a block map has a cell in a cell, or an empty one");
+      throw new InvalidObjectException("a block map has a nested or empty cell");
     }
     taker.take(new Stretch.Hashed(diskOffset, length, fingerprint));
     covered = diskOffset + length;
