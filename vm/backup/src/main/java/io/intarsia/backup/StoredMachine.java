@@ -20,49 +20,84 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a backup has beside its disks, as attachments of its version
+ * What a backup stores besides its disks, as attachments of its version
  * (docs/internals/formats/backup.md).
  *
- * @param definition libvirt's document of the VM
- * @param checkpoint its bitmaps record what was written after this backup; empty for none
- * @param disks those that were stored, in the order of the version's disks
- * @param variables the variables of the UEFI firmware, compressed with gzip; null for none
+ * @param definition the VM's domain XML
+ * @param checkpoint the libvirt checkpoint that records writes after this backup; empty for none
+ * @param disks the stored disks, in the order of the version's disks
+ * @param variables the UEFI variables, compressed with gzip; null for none
+ * @param autostart whether the VM starts with its host
  */
 public record StoredMachine(
-    String definition, String checkpoint, List<Disk> disks, byte @Nullable [] variables) {
+    String definition,
+    String checkpoint,
+    List<Disk> disks,
+    byte @Nullable [] variables,
+    boolean autostart,
+    Origin origin) {
   private static final String DEFINITION = "domain.xml";
-  private static final String NOTE = "backup.xml";
+  private static final String METADATA = "backup.xml";
   private static final String VARIABLES = "nvram.gz";
+
+  /** A VM without autostart, of unknown origin. */
+  public StoredMachine(
+      String definition, String checkpoint, List<Disk> disks, byte @Nullable [] variables) {
+    this(definition, checkpoint, disks, variables, false, new Origin("", "", ""));
+  }
 
   /**
    * A stored disk.
    *
    * @param target its name in the definition: {@code vda}
-   * @param source tells where it lay; another source is another disk
-   * @param hasBitmap whether the checkpoint covers it
+   * @param source identifies the file, device or network volume
+   * @param inCheckpoint whether the checkpoint covers it
+   * @param dirtyBitmap the in-memory bitmap that records later writes; empty for none
+   * @param fingerprint of the metadata of a stopped VM's files; empty if that proves nothing
    */
-  public record Disk(String target, String source, boolean hasBitmap) {}
+  public record Disk(
+      String target, String source, boolean inCheckpoint, String dirtyBitmap, String fingerprint) {
+    public Disk(String target, String source, boolean inCheckpoint) {
+      this(target, source, inCheckpoint, "", "");
+    }
+  }
 
-  /** The machine of a version; null where the version is no backup of a VM. */
+  /**
+   * Where and how the backup was taken. Each value is empty if the backup does not record it.
+   *
+   * @param consistency {@code off}, {@code frozen} or {@code crash}
+   * @param freeze {@code none}, {@code held}, {@code lapsed} or {@code failed}
+   */
+  public record Origin(String host, String consistency, String freeze) {}
+
+  /** The machine of a version; null if the version is not a VM backup. */
   public static @Nullable StoredMachine of(Library library, VersionDetails version)
       throws IOException {
     byte[] definition = attachment(library, version, DEFINITION);
-    byte[] note = attachment(library, version, NOTE);
-    if (definition == null || note == null) {
+    byte[] metadata = attachment(library, version, METADATA);
+    if (definition == null || metadata == null) {
       return null;
     }
-    Xml root = Xml.parse(new String(note, StandardCharsets.UTF_8));
-    List<Disk> disks =
-        root.all("disk").stream()
-            .map(d -> new Disk(d.get("target"), d.get("source"), d.get("bitmap").equals("yes")))
-            .toList();
+    Xml root = Xml.parse(new String(metadata, StandardCharsets.UTF_8));
+    List<Disk> disks = root.all("disk").stream().map(StoredMachine::disk).toList();
     return disks.size() != version.disks().size()
         ? null
         : new StoredMachine(
             new String(definition, StandardCharsets.UTF_8),
             root.get("checkpoint"),
             disks,
-            attachment(library, version, VARIABLES));
+            attachment(library, version, VARIABLES),
+            root.get("autostart").equals("yes"),
+            new Origin(root.get("host"), root.get("consistency"), root.get("freeze")));
+  }
+
+  private static Disk disk(Xml disk) {
+    return new Disk(
+        disk.get("target"),
+        disk.get("source"),
+        disk.get("bitmap").equals("yes"),
+        disk.get("dirty-bitmap"),
+        disk.get("fingerprint"));
   }
 
   private static byte @Nullable [] attachment(Library library, VersionDetails version, String name)
@@ -82,25 +117,34 @@ public record StoredMachine(
     return Arrays.equals(file.path(), path) && file.size() <= Attachment.MAX_BYTES;
   }
 
-  /** The files that a version keeps. */
+  /** The attachments of the version. */
   public List<Attachment> files() {
-    Xml note = Xml.create("backup").set("checkpoint", checkpoint);
+    Xml metadata =
+        Xml.create("backup")
+            .set("checkpoint", checkpoint)
+            .set("autostart", autostart ? "yes" : "no")
+            .set("host", origin.host)
+            .set("consistency", origin.consistency)
+            .set("freeze", origin.freeze);
     for (Disk disk : disks) {
-      note.add("disk")
+      metadata
+          .add("disk")
           .set("target", disk.target)
           .set("source", disk.source)
-          .set("bitmap", disk.hasBitmap ? "yes" : "no");
+          .set("bitmap", disk.inCheckpoint ? "yes" : "no")
+          .set("dirty-bitmap", disk.dirtyBitmap)
+          .set("fingerprint", disk.fingerprint);
     }
     List<Attachment> files = new ArrayList<>();
     files.add(new Attachment(DEFINITION, (definition + "\n").getBytes(StandardCharsets.UTF_8)));
-    files.add(new Attachment(NOTE, (note + "\n").getBytes(StandardCharsets.UTF_8)));
+    files.add(new Attachment(METADATA, (metadata + "\n").getBytes(StandardCharsets.UTF_8)));
     if (variables != null) {
       files.add(new Attachment(VARIABLES, variables));
     }
     return files;
   }
 
-  /** The variables of the firmware as their file had them; null for none. */
+  /** The contents of the UEFI variable store; null for none. */
   public @Nullable InputStream openVariables() throws IOException {
     return variables == null ? null : new GZIPInputStream(new ByteArrayInputStream(variables));
   }

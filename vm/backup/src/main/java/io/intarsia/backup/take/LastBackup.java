@@ -69,7 +69,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
     if (!stored.source().equals(disk.source())) {
       return "it was replaced or moved after " + reference();
     }
-    if (!stored.hasBitmap()) {
+    if (!stored.inCheckpoint()) {
       return reference() + " left no checkpoint on it";
     }
     if (!hasCheckpoint) {
