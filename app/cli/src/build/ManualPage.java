@@ -1,92 +1,110 @@
+import io.intarsia.cli.command.CommandGroup;
+import io.intarsia.cli.command.HelpPage;
+import io.intarsia.cli.command.HelpPage.Entry;
+import io.intarsia.cli.command.HelpPage.Example;
 import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Streams;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Prints the manual page, made from the help of each command: {@code java -cp JARS ManualPage.java
- * VERSION}.
+ * Generates intarsia(1) and a man page for each command from the built-in help: {@code java -cp
+ * JARS ManualPage.java VERSION DIRECTORY}.
  */
 final class ManualPage {
-  private static final PrintStream OUT = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+  private final StringBuilder roff = new StringBuilder();
+  private final String name;
+  private final HelpPage help;
 
-  private ManualPage() {}
+  private ManualPage(String name, HelpPage help, String version) {
+    this.name = name;
+    this.help = help;
+    line(".TH " + escape(name.toUpperCase(Locale.ROOT)) + " 1 \"\" \"Intarsia " + version + "\"");
+    line(".nh\n.ad l"); // hyphenation would split options and paths
+  }
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
+    String version = args[0];
+    Path directory = Path.of(args[1]);
     CommandLine program =
         ProgramCommands.ALL.line(new Intarsia(Streams.ofProcess()), new String[] {"help"});
-    CommandSpec spec = program.getCommandSpec();
-    OUT.println(".TH INTARSIA 1 \"\" \"Intarsia " + args[0] + "\" \"User Commands\"");
-    OUT.println(".SH NAME\nintarsia \\- a library for virtual\\-machine images");
-    OUT.println(
-        ".SH SYNOPSIS\n.B intarsia\n[\\fIOPTION\\fR...] \\fICOMMAND\\fR [\\fIARGUMENT\\fR...]");
-    OUT.println(".SH DESCRIPTION");
-    paragraphs(spec.usageMessage().description());
-    examples(spec);
-    OUT.println(".SH OPTIONS\nEvery command takes these options.");
-    spec.options().forEach(ManualPage::option);
-    OUT.println(".SH COMMANDS");
-    program.getSubcommands().values().forEach(ManualPage::command);
-  }
-
-  private static void command(CommandLine command) {
-    CommandSpec spec = command.getCommandSpec();
-    List<OptionSpec> options =
-        spec.options().stream().filter(option -> !option.inherited() && !option.hidden()).toList();
-    StringBuilder synopsis = new StringBuilder("intarsia " + spec.name());
-    if (!options.isEmpty()) {
-      synopsis.append(" [OPTION...]");
-    }
-    for (PositionalParamSpec parameter : spec.positionalParameters()) {
-      String label = parameter.paramLabel() + (parameter.arity().isVariable() ? "..." : "");
-      synopsis.append(parameter.required() ? " " + label : " [" + label + "]");
-    }
-    OUT.println(".SS \"" + roff(synopsis.toString()).replace("\"", "\\(dq") + "\"");
-    paragraphs(spec.usageMessage().description());
-    for (PositionalParamSpec parameter : spec.positionalParameters()) {
-      entry(parameter.paramLabel(), parameter.description());
-    }
-    options.forEach(ManualPage::option);
-    examples(spec);
-  }
-
-  private static void option(OptionSpec option) {
-    String value = option.arity().max() == 0 ? "" : " " + option.paramLabel();
-    entry(String.join(", ", option.names()) + value, option.description());
-  }
-
-  private static void entry(String term, String... description) {
-    OUT.println(".TP\n.B " + roff(term));
-    for (String line : description) {
-      OUT.println(roff(line.replace("%%", "%")));
+    ManualPage overview =
+        new ManualPage("intarsia", HelpPage.of(program.getCommandSpec()), version);
+    overview.describeProgram(program);
+    overview.write(directory);
+    for (CommandLine command : program.getSubcommands().values()) {
+      ManualPage page =
+          new ManualPage(
+              "intarsia-" + command.getCommandName(),
+              HelpPage.of(command.getCommandSpec()),
+              version);
+      page.describeCommand();
+      page.write(directory);
     }
   }
 
-  private static void paragraphs(String... lines) {
-    for (String line : lines) {
-      OUT.println(".PP\n" + roff(line.replace("%%", "%")));
+  private void describeProgram(CommandLine program) {
+    introduction("deduplicating library for virtual machine images");
+    line(".SH COMMANDS\nEach command has its own page, such as\n.BR intarsia\\-checkin (1).");
+    for (CommandGroup group : CommandGroup.values()) {
+      entries(".SS " + group.heading(), group.summaries(program));
+    }
+    entries(".SH GLOBAL OPTIONS", help.globalOptions());
+    line(".SH EXIT STATUS\n" + HelpPage.EXIT_STATUS);
+    examples();
+    line(".SH SEE ALSO\nThe manual is installed in\n.IR /usr/share/doc/intarsia/docs .");
+  }
+
+  private void describeCommand() {
+    String summary = help.description().getFirst();
+    introduction(
+        Character.toLowerCase(summary.charAt(0)) + summary.substring(1, summary.length() - 1));
+    entries(".SH ARGUMENTS", help.arguments());
+    entries(".SH OPTIONS", help.options());
+    entries(".SH GLOBAL OPTIONS", help.globalOptions());
+    examples();
+    line(".SH SEE ALSO\n.BR intarsia (1)");
+  }
+
+  private void introduction(String summary) {
+    line(".SH NAME\n" + escape(name) + " \\- " + escape(summary));
+    line(".SH SYNOPSIS\n" + escape(help.synopsis()).replaceFirst("^[a-z ]+", "\\\\fB$0\\\\fR"));
+    line(".SH DESCRIPTION");
+    line(String.join("\n.PP\n", help.description().stream().map(ManualPage::escape).toList()));
+  }
+
+  private void entries(String heading, List<Entry> entries) {
+    if (!entries.isEmpty()) {
+      line(heading);
+    }
+    for (Entry entry : entries) {
+      line(".TP\n.B " + escape(entry.term()) + "\n" + escape(entry.text()));
     }
   }
 
-  private static void examples(CommandSpec spec) {
-    String[] footer = spec.usageMessage().footer();
-    if (footer.length > 0) {
-      OUT.println(".PP\nExamples:\n.PP\n.nf");
-      for (String line : footer) {
-        OUT.println(roff(line.replace("%%", "%")));
-      }
-      OUT.println(".fi");
+  private void examples() {
+    line(".SH EXAMPLES");
+    for (Example example : help.examples()) {
+      String comment = example.comment().isEmpty() ? "" : "# " + escape(example.comment()) + "\n";
+      line(".nf\n" + comment + escape(example.command()) + "\n.fi\n.sp");
     }
   }
 
-  /** Text of which nothing is a request of roff. */
-  private static String roff(String text) {
+  private void line(String text) {
+    roff.append(text).append('\n');
+  }
+
+  private void write(Path directory) throws IOException {
+    Files.writeString(directory.resolve(name + ".1"), roff);
+  }
+
+  /** Escapes text so that roff prints it literally. */
+  private static String escape(String text) {
     String escaped = text.replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq");
     return escaped.startsWith(".") ? "\\&" + escaped : escaped;
   }

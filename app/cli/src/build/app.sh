@@ -1,21 +1,21 @@
 #!/bin/sh
-# app.sh APP JAVA JAR...: makes the directory APP, from which a launcher runs the program of these jars.
+# app.sh APP JAVA JAR...: assembles the directory APP, from which a launcher runs the program in these jars.
 #
 #   intarsia.jar, bouncycastle.jar  the program with its libraries
-#   native/                         the native libraries of SQLite and zstd, so that no start unpacks them
-#   jvm.options, start.sh, demo.sh  how it is started
-#   intarsia.aot                    classes parsed and linked, and method profiles, from a rehearsal of real commands with JAVA
-#   cluster.aot                     the same with the clients of S3 and PostgreSQL
+#   native/                         the native libraries of SQLite and zstd, unpacked in advance
+#   jvm.options, start.sh, demo.sh  start-up options and scripts
+#   intarsia.aot                    the AOT cache (linked classes and method profiles) from a training run with JAVA
+#   cluster.aot                     the same, plus the S3 and PostgreSQL clients
 #
-# JAVA_HOME names a JDK. APP may be moved afterwards, but the JVM takes the caches only from JAVA, and with jars of the same time and size.
+# JAVA_HOME must point to a JDK. APP can be moved afterwards, but the caches are valid only for JAVA and for jars with the same timestamp and size.
 set -eu
 app=$1 java=$2
 shift 2
 home=$(cd -- "$(dirname -- "$0")/../../../.." && pwd -P)
 mkdir -p "$app/native"
 
-# Each start reads a file of SQLite's out of a jar, and first the jar's directory: three fifths of all classes are those of Bouncy Castle,
-# which only encrypted stores need.
+# Every start reads a SQLite resource, and therefore the jar's directory. Bouncy Castle has three fifths of all classes and is needed only
+# for encrypted stores, so it gets its own jar.
 bouncycastle= sqlite= zstd=
 for jar in "$@"; do
   shift

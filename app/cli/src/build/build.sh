@@ -1,7 +1,7 @@
 #!/bin/sh
 # build.sh HOME: builds the program into HOME/.build, for the launcher.
 #
-#   .build/app.<time>/  the program, as app.sh makes it
+#   .build/app.<time>/  the program, as assembled by app.sh
 #   .build/current      names this directory, the JVM and HOME; written last
 set -eu
 home=$1
@@ -13,9 +13,9 @@ need_packages maven:mvn
 mkdir -p .build
 exec 9>.build/lock
 if ! flock -n 9; then
-  echo "intarsia: another process is building it, waiting" >&2
+  echo "intarsia: waiting for another build to finish" >&2
   flock 9
-  # Where it succeeded, it has built what this one wanted: both files have one time then.
+  # If the other build succeeded, both files have the same timestamp and there is nothing to do.
   [ ! -e .build/current ] || [ .build/current -ot .build/started ] || exit 0
 fi
 touch .build/started
@@ -25,22 +25,22 @@ started=$(date +%s)
 
 fail() {
   grep -m 20 -F ERROR "$log" >&2 || tail -n 20 "$log" >&2
-  echo "intarsia: the build failed; the whole log is in $log" >&2
+  echo "intarsia: the build failed; the full log is in $log" >&2
   rm -rf "$app"
   exit 1
 }
 
-echo "intarsia: building, which takes a minute or two" >&2
+echo "intarsia: building; this takes a minute or two" >&2
 build_jars >"$log" 2>&1 9>&- || fail
 
-echo "intarsia: rehearsing, so that it starts fast" >&2
+echo "intarsia: optimizing start-up time" >&2
 sh app/cli/src/build/app.sh "$app" "$JAVA_HOME/bin/java" "$home"/app/cli/target/program/intarsia-cli-*.jar "$home"/app/cli/target/program/app/*.jar >>"$log" 2>&1 9>&- || fail
 
 printf '%s\n%s\n%s\n' "$app" "$JAVA_HOME/bin/java" "$home" >.build/current.new
 touch -r .build/started .build/current.new
 previous=$(head -n 1 .build/current 2>/dev/null || true)
 mv .build/current.new .build/current
-# What ran before may still be running; what is older is not.
+# Keep the previous build, which may still be running, and delete older ones.
 for old in .build/app.*; do
   [ "$home/$old" = "$app" ] || [ "$home/$old" = "$previous" ] || rm -rf "$old"
 done

@@ -1,6 +1,6 @@
 #!/bin/sh
-# rehearse.sh APP JAVA: runs real commands in a JVM, which writes APP/intarsia.aot from what it saw. A second JVM writes APP/cluster.aot.
-# The images are small ones, made of the JDK's own files, which every machine that builds has.
+# rehearse.sh APP JAVA: the AOT training run. A JVM runs real commands and writes APP/intarsia.aot. A second JVM writes APP/cluster.aot.
+# The images are small and built from the JDK's own files, which every build machine has.
 set -eu
 app=$1 java=$2
 PATH=$PATH:/usr/sbin:/sbin
@@ -10,8 +10,8 @@ disk_bytes=$((96 << 20))
 mebibyte=$((1 << 20))
 first_sector=$((mebibyte / 512))
 
-# disk NAME: a disk with a partition for the boot loader, which no reader knows, and the tree in another; without the tools, a file of
-# the same bytes.
+# disk NAME: creates a disk with an unrecognized boot loader partition and a second partition that holds the tree. If the tools are
+# missing, it creates a plain file with the same data.
 disk() {
   rm -f "$stage/partition"
   truncate -s $((disk_bytes - (3 << 20))) "$stage/partition"
@@ -20,7 +20,7 @@ disk() {
   truncate -s "$disk_bytes" "$stage/$1"
   printf 'label: gpt\nstart=%s, size=%s, type=21686148-6449-6E6F-744E-656564454649\nstart=%s, size=%s\n' \
     "$first_sector" $((mebibyte / 512)) $((first_sector + mebibyte / 512)) $(((disk_bytes - (3 << 20)) / 512)) | sfdisk -q "$stage/$1" || true
-  printf '\353\143' | dd of="$stage/$1" conv=notrunc 2>&1 # a jump, as boot loaders begin with
+  printf '\353\143' | dd of="$stage/$1" conv=notrunc 2>&1 # boot loaders start with a jump
   head -c 65536 /dev/urandom | dd of="$stage/$1" bs=1M seek=1 conv=notrunc 2>&1
   dd if="$stage/partition" of="$stage/$1" bs=1M seek=2 conv=notrunc,sparse 2>&1
 }
@@ -29,7 +29,7 @@ mkdir -p "$stage/tree/etc" "$stage/tree/usr"
 echo 'NAME=rehearsal' >"$stage/tree/etc/os-release"
 ln -s ../etc/os-release "$stage/tree/usr/os-release"
 ln "$stage/tree/etc/os-release" "$stage/tree/etc/release"
-# longer than what fits into an inode
+# too long to be stored in the inode
 ln -s ../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/os-release "$stage/tree/usr/far-os-release"
 cp -r "$JAVA_HOME/legal" "$JAVA_HOME/conf" "$JAVA_HOME/bin" "$stage/tree/usr/"
 find "$JAVA_HOME/lib" -name '*.so' -size -40M -exec cp {} "$stage/tree/usr/" \;
@@ -96,15 +96,15 @@ mkdir "$stage/extracted"
 
 # rehearse DIRECTORY CACHE: runs the script of that directory.
 rehearse() {
-  # What is compiled here is what compiler.options lets every command compile at once. Only G1 writes objects into the cache beside classes.
+  # Methods compiled here are compiled early in every command (see compiler.options). Only G1 can archive heap objects as well as classes.
   (jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" \
     -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
     io.intarsia.cli.Rehearsal "$1/script")
   [ -s "$app/$2" ]
 }
 
-# Each start loads all classes of its cache, so the clients of S3 and PostgreSQL go into a second cache. It is made beside the first one,
-# from the same commands and an 'init' of a cluster. That uses both clients before the stand-in refuses its first row.
+# Each start loads all classes of its cache, so the S3 and PostgreSQL clients go into a second cache. It is built alongside the first,
+# from the same commands and an 'init' of a cluster. That exercises both clients before the mock rejects the first insert.
 cp -al "$stage" "$stage.cluster"
 rm "$stage.cluster/script"
 sed "s|/${stage##*/}/|/${stage##*/}.cluster/|g" "$stage/script" >"$stage.cluster/script"

@@ -1,6 +1,6 @@
-# Finds the JDK and other tools, and compiles the program; read in by build.sh, check, mvn and package.
+# Finds the JDK and other tools, and compiles the program; sourced by build.sh, check, mvn and package.
 
-# Prints the major version of the JDK in $1, or nothing when it is none.
+# Prints the major version of the JDK in $1, or nothing if it is not a JDK.
 jdk_major() {
   [ -x "$1/bin/javac" ] && [ -r "$1/release" ] || return 0
   sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release"
@@ -17,14 +17,14 @@ find_jdk() {
     fi
   done
   cat >&2 <<'END'
-intarsia: needs JDK 25 or newer, and finds none in JAVA_HOME or /usr/lib/jvm.
-On Debian and Ubuntu, Temurin's package is in https://packages.adoptium.net/artifactory/deb (see https://adoptium.net/installation/linux):
+intarsia: JDK 25 or newer is required, but none was found in JAVA_HOME or /usr/lib/jvm.
+On Debian and Ubuntu, install Temurin from https://packages.adoptium.net/artifactory/deb (see https://adoptium.net/installation/linux):
   apt-get install temurin-25-jdk
 END
   return 1
 }
 
-# Sets missing to the packages whose commands or files are not there: arguments are package:command or package:/file.
+# Sets missing to the packages whose commands or files are absent. Arguments are package:command or package:/file.
 find_missing() {
   missing=
   for pair in "$@"; do
@@ -32,7 +32,7 @@ find_missing() {
   done
 }
 
-# Makes sure that packages are there, or fails and says which ones are not. Root gets the missing ones installed.
+# Requires packages. As root, installs the missing ones; otherwise fails and lists them.
 need_packages() {
   find_missing "$@"
   if [ -n "$missing" ] && [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null 2>&1; then
@@ -44,7 +44,7 @@ need_packages() {
   refuse_missing
 }
 
-# Fails where packages are missing.
+# Fails if packages are missing.
 refuse_missing() {
   [ -z "$missing" ] || {
     echo "intarsia: these packages are missing:$missing (as root: apt-get install$missing)" >&2

@@ -1,5 +1,5 @@
 #!/bin/sh
-# demo.sh INTARSIA: what the command INTARSIA does, shown on two disks: a system made of this machine's files, and the same one after an upgrade.
+# demo.sh INTARSIA: demonstrates the launcher INTARSIA on two disks: a system built from this machine's files, and the same system after an upgrade.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 intarsia=$1
@@ -9,11 +9,11 @@ export LC_ALL=C.UTF-8
 
 for tool in mke2fs sha256sum cmp; do
   command -v "$tool" >/dev/null || {
-    echo "intarsia: the demo needs $tool (packages e2fsprogs, coreutils, diffutils)" >&2
+    echo "intarsia: the demo requires $tool; install e2fsprogs, coreutils and diffutils" >&2
     exit 1
   }
 done
-# Where memory is plenty the demo shows Intarsia and not the disk of the machine.
+# Work in memory if there is enough, so that a slow disk does not distort the timings.
 free_kib() { df -Pk "$1" 2>/dev/null | awk 'NR == 2 { print $4 }'; }
 place=${TMPDIR:-/var/tmp}
 memory_kib=$(awk '/^MemAvailable/ { print $2 }' /proc/meminfo)
@@ -40,7 +40,7 @@ run() {
 }
 number() { sed -n "s/.*\"$1\":\\([0-9.]*\\).*/\\1/p"; }
 mib() { awk -v n="$1" 'BEGIN { printf "%.1f MiB", n / 1048576 }'; }
-# bar LABEL BYTES OF NOTE
+# bar LABEL BYTES TOTAL NOTE
 bar() {
   awk -v l="$1" -v n="$2" -v of="$3" -v note="$4" 'BEGIN {
     cells = int(40 * n / of + 0.5); s = ""
@@ -49,7 +49,7 @@ bar() {
   }'
 }
 
-# grow DIRECTORY...: copies directories of this machine as long as the tree stays below its size.
+# grow DIRECTORY...: copies local directories into the tree until it reaches its size limit.
 grow() {
   used=0
   for directory in "$@"; do
@@ -63,7 +63,7 @@ grow() {
   done
 }
 
-# disk FILE: a disk with the tree in its one partition, or without a partition table where sfdisk is missing.
+# disk FILE: creates a disk with the tree in a single partition, or without a partition table if sfdisk is missing.
 disk() {
   truncate -s "${disk_mib}M" "$1"
   if command -v sfdisk >/dev/null && printf 'label: gpt\nstart=2048\n' | sfdisk -q "$1" 2>/dev/null; then
@@ -73,13 +73,13 @@ disk() {
   fi
 }
 
-say "Making two disks of this machine's files in $place: a system, and the same one upgraded"
+say "Building two test disks from local files in $place: before and after an upgrade"
 mkdir -p "tree/etc"
 cp -L /etc/os-release "tree/etc/os-release" 2>/dev/null || echo 'NAME=demo' >"tree/etc/os-release"
 grow /usr/share/perl /usr/share/doc /usr/lib/python3* /usr/share/zoneinfo /usr/lib/git-core /usr/bin \
   /usr/lib/x86_64-linux-gnu/perl* /usr/lib/gcc /usr/lib/*-linux-gnu/* /usr/share/*
 disk system.raw
-# The upgrade: some programs change a little, a package comes, another one goes.
+# Simulate an upgrade: modify some programs, add one package and remove another.
 mkdir -p "tree/opt/new-package"
 find /usr/sbin /usr/lib/*-linux-gnu -maxdepth 1 -type f -size -2M -readable 2>/dev/null | sort | head -n 40 |
   while IFS= read -r file; do cp "$file" "tree/opt/new-package/"; done
@@ -91,7 +91,7 @@ echo 'VERSION_ID=2' >>"tree/etc/os-release"
 disk upgraded.raw
 ls -sh ./*.raw
 
-say "Check in: each piece is stored once"
+say "Check in both disks: data that they share is stored only once"
 for step in 'system.raw as installed' 'upgraded.raw after the upgrade'; do
   prompt "checkin ${step%% *} system --message '${step#* }'"
   result=$("$intarsia" --json checkin "${step%% *}" system --message "${step#* }")
@@ -99,7 +99,7 @@ for step in 'system.raw as installed' 'upgraded.raw after the upgrade'; do
 $(mib "$(echo "$result" | number newBytes)") of it new, $(mib "$(echo "$result" | number storedBytes)") stored in $(echo "$result" | number seconds) s"
 done
 
-say "Look inside, without starting anything"
+say "Browse the versions without booting or mounting them"
 run versions system
 run show system
 run ls system:/etc
@@ -109,7 +109,7 @@ prompt 'compare system@1 system@2 | tail -n 5'
 prompt "search 'lib*.so.*' | head -n 4"
 "$intarsia" search 'lib*.so.*' | head -n 4
 
-say "Check out: the same disk, bit for bit"
+say "Check out both versions: they match the originals bit for bit"
 run checkout system@1 out1.raw
 run checkout system@2 out2.raw
 cmp system.raw out1.raw
@@ -121,10 +121,10 @@ for pair in system:out1 upgraded:out2; do
   echo "  ${pair%:*}.raw  sha256 $a...   checked out  $b...   ${green}identical${plain}"
 done
 
-say "What the two disks take"
+say "Space used by the two disks"
 data=$(($(du -sk system.raw | cut -f 1) * 1024 + $(du -sk upgraded.raw | cut -f 1) * 1024))
 stored=$("$intarsia" --json stats | number storedBytes)
-bar "raw files, without their holes" "$data" "$data" ""
+bar "raw files (allocated blocks)" "$data" "$data" ""
 if command -v zstd >/dev/null; then
   packed=$(($(zstd -q -3 -T0 -c system.raw | wc -c) + $(zstd -q -3 -T0 -c upgraded.raw | wc -c)))
   bar "each compressed with zstd -3" "$packed" "$data" ""
@@ -132,6 +132,6 @@ else
   packed=$(($(gzip -c system.raw | wc -c) + $(gzip -c upgraded.raw | wc -c)))
   bar "each compressed with gzip" "$packed" "$data" ""
 fi
-bar "Intarsia's store, all of it" "$stored" "$data" \
-  "$green$(awk -v s="$stored" -v r="$data" -v p="$packed" 'BEGIN { printf "%.0f %% of raw, %.0f %% of compressed", 100 * s / r, 100 * s / p }')$plain"
+bar "Intarsia store, including metadata" "$stored" "$data" \
+  "$green$(awk -v s="$stored" -v r="$data" -v p="$packed" 'BEGIN { printf "%.0f%% of raw, %.0f%% of compressed", 100 * s / r, 100 * s / p }')$plain"
 echo

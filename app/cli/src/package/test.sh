@@ -40,7 +40,10 @@ timeout 30 sh -c 'while ! grep -q listening served; do sleep 0.1; done'
 as_user "$intarsia" --store "unix:$stage/user/socket" show disk
 kill -TERM "$(pgrep -f "serve --socket $stage/user/socket")"
 wait
-gzip -t "$(dirname "$intarsia")/../share/man/man1/intarsia.1.gz"
+share=$(dirname "$intarsia")/../share
+gzip -t "$share/man/man1/intarsia.1.gz" "$share/man/man1/intarsia-checkin.1.gz"
+[ -s "$share/doc/intarsia/README.md" ]
+COLUMNS=999 "$intarsia" help | grep -F share/doc/intarsia/docs/README.md
 
 if [ "$(id -u)" != 0 ] || ! command -v debootstrap >/dev/null; then
   echo "test: the Debian package is not tried: that takes root and debootstrap" >&2

@@ -47,7 +47,7 @@ class MissingRecordTest {
   private void repaired(String... words) {
     assertThat(new String(cli.good("repair"), StandardCharsets.UTF_8))
         .contains(words)
-        .contains("has been restored from the catalog", "no damage is left");
+        .contains("has been restored from the catalog", "all damage was repaired");
     cli.good("verify");
   }
 

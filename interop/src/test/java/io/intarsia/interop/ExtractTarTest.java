@@ -76,6 +76,6 @@ class ExtractTarTest {
         test "$(tar -tf tar | wc -l)" = 11
         """);
     cli.refused("nothing matches '/etc/*.conf'", "extract", "image:/etc/*.conf", directory);
-    cli.misused("must be the directory", "extract", "image:/etc", "image:/usr");
+    cli.misused("must be the destination directory", "extract", "image:/etc", "image:/usr");
   }
 }

@@ -130,7 +130,7 @@ class InventoryTest {
     Tool.script(directory, "find store/packs -type f | grep -vFf old | xargs rm");
     Cli.Outcome outcome = cli.run("inventory", directory.resolve("tables"));
     assertThat(outcome.status()).isEqualTo(3);
-    assertThat(outcome.err()).contains("a-lost@1 is left out");
+    assertThat(outcome.err()).contains("a-lost@1 was omitted");
     assertThat(query("SELECT image FROM versions UNION ALL SELECT DISTINCT image FROM files"))
         .isEqualTo("a\nb\na\nb\n");
   }

@@ -107,7 +107,7 @@ class Qcow2OptionsTest {
     Path out = directory.resolve("out.raw");
     cli.misused("add --format qcow2", "checkout", "disk", out, "--compress", "zlib");
     cli.misused(
-        "--backing-file needs",
+        "--backing-file requires",
         "checkout",
         "disk",
         out,

@@ -289,7 +289,7 @@ class RebaseTest {
     checkIn("system", "ahead", "--derived-from", "base@2");
     cli.refused("derived from base@2, which is newer", "rebase", "ahead", "--onto", "base@1");
     cli.refused("is not derived from a version of base", "rebase", "alone", "--onto", "base");
-    cli.misused("exclude each other", "rebase", "alone", "--onto", "base", "--ours", "--theirs");
+    cli.misused("mutually exclusive", "rebase", "alone", "--onto", "base", "--ours", "--theirs");
   }
 
   /**

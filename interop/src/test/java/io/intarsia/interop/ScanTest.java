@@ -72,7 +72,7 @@ class ScanTest {
     String mark = HexFormat.of().formatHex(MARK.getBytes(StandardCharsets.UTF_8));
     Path signatures = Files.writeString(tmp.resolve("test.ndb"), "Test.Mark:0:*:" + mark + "\n");
     assertThat(scan("clamscan -d " + signatures)).hasSize(3);
-    cli.refused("ended with status 2", "scan", "disk", "--with", "clamscan -d /none");
+    cli.refused("exited with status 2", "scan", "disk", "--with", "clamscan -d /none");
   }
 
   /** As ClamAV says it of a file beside others in which it finds something. */
@@ -94,7 +94,7 @@ class ScanTest {
   /** A scanner that says nothing has not said that files are clean. */
   @Test
   void failuresAreNoResults() {
-    cli.refused("named no file", "scan", "disk", "--with", "false");
+    cli.refused("reported no file", "scan", "disk", "--with", "false");
     cli.refused(
         "status 9: out of order", "scan", "disk", "--with", "echo out of order >&2; exit 9;");
     cli.refused("status 127", "scan", "disk", "--with", "no-such-program");

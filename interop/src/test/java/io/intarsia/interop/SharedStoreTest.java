@@ -25,7 +25,7 @@ class SharedStoreTest {
       Cli shared = Cli.at(point.resolve("store"));
       assertThat(shared.run("init").err())
           .hasLineCount(1)
-          .contains("the store is on FUSE", "use it from one host at a time");
+          .contains("the store is on FUSE", "use it from only one host at a time");
       assertThat(shared.run("gc").err()).contains("the store is on FUSE");
       assertThat(shared.run("list").err()).isEmpty();
     } finally {

@@ -24,25 +24,25 @@ final class Execution implements IExecutionStrategy {
 
   @Override
   public int execute(ParseResult parsed) {
-    for (CommandLine each : parsed.asCommandLineList()) {
-      if (each.isUsageHelpRequested() || each.isVersionHelpRequested()) {
-        print(each);
-        return ExitStatus.DONE;
-      }
-    }
-    return new RunLast().execute(parsed);
-  }
-
-  private void print(CommandLine asked) {
     try {
-      if (asked.isUsageHelpRequested()) {
-        program.refuseJson("--help writes text");
-        HelpCommand.print(asked, program.streams());
-      } else {
-        BuildInfo.read().print(program);
+      if (parsed.originalArgs().isEmpty()) {
+        HelpCommand.printCommonCommands(program.line(), program.streams());
+        return ExitStatus.WRONG_USAGE;
+      }
+      for (CommandLine each : parsed.asCommandLineList()) {
+        if (each.isUsageHelpRequested()) {
+          program.refuseJson("--help prints text");
+          HelpCommand.print(each, program.streams());
+          return ExitStatus.DONE;
+        }
+        if (each.isVersionHelpRequested()) {
+          BuildInfo.read().print(program);
+          return ExitStatus.DONE;
+        }
       }
     } catch (IOException | JacksonIOException e) {
-      throw new ExecutionException(asked, String.valueOf(e.getMessage()), e);
+      throw new ExecutionException(program.line(), String.valueOf(e.getMessage()), e);
     }
+    return new RunLast().execute(parsed);
   }
 }

@@ -71,28 +71,32 @@ final class Failures {
 
   private static String message(Throwable e) {
     return switch (e) {
-      case NoSuchFileException missing -> missing.getFile() + ": there is no such file";
+      case NoSuchFileException missing -> missing.getFile() + ": no such file or directory";
       case AccessDeniedException denied ->
           denied.getFile()
               + ": permission denied"
               + StoreOwner.remedy(Path.of(String.valueOf(denied.getFile())));
-      case FileAlreadyExistsException exists -> exists.getFile() + ": exists already";
-      case NotDirectoryException file -> file.getFile() + ": is no directory";
+      case FileAlreadyExistsException exists -> exists.getFile() + ": already exists";
+      case NotDirectoryException file -> file.getFile() + ": not a directory";
       case FileSystemException other -> fileSystemMessage(other);
       case InvalidPathException _ ->
           "'"
               + MessageLine.printable(String.valueOf(e.getMessage()))
-              + "': a file name of this machine must be UTF-8";
+              + "': local file names must be valid UTF-8";
       case OutOfMemoryError _ -> "out of memory: " + e.getMessage();
       // what the JVM says where the disk cannot read a mapped file: segments of the index are
       // mapped
       case InternalError _ ->
-          "the index cannot be read, or was cut short meanwhile: 'intarsia verify' says what is"
-              + " damaged";
+          "the index is unreadable or was truncated while in use; run 'intarsia verify' to"
+              + " check for damage";
       case UncheckedIOException unchecked -> message(Objects.requireNonNull(unchecked.getCause()));
       case IOException io when io.getMessage() != null -> io.getMessage();
       default ->
-          "internal error: " + e + "; set " + TRACE + "=1 to see where, and please report it";
+          "internal error: "
+              + e
+              + "; set "
+              + TRACE
+              + "=1 for a stack trace, and please report this bug";
     };
   }
 

@@ -17,14 +17,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** One command line, from its words to the exit status. */
 final class Invocation {
-  private static final int USAGE_WIDTH = 100;
-
   private Invocation() {}
 
   /** Runs a command and returns its exit status; whatever goes wrong is one line on {@code err}. */
@@ -42,7 +44,6 @@ final class Invocation {
     Intarsia program = new Intarsia(streams, StorePlace::of);
     CommandLine line = ProgramCommands.ALL.line(program, args);
     line.setErr(writer(streams.err()));
-    line.setUsageHelpWidth(USAGE_WIDTH);
     line.setExpandAtFiles(false);
     line.setAllowSubcommandsAsOptionParameters(true); // as in --key-file key
     line.registerConverter(Path.class, Invocation::path);
@@ -83,24 +84,39 @@ final class Invocation {
 
   private static @Nullable String reason(ParameterException e) {
     if (e.getCause() instanceof TypeConversionException) {
-      return e.getCause().getMessage();
+      ArgSpec argument = e.getArgSpec();
+      return argument != null && argument.type().isEnum()
+          ? "invalid value '%s': expected one of %s"
+              .formatted(e.getValue(), String.join(", ", argument.completionCandidates()))
+          : e.getCause().getMessage();
     }
-    return e instanceof UnmatchedArgumentException unmatched
-        ? unknown(unmatched.getUnmatched().getFirst(), e.getCommandLine())
-        : e.getMessage();
+    if (e instanceof UnmatchedArgumentException unmatched) {
+      return unknown(unmatched.getUnmatched().getFirst(), e.getCommandLine());
+    }
+    if (e instanceof MissingParameterException missing) {
+      ArgSpec first = missing.getMissing().getFirst();
+      return first instanceof OptionSpec option
+          ? option.longestName() + " requires a value: " + option.paramLabel()
+          : "missing argument " + first.paramLabel();
+    }
+    if (e instanceof OverwrittenOptionException twice
+        && twice.getOverwritten() instanceof OptionSpec option) {
+      return option.longestName() + " can be given only once";
+    }
+    return e.getMessage();
   }
 
   /** What to answer to the first word that means nothing; those after it may be its values. */
   private static String unknown(String word, CommandLine command) {
     if (word.startsWith("-")) {
       String name = word.split("=", 2)[0];
-      return "there is no option '"
+      return "unknown option '"
           + name
           + "'"
           + NearestName.question(name, command.getCommandSpec().optionsMap().keySet());
     }
     return command.getParent() == null
         ? ProgramCommands.unknown(word)
-        : "'" + word + "' is one word too many";
+        : "unexpected argument '" + word + "'";
   }
 }

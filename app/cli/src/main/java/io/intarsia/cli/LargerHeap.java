@@ -38,8 +38,8 @@ final class LargerHeap {
     streams
         .err()
         .println(
-            "intarsia: the image has too many files for the usual memory; beginning anew with up to"
-                + " "
+            "intarsia: the image has too many files for the default memory limit; restarting"
+                + " with up to "
                 + mebibytes
                 + " MiB of memory");
     try {

@@ -26,9 +26,9 @@ final class StoreOwner {
       for (Path at = denied; at != null && !at.equals(store); at = at.getParent()) {
         String other = Files.exists(at) ? Files.getOwner(at).getName() : owner;
         if (!other.equals(owner)) {
-          return ": it belongs to "
+          return ": the file is owned by "
               + other
-              + ", the store to "
+              + " but the store by "
               + owner
               + "; as root, run chown -R "
               + owner

@@ -221,7 +221,7 @@ class CommandsTest {
     assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(run.err())
         .contains("were unreadable at check-in", "sockets were skipped")
-        .contains("intarsia: 1 file is missing in '" + out + "'");
+        .contains("intarsia: 1 file is missing from '" + out + "'");
     assertThat(out.resolve("whole")).hasContent("whole\n");
     assertThat(out.resolve("lost")).doesNotExist();
   }

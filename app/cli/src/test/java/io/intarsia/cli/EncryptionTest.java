@@ -56,7 +56,7 @@ class EncryptionTest {
   void keyFilesMayHaveNamesOfCommands() {
     init();
     assertThat(Run.at(home, "--key-file", "key", "key", "list").err())
-        .contains("key: there is no such file");
+        .contains("key: no such file or directory");
   }
 
   private Run with(Path keyFile, String... words) {
@@ -317,7 +317,7 @@ class EncryptionTest {
         Files.write(file, bad);
         Run verify = with(key, "verify");
         if (name.startsWith("heal/")) {
-          assertThat(verify.text()).as(name).contains("no sound measurements"); // nothing is lost
+          assertThat(verify.text()).as(name).contains("no usable parity data"); // nothing is lost
         } else {
           assertThat(verify.status()).as(name + " " + verify.err() + verify.text()).isBetween(1, 3);
         }

@@ -169,7 +169,7 @@ class FailuresTest {
       Run run = Run.at(home, words);
       assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
       assertThat(run.err())
-          .isEqualTo("intarsia: the name of a file or directory is empty; give one\n");
+          .isEqualTo("intarsia: the file or directory name is empty; specify a path\n");
     }
   }
 
@@ -182,11 +182,11 @@ class FailuresTest {
         }) {
       Run run = Run.at(home, words);
       assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
-      assertThat(run.err()).startsWith("intarsia: the name of a file or directory is empty;");
+      assertThat(run.err()).startsWith("intarsia: the file or directory name is empty;");
     }
     Run run = Run.at(home, "--store", "\udcfc", "list"); // as the launcher gives the byte FC
     assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
-    assertThat(run.err()).startsWith("intarsia: a file name has bytes that are no UTF-8;");
+    assertThat(run.err()).startsWith("intarsia: a file name is not valid UTF-8;");
   }
 
   /** Of a document nothing is written when there is none. */
@@ -216,7 +216,9 @@ class FailuresTest {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root gives files away");
     Files.setAttribute(lock, "unix:uid", 12_345);
     assertThat(StoreOwner.remedy(lock))
-        .isEqualTo(": it belongs to 12345, the store to root; as root, run chown -R root " + store);
+        .isEqualTo(
+            ": the file is owned by 12345 but the store by root; as root, run chown -R root "
+                + store);
   }
 
   @Test
@@ -245,7 +247,7 @@ class FailuresTest {
             Map.of());
     Failures.say(new InternalError("a fault occurred in an unsafe memory access"), streams);
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .startsWith("intarsia: the index cannot be read");
+        .startsWith("intarsia: the index is unreadable");
   }
 
   @Test

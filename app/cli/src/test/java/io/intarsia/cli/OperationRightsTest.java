@@ -1048,7 +1048,7 @@ class OperationRightsTest {
     newVersion();
     String store = "--store=unix:" + home.resolve("socket");
     assertThat(Run.good(home, store, "search", "--text", "secret").err())
-        .contains("not all read yet: the server is about to do that");
+        .contains("; the server will update it shortly");
   }
 
   @Test

@@ -62,7 +62,7 @@ class OutputTest {
     assertThat(atTerminal("checkout", "web", out).err()).contains("\r");
     assertThat(Run.good(home, "checkout", "web", out).err()).isEmpty();
     assertThat(Run.good(home, "-v", "checkout", "web", out).err())
-        .contains("the store is " + home, "checking out web@1: 10 KiB in ")
+        .contains("using store " + home, "checking out web@1: 10 KiB in ")
         .doesNotContain("\r");
   }
 

@@ -47,6 +47,6 @@ class ReindexCommandTest {
       assertThat(command.reindexAll(library, versions)).hasSize(1);
     }
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .contains("removed@1 was removed meanwhile: left out");
+        .contains("removed@1 skipped: it was removed during this run");
   }
 }

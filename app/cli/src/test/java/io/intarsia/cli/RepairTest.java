@@ -366,7 +366,7 @@ class RepairTest {
       }
       Run run = Run.at(home, "verify");
       assertThat(run.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
-      assertThat(run.text()).contains("damaged packs can be healed without another copy");
+      assertThat(run.text()).contains("damaged packs can be repaired from parity");
       Run read = Run.good(home, "cat", "disk:/etc/noise");
       assertThat(read.out()).isEqualTo(content);
       assertThat(read.err()).contains("'intarsia repair'").hasLineCount(1);
@@ -378,13 +378,13 @@ class RepairTest {
 
   @Test
   void repairSaysNoMoreThanThereWas() throws IOException {
-    assertThat(Run.good(home, "repair").text()).isEqualTo("nothing was damaged\n");
+    assertThat(Run.good(home, "repair").text()).isEqualTo("no damage found\n");
     flip(dataPack(), 400_000);
     assertThat(Run.good(home, "repair", "--from", image.toString()).text())
         .contains(
             "1 file was damaged; 1 chunk was lost",
-            "no damage is left; damaged packs stay until 'intarsia gc'")
-        .doesNotContain("nothing was damaged");
+            "all damage was repaired; run 'intarsia gc' to delete the damaged packs")
+        .doesNotContain("no damage found");
   }
 
   @Test
@@ -392,12 +392,12 @@ class RepairTest {
     String record = "records/0000000000000001.rec";
     flip(home.resolve(".intarsia").resolve(record), 30);
     assertThat(Run.at(home, "verify").text())
-        .contains("'intarsia repair' makes it anew", "copy of this very store", "cp");
+        .contains("'intarsia repair' to rebuild", "copy them back from a backup of this store");
     Files.delete(home.resolve(".intarsia/catalog.db"));
     Run repair = Run.at(home, "repair");
     assertThat(repair.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
     assertThat(repair.err() + repair.text()).contains(record);
-    assertThat(Run.good(home, "help", "repair").text()).contains("records");
+    assertThat(Run.good(home, "help", "repair").text()).contains("records", "parity");
   }
 
   @ParameterizedTest

@@ -112,15 +112,40 @@ class UsageTest {
     }
   }
 
-  /** What is wrapped cannot be copied. */
-  @Test
-  void examplesStandOnOneLineEach() {
-    for (String command : COMMANDS) {
-      String help = Run.good(home, "help", command).text();
-      assertThat(help.substring(help.indexOf("Examples:")).lines().skip(1))
+  @ParameterizedTest
+  @CsvSource({"64, 64", "'', 80", "wide, 80", "120, 120"})
+  void helpFillsTheWidthAndBreaksOnlyAtSpaces(String columns, int width) {
+    for (String command : List.of("--help", "help checkin", "help search", "help mount")) {
+      String help = help(columns, command);
+      assertThat(help.lines().mapToInt(String::length).max().orElseThrow())
           .as(command)
-          .allMatch(line -> line.startsWith("  "));
+          .isBetween(width - 10, width);
+      assertThat(words(help)).isEqualTo(words(help("999", command)));
     }
+  }
+
+  @Test
+  void wrappedExamplesCanBePastedIntoAShell() {
+    assertThat(help("60", "help checkin"))
+        .contains("--derived-from debian@2 \\\n      --message \"with nginx\"\n");
+  }
+
+  private static String help(String columns, String command) {
+    return Run.in(Map.of("COLUMNS", columns), false, command.split(" ")).text();
+  }
+
+  /** Omits the markers that wrapping adds to examples. */
+  private static List<String> words(String help) {
+    return List.of(help.split("[\\s#\\\\]+"));
+  }
+
+  @Test
+  void withoutArgumentsTheCommonCommandsAreListed() {
+    Run run = Run.at(home);
+    assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
+    assertThat(run.text())
+        .contains("  checkin ", "  checkout ", "'intarsia help'")
+        .doesNotContain("takeover");
   }
 
   @Test
@@ -148,7 +173,8 @@ class UsageTest {
   void helpListsEveryCommandInOneGroup() {
     String help = Run.good(home, "--help").text();
     assertThat(help).isEqualTo(Run.good(home, "help").text());
-    String groups = help.substring(help.indexOf("Common commands:"), help.indexOf("Examples:"));
+    String groups =
+        help.substring(help.indexOf("Common commands:"), help.indexOf("Global options:"));
     assertThat(
             groups
                 .lines()
@@ -173,7 +199,7 @@ class UsageTest {
       System.setErr(before);
     }
     assertThat(said.toString(StandardCharsets.UTF_8)).isEmpty();
-    assertThat(Run.good(home, "help", "optimize").text()).contains("30 % more");
+    assertThat(Run.good(home, "help", "optimize").text()).contains("30%");
   }
 
   @Test
@@ -198,7 +224,7 @@ class UsageTest {
   void whatHasNoJsonRefusesIt(String words) {
     Run run = Run.at(home, words.split(" "));
     assertThat(run.status()).isEqualTo(ExitStatus.WRONG_USAGE);
-    assertThat(run.err()).contains(" writes ", ", not JSON: leave out --json").hasLineCount(1);
+    assertThat(run.err()).contains(" prints ", ", not JSON; omit --json").hasLineCount(1);
     assertThat(run.out()).isEmpty();
   }
 
@@ -206,20 +232,24 @@ class UsageTest {
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "chekin a b, there is no command 'chekin'; did you mean 'checkin'?",
-        "lst, there is no command 'lst'; did you mean 'list'?",
-        "diff a b, there is no command 'diff'; 'intarsia compare' does that",
-        "rm -f a, there is no command 'rm'; 'intarsia remove' does that",
-        "reflog, there is no command 'reflog'; 'intarsia versions' does that",
-        "ls-files a, there is no command 'ls-files'; 'intarsia ls' does that",
-        "help import, there is no command 'import'; 'intarsia checkin' does that",
-        "help verfy, there is no command 'verfy'; did you mean 'verify'?",
-        "nonsense, there is no command 'nonsense' (see",
-        "verify --smaple 5%, there is no option '--smaple'; did you mean '--sample'?",
-        "--jsn list, there is no option '--jsn'; did you mean '--json'?",
-        "list --nonsense=1, there is no option '--nonsense' (see",
-        "config gc.atuo, there is no setting 'gc.atuo'; did you mean 'gc.auto'?",
-        "list extra, 'extra' is one word too many",
+        "chekin a b, unknown command 'chekin'; did you mean 'checkin'?",
+        "lst, unknown command 'lst'; did you mean 'list'?",
+        "diff a b, unknown command 'diff'; use 'intarsia compare' instead",
+        "rm -f a, unknown command 'rm'; use 'intarsia remove' instead",
+        "reflog, unknown command 'reflog'; use 'intarsia versions' instead",
+        "ls-files a, unknown command 'ls-files'; use 'intarsia ls' instead",
+        "help import, unknown command 'import'; use 'intarsia checkin' instead",
+        "help verfy, unknown command 'verfy'; did you mean 'verify'?",
+        "nonsense, unknown command 'nonsense' (see",
+        "verify --smaple 5%, unknown option '--smaple'; did you mean '--sample'?",
+        "--jsn list, unknown option '--jsn'; did you mean '--json'?",
+        "list --nonsense=1, unknown option '--nonsense' (see",
+        "config gc.atuo, unknown setting 'gc.atuo'; did you mean 'gc.auto'?",
+        "list extra, unexpected argument 'extra'",
+        "checkin f, missing argument NAME",
+        "list --label, --label requires a value",
+        "verify --sample 1 --sample 2, --sample can be given only once",
+        "rebuild x, invalid value 'x': expected one of index",
       })
   void mistypedWordsAreAnsweredWithTheNearest(String words, String answer) {
     assertThat(Run.at(home, words.split(" ")).err()).startsWith("intarsia: " + answer);
@@ -228,9 +258,10 @@ class UsageTest {
   @Test
   void numbersThatAreNoneAreRefusedInPlainWords() {
     assertThat(Run.at(home, "default", "debian", "x").err())
-        .contains("'x' is no number of a version")
-        .contains("'intarsia versions NAME' lists them");
-    assertThat(Run.at(home, "key", "remove", "x").err()).contains("'x' is no ID of a key");
+        .contains("invalid version 'x'")
+        .contains("run 'intarsia versions NAME'");
+    assertThat(Run.at(home, "key", "remove", "x").err())
+        .contains("invalid value 'x': expected a key ID");
   }
 
   @Test
@@ -244,7 +275,7 @@ class UsageTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
+        "--json",
         "nonsense",
         "list --nonsense",
         "list extra",
@@ -304,7 +335,7 @@ class UsageTest {
         "--store",
       })
   void wrongUsageIsOneLineAndStatus2(String words) {
-    Run run = Run.at(home, words.isEmpty() ? new String[0] : words.split(" "));
+    Run run = Run.at(home, words.split(" "));
     assertThat(run.status()).as(run.err()).isEqualTo(ExitStatus.WRONG_USAGE);
     assertThat(run.err()).startsWith("intarsia: ").endsWith("\n").hasLineCount(1);
     assertThat(run.out()).isEmpty();

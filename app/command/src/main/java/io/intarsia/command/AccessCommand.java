@@ -21,27 +21,28 @@ final class AccessCommand extends LibraryCommand {
       options(
           described(
                   "--grant",
-                  "WHO:RIGHT",
-                  "Gives a user or a group a right: 'read', 'write' or 'admin'. Can be said again.")
+                  "WHO:PERMISSION",
+                  "Grant a user or group the read, write or admin permission. Repeatable.")
               .auxiliaryTypes(AccessGrant.class)
               .converters(AccessCommand::grant));
   private final Word<List<String>> revoked =
       options(
-          described("--revoke", "WHO", "Takes all rights of a user or a group. Can be said again.")
+          described("--revoke", "WHO", "Revoke all permissions of a user or group. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Word<String> owner =
-      option("--owner", "USER", "Makes a user the owner, who has all rights.");
+      option("--owner", "USER", "Transfer ownership to USER. The owner has all permissions.");
 
   AccessCommand(Intarsia program) {
     super(
         program,
         "access",
-        "Shows who may use an image, or changes it.",
-        "A group is written @GROUP, and @everybody means all users. 'read' is for reading versions,"
-            + " 'write' for adding some too, and for descriptions, labels and locks. 'admin' is for"
-            + " everything.",
-        "Administrators have all rights. Who can open the files of a store is one; the others come"
-            + " through 'intarsia serve'.");
+        "Show or change the permissions of an image.",
+        "'read' allows reading versions. 'write' also allows adding versions and changing"
+            + " the description, labels and lock. 'admin' allows everything. Specify a group as"
+            + " @GROUP; @everybody means all users.",
+        "Permissions apply to users who connect through 'intarsia serve'. Anyone with direct"
+            + " access to the store's files is an administrator, and administrators have all"
+            + " permissions.");
     examples(
         "intarsia access debian",
         "intarsia access debian --grant alice:write --grant @everybody:read",
@@ -57,7 +58,7 @@ final class AccessCommand extends LibraryCommand {
       }
     }
     throw new TypeConversionException(
-        "'" + text + "' gives no right: write WHO:read, WHO:write or WHO:admin");
+        "invalid permission '" + text + "': expected WHO:read, WHO:write or WHO:admin");
   }
 
   @Override
@@ -84,7 +85,7 @@ final class AccessCommand extends LibraryCommand {
       return ExitStatus.DONE;
     }
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"WHO", "RIGHT"});
+    rows.add(new String[] {"WHO", "PERMISSION"});
     rows.add(new String[] {ownerNow, "owner"});
     for (Map.Entry<String, AccessRight> entry : image.details().access().entrySet()) {
       rows.add(new String[] {entry.getKey(), ImageText.right(entry.getValue())});

@@ -17,18 +17,19 @@ import java.util.List;
 
 /** {@code intarsia cache}. */
 final class CacheCommand extends LibraryCommand {
-  private final Word<What> what = parameter("fill", What.class, "What to do.");
+  private final Word<What> what = parameter("fill", What.class, "The action to perform.");
   private final Word<String> directory =
       optionalParameter(
           "DIR",
-          "The directory that 'deploy --cache' is going to use. Without it, the cache of this host"
-              + " in a cluster is filled, also while its node runs.");
+          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit it to"
+              + " fill this host's cache, even while its node is running.");
   private final Word<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "How much the filled contents may take, as in 10GiB. 0 gives their room back.");
+          "The maximum amount of data to prefetch, such as 10GiB. Use 0 to release the space."
+              + " Required.");
 
   /** The words. */
   enum What {
@@ -39,10 +40,10 @@ final class CacheCommand extends LibraryCommand {
     super(
         program,
         "cache",
-        "Fills a cache of this host with the contents that most images share.",
-        "It chooses by how many default versions need a content, and says what share of each image"
-            + " is then near. Another run fetches only what is missing, also after an"
-            + " interruption.");
+        "Prefetch the most widely shared data into a local cache.",
+        "Files are ranked by the number of default versions that contain them. The report"
+            + " shows how much of each image is cached. Running the command again, for example"
+            + " after an interruption, fetches only what is missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
         "intarsia --store cluster.toml cache fill --size 10GiB");
@@ -51,7 +52,7 @@ final class CacheCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (size.isAbsent()) {
-      throw program.wrongUsage("say how much room the contents may take, as in --size 10GiB");
+      throw program.wrongUsage("specify how much to prefetch, as in --size 10GiB");
     }
   }
 
@@ -72,9 +73,9 @@ final class CacheCommand extends LibraryCommand {
     result.warnings().forEach(program::note);
     if (result.sizeBytes() < size.get()) {
       program.note(
-          "half of this host's cache can be filled, which is "
+          "only half of this host's cache ("
               + Sizes.text(result.sizeBytes())
-              + "; local.cache-size or 'node --cache-size' raises it");
+              + ") can be filled; enlarge the cache with local.cache-size or 'node --cache-size'");
     }
     if (program.json()) {
       printJson(result);
@@ -105,7 +106,7 @@ final class CacheCommand extends LibraryCommand {
 
   private void printText(CacheResult result) throws IOException {
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"VERSION", "DATA", "NEAR", "SHARE"});
+    rows.add(new String[] {"VERSION", "DATA", "CACHED", "SHARE"});
     for (NearShare image : result.images()) {
       long data = image.dataBytes();
       long percent = data == 0 ? 100 : (long) (100.0 * image.nearBytes() / data);

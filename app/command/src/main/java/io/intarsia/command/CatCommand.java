@@ -14,7 +14,7 @@ final class CatCommand extends LibraryCommand {
   private final Word<PathReference> path = pathParameter();
 
   CatCommand(Intarsia program) {
-    super(program, "cat", "Writes the bytes of a file inside a version to standard output.");
+    super(program, "cat", "Print a file from a version to standard output.");
     withoutJson();
     examples(
         "intarsia cat debian:/etc/os-release",

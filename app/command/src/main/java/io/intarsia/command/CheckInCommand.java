@@ -27,17 +27,20 @@ import org.jspecify.annotations.Nullable;
 /** {@code intarsia checkin}. */
 public class CheckInCommand extends LibraryCommand {
   protected final Word<String> file =
-      parameter("FILE", "An image file or block device; - is standard input.");
+      parameter("FILE", "An image file or block device, or - for standard input.");
 
   private final Word<String> name =
-      parameter("NAME", Arguments::name, "The image's name: letters, digits, '.', '_', '-'.");
+      parameter(
+          "NAME",
+          Arguments::name,
+          "The image name. It may contain letters, digits, '.', '_' and '-'.");
   protected final Word<String> format =
       option(
           described(
                   "--format",
                   "FORMAT",
-                  "Take FILE as raw, qcow2, vmdk, vdi, vhd, vhdx, ova, ovf, gzip, xz, zstd, bzip2"
-                      + " or lzma instead of looking at its content.")
+                  "The format of FILE: raw, qcow2, vmdk, vdi, vhd, vhdx, ova, ovf, gzip, xz, zstd,"
+                      + " bzip2 or lzma. Default: detected from the content.")
               .converters(Formats::toRead)
               .completionCandidates(Formats::read));
   private final Word<ImageReference> derivedFrom =
@@ -45,15 +48,16 @@ public class CheckInCommand extends LibraryCommand {
           "--derived-from",
           "NAME[@V]",
           Arguments::image,
-          "The version that this one was made from; else the version before it.");
+          "The version that this one was derived from. Default: the previous version of NAME.");
 
   private final Word<FreeSpaceOption> freeSpace =
       option(
           described(
                   "--free-space",
                   "keep|drop",
-                  "keep: every byte comes back (default).",
-                  "drop: blocks that a file system says are unused come back as zeros.")
+                  "Whether to store blocks that a file system marks as unused. With 'drop', they read"
+                      + " back as zeros.",
+                  "Default: keep.")
               .type(FreeSpaceOption.class)
               .defaultValue("keep"));
   private final Word<List<Junk>> drop =
@@ -61,20 +65,20 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--drop",
                   "WHAT",
-                  "What comes back as zeros: swap, pagefile, hibernation, or several with commas.",
-                  "What was left out stands in 'intarsia show'.")
+                  "Replace this data with zeros: a comma-separated list of swap, pagefile and hibernation.",
+                  "'intarsia show' lists what was dropped.")
               .splitRegex(",")
               .converters(Arguments::drop)
               .completionCandidates(Arguments::drops));
   private final Word<Boolean> noIndex =
-      flag("--no-index", "Look for no file systems; everything is stored as blocks.");
+      flag("--no-index", "Do not look for file systems; store the disk as plain blocks.");
 
   private final Word<List<Path>> allowedBacking =
       options(
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "A backing file that the image may read, or a folder of such; once for each.")
+                  "Allow reading this backing file, or any backing file in this directory. Repeatable.")
               .auxiliaryTypes(Path.class));
 
   protected final Word<ImageReference> backing =
@@ -82,43 +86,47 @@ public class CheckInCommand extends LibraryCommand {
           "--backing",
           "NAME[@V]",
           Arguments::image,
-          "The stored version on whose disk a qcow2 FILE stands, in place of the backing file that"
-              + " FILE names. Only what FILE holds is read.");
+          "For a qcow2 overlay: use this stored version instead of the backing file named in"
+              + " FILE. Only the overlay is read.");
 
   protected final Word<Boolean> layers =
       flag(
           "--layers",
-          "Store each backing file of FILE as a version, too, unless it is there already. Images"
-              + " without a version get the names of their files.");
+          "Also store each backing file of FILE as a version, unless it is already stored. New"
+              + " images are named after their files.");
 
   private final Word<Boolean> force =
       flag(
           "--force",
-          "Read FILE although it seems to be open for writing; if it changes meanwhile, nothing is"
-              + " stored.");
+          "Read FILE even if it appears to be open for writing. If it changes during the"
+              + " check-in, nothing is stored.");
 
   private final Word<Boolean> skipManifest =
       flag(
-          "--skip-manifest", "Take an appliance although files of it were changed or are missing.");
+          "--skip-manifest",
+          "Accept an OVA or OVF appliance even if files listed in its manifest are modified or"
+              + " missing.");
 
-  private final Word<String> message = option("--message", "M", "A note to keep with the version.");
+  private final Word<String> message =
+      option("--message", "TEXT", "A message to store with the version.");
   private final Word<Boolean> keepDefault = keepDefaultFlag();
 
   protected final Word<Boolean> keepFile =
       flag(
           "--keep-file",
-          "Keep FILE itself, too: 'intarsia checkout --original' gives it back byte for byte. What"
-              + " it has of the disk is stored once.");
+          "Also preserve FILE itself, so that 'checkout --original' can reproduce it byte for"
+              + " byte. The disk data is still stored only once.");
 
   protected CheckInCommand(Intarsia program) {
     super(
         program,
         "checkin",
-        "Stores a disk image as the next version of NAME.",
-        "qcow2, VMDK, VDI, VHD, VHDX, OVA and OVF are recognised by content; all else is raw.",
-        "Any of them may be compressed with gzip, xz, zstd, bzip2 or lzma, or be in a tar or zip"
-            + " archive.",
-        "The first check-in creates the default store.");
+        "Store a disk image as a new version.",
+        "FILE becomes the next version of the image NAME. The first check-in creates the"
+            + " default store if it does not exist.",
+        "The formats qcow2, VMDK, VDI, VHD, VHDX, OVA and OVF are detected automatically;"
+            + " anything else is treated as raw. FILE may be compressed with gzip, xz, zstd, bzip2"
+            + " or lzma, or packed in a tar or zip archive.");
     examples(
         "intarsia checkin debian.qcow2 debian",
         "intarsia checkin web.raw web --derived-from debian@2 --message \"with nginx\"",
@@ -133,10 +141,12 @@ public class CheckInCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (layers.get() && (!backing.isAbsent() || file.get().equals("-"))) {
-      throw program.wrongUsage("--layers takes a file, and finds the versions below it by itself");
+      throw program.wrongUsage("--layers cannot be used with --backing or standard input");
     }
     if (keepFile.get() && (freeSpace.get() == FreeSpaceOption.drop || !drop.get().isEmpty())) {
-      throw program.wrongUsage("--keep-file keeps all bytes; --free-space drop and --drop do not");
+      throw program.wrongUsage(
+          "--keep-file cannot be used with --free-space drop or --drop, because it preserves"
+              + " every byte");
     }
   }
 

@@ -37,24 +37,24 @@ final class CheckOutCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
   private final Word<String> file =
-      parameter("FILE", "The file or block device to write; - is standard output (raw).");
+      parameter("FILE", "The file or block device to write, or - for standard output (raw only).");
 
   private final Word<String> format =
       option(
           described(
                   "--format",
                   "FORMAT",
-                  "How to write the disk: raw, qcow2, vmdk, vmdk-stream (streamOptimized), vdi, vhd"
-                      + " or vhdx (default: raw, whatever FILE's name says).")
+                  "The output format: raw, qcow2, vmdk, vmdk-stream (streamOptimized), vdi, vhd or"
+                      + " vhdx. Default: raw, regardless of the file extension.")
               .converters(Formats::toWrite)
               .completionCandidates(CheckOutRequest.formats()));
   private final Word<Integer> disk =
       option(
           "--disk",
           "N",
-          Arguments.number(0, "no number of a disk; the first one is 0"),
-          "Which disk of the image, counted from 0.",
-          "Without it, an image of several disks goes to FILE.0, FILE.1 ...");
+          Arguments.number(0, "a disk number, starting at 0"),
+          "The disk to write, numbered from 0.",
+          "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
   private final Word<CompressOption> compress =
       option(
           "--compress",
@@ -66,38 +66,38 @@ final class CheckOutCommand extends LibraryCommand {
           "--backing",
           "NAME[@V]",
           Arguments::image,
-          "Write only what differs from that version's disk, into a qcow2 image.");
+          "Write a qcow2 overlay that contains only the differences from this version.");
   private final Word<String> backingFile =
       option(
           "--backing-file",
           "PATH",
-          "How the image is to name that disk's file, relative to the image; a name that ends in"
-              + " .qcow2 is one of that format, any other raw (default: NAME.raw or NAME@V.raw).");
+          "With --backing: the backing file name to record in the overlay, relative to FILE."
+              + " Its format is recorded as qcow2 if the name ends in .qcow2, and as raw otherwise."
+              + " Default: NAME.raw or NAME@V.raw.");
 
   private final Word<Boolean> layers =
       flag(
           "--layers",
-          "Write the version and those that it was derived from into the directory FILE, as a chain"
-              + " of qcow2 images: NAME@V.qcow2. Each holds what differs from the one below; those"
-              + " that are there already are shared.");
+          "Write the version and its ancestors into the directory FILE as a qcow2 backing"
+              + " chain, one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
 
   private final Word<Boolean> original =
       flag(
-          "--original",
-          "Write the image file that was checked in with --keep-file, byte for byte.");
+          "--original", "Reproduce, byte for byte, the file that was checked in with --keep-file.");
 
   private final Word<Boolean> noSync =
       flag(
           "--no-sync",
-          "Do not wait until FILE is on the disk. After a power failure it may be incomplete: check"
-              + " it out again.");
+          "Do not wait for FILE to be flushed to disk. After a power failure it may be"
+              + " incomplete and must be checked out again.");
 
   CheckOutCommand(Intarsia program) {
     super(
         program,
         "checkout",
-        "Writes a version back as a disk image, verified, bit for bit.",
-        "FILE appears under its name only when it is whole.");
+        "Write a version to a disk image or block device.",
+        "The disk is reproduced bit for bit, and all data is verified as it is read. A file"
+            + " appears under its final name only when it is complete.");
     examples(
         "intarsia checkout debian debian.raw",
         "intarsia checkout debian@1 debian.qcow2 --format qcow2",
@@ -113,7 +113,7 @@ final class CheckOutCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (!backingFile.isAbsent() && backing.isAbsent()) {
-      throw program.wrongUsage("--backing-file needs --backing, which says what that file holds");
+      throw program.wrongUsage("--backing-file requires --backing");
     }
     if (original.get()) {
       checkOriginal();
@@ -135,13 +135,15 @@ final class CheckOutCommand extends LibraryCommand {
   private void checkOutput() {
     if (toStandardOutput() && program.json()) {
       throw program.wrongUsage(
-          "the disk and --json cannot both go to standard output; name a file");
+          "--json cannot be used when the disk is written to standard output; specify a file");
     }
   }
 
   private void checkOriginal() {
     if (layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only() || noSync.get()) {
-      throw program.wrongUsage("--original writes the file as it was, without other options");
+      throw program.wrongUsage(
+          "--original reproduces the file unchanged and cannot be combined with other checkout"
+              + " options");
     }
     checkOutput();
   }
@@ -153,8 +155,7 @@ final class CheckOutCommand extends LibraryCommand {
         || toStandardOutput()
         || !format.orElse("qcow2").equals("qcow2")) {
       throw program.wrongUsage(
-          "--layers writes qcow2 images into a directory; of the other options it takes"
-              + " --compress");
+          "--layers writes qcow2 images into a directory and can only be combined with --compress");
     }
   }
 
@@ -168,11 +169,11 @@ final class CheckOutCommand extends LibraryCommand {
     String meant = CONTAINER_SUFFIXES.get(name.substring(name.lastIndexOf('.') + 1));
     if (format.isAbsent() && meant != null) {
       program.note(
-          "'"
+          "writing '"
               + file.get()
-              + "' becomes a raw disk; for a "
+              + "' as a raw disk; for a "
               + meant
-              + " image add --format "
+              + " image, add --format "
               + meant);
     }
   }

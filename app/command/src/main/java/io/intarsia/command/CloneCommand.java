@@ -15,29 +15,32 @@ import java.io.IOException;
 /** {@code intarsia clone}. */
 public class CloneCommand extends LibraryCommand {
   protected final Word<String> image =
-      parameter("NAME[@V]", "The version to begin with; left out with --empty.");
+      parameter("NAME[@V]", "The version to clone. Omit it with --empty.");
   protected final Word<String> live = optionalParameter("LIVE", "The name of the new live image.");
-  private final Word<Boolean> empty = flag("--empty", "Begin with a disk of zeros.");
+  private final Word<Boolean> empty =
+      flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
   protected final Word<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "How large the disk is, as in 20GiB. A clone can be larger than the version, not"
-              + " smaller.");
+          "The disk size, such as 20GiB. A clone can be larger than the version, but not"
+              + " smaller. Default: the size of the version.");
   protected final Word<Integer> disk =
       option(
           "--disk",
           "N",
-          Arguments.number(0, "no number of a disk; the first one is 0"),
-          "Which disk of a version that has several, counted from 0.");
+          Arguments.number(0, "a disk number, starting at 0"),
+          "The disk to clone if the version has several, numbered from 0.");
 
   protected CloneCommand(Intarsia program) {
     super(
         program,
         "clone",
-        "Makes a live image: a writable disk that begins as a version. Nothing is copied.",
-        "'nbd' serves it to a virtual machine, 'commit' makes a version of it.");
+        "Create a writable live image from a version.",
+        "A live image is a copy-on-write disk backed by a version, so no data is copied. Use"
+            + " 'nbd' to serve it to a VM, and 'commit' to store its current state as a new version.");
+    synopsis("NAME[@V] LIVE");
     examples(
         "intarsia clone debian vm1",
         "intarsia clone debian@2 vm2 --size 20GiB",
@@ -55,13 +58,14 @@ public class CloneCommand extends LibraryCommand {
       throw program.wrongUsage("--empty takes only the name of the new live image");
     }
     if (!empty.get() && live.isAbsent()) {
-      throw program.wrongUsage("name the version and the new live image, as in 'clone debian vm1'");
+      throw program.wrongUsage(
+          "specify the version and the new live image, as in 'clone debian vm1'");
     }
     if (empty.get() && size.isAbsent()) {
-      throw program.wrongUsage("--empty needs --size");
+      throw program.wrongUsage("--empty requires --size");
     }
     if (empty.get() && !disk.isAbsent()) {
-      throw program.wrongUsage("--disk names a disk of a version, and --empty has none");
+      throw program.wrongUsage("--disk cannot be used with --empty");
     }
     try {
       checkName(name());

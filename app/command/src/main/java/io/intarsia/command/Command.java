@@ -42,7 +42,7 @@ public abstract class Command implements Callable<Integer> {
    */
   protected Command(String name, String... description) {
     spec.name(name);
-    spec.usageMessage().description(literal(description));
+    spec.usageMessage().description(description);
   }
 
   /** What picocli knows of it. */
@@ -50,30 +50,16 @@ public abstract class Command implements Callable<Integer> {
     return spec;
   }
 
-  /** Says what the help ends with: command lines to copy. */
+  /** Adds examples to the help. Each is a command line, optionally followed by a # comment. */
   protected final void examples(String... lines) {
-    String[] indented = new String[lines.length];
-    for (int i = 0; i < lines.length; i++) {
-      indented[i] = "  " + lines[i];
-    }
-    spec.usageMessage().footerHeading("%nExamples:%n").footer(literal(indented));
-  }
-
-  /** Adds a command line to the examples. */
-  protected final void example(String line) {
-    endWith("  " + line);
-  }
-
-  /** Says what the help ends with after the examples. */
-  protected final void remarks(String... lines) {
-    endWith("");
-    endWith(lines);
-  }
-
-  private void endWith(String... lines) {
     List<String> footer = new ArrayList<>(List.of(spec.usageMessage().footer()));
-    footer.addAll(List.of(literal(lines)));
+    footer.addAll(List.of(lines));
     spec.usageMessage().footer(footer.toArray(String[]::new));
+  }
+
+  /** Sets the arguments in the usage line, where the parameter labels alone would mislead. */
+  protected final void synopsis(String arguments) {
+    spec.usageMessage().customSynopsis(arguments);
   }
 
   /** The next parameter, which must be there. */

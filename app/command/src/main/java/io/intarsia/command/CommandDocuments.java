@@ -48,7 +48,7 @@ public final class CommandDocuments {
       int status = ((Command) program.running().getCommandSpec().userObject()).call();
       if (status == ExitStatus.DAMAGE_FOUND) {
         throw new DamagedRemotelyException(
-            "damaged files are missing; 'intarsia verify' names them");
+            "damaged files were omitted; run 'intarsia verify' to list them");
       }
     } catch (ParameterException e) {
       Throwable why = e.getCause() instanceof TypeConversionException value ? value : e;
@@ -107,10 +107,10 @@ public final class CommandDocuments {
       String name = parameter.paramLabel().toLowerCase(Locale.ROOT).replaceFirst("[^a-z].*", "");
       options.add(new CommandHelp.Option(name, text(parameter), false));
     }
-    return new CommandHelp(spec.usageMessage().description()[0].replace("%%", "%"), options);
+    return new CommandHelp(spec.usageMessage().description()[0], options);
   }
 
   private static String text(ArgSpec argument) {
-    return String.join(" ", argument.description()).replace("%%", "%");
+    return String.join(" ", argument.description());
   }
 }

@@ -17,23 +17,23 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia commit}. */
 public class CommitCommand extends LibraryCommand {
-  protected final Word<String> live = parameter("LIVE", "The live image.");
+  protected final Word<String> live = parameter("LIVE", "The live image to commit.");
   protected final Word<String> name =
       optionalParameter(
           "NAME",
           Arguments::name,
-          "The image that gets the version; else that of the version which LIVE stands on.");
+          "The image to add the version to. Default: the image that LIVE is backed by.");
   protected final Word<String> message =
-      option("--message", "M", "A note to keep with the version.");
+      option("--message", "TEXT", "A message to store with the version.");
   protected final Word<Boolean> keepDefault = keepDefaultFlag();
 
   protected CommitCommand(Intarsia program) {
     super(
         program,
         "commit",
-        "Makes a version of a live image, which then stands on that version.",
-        "A virtual machine may write on meanwhile: the version has the disk as it was at one"
-            + " moment, as after a power failure.");
+        "Store the current state of a live image as a new version.",
+        "Afterwards, the live image is backed by the new version. A VM can keep writing"
+            + " during the commit; the version is then a crash-consistent snapshot of the disk.");
     examples("intarsia commit vm1", "intarsia commit vm1 web --message \"with nginx\"");
   }
 
@@ -56,7 +56,7 @@ public class CommitCommand extends LibraryCommand {
     }
     if (result == null) {
       program.note(
-          "nothing was written to '" + live.get() + "' since its last version: no new one is made");
+          "'" + live.get() + "' has not changed since its last version; no version was created");
     } else {
       result.notes().forEach(program::note);
       new DefaultVersion(library).afterCommit(result).forEach(program::note);

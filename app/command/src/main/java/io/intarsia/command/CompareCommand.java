@@ -23,16 +23,24 @@ import org.jspecify.annotations.Nullable;
 /** {@code intarsia compare}. */
 final class CompareCommand extends LibraryCommand {
   private final Word<Side> a =
-      parameter("A[@V][:/path]", CompareCommand::side, "The first version, or a path in it.");
+      parameter(
+          "A[@V][:/path]",
+          CompareCommand::side,
+          "The first version, or a file or directory in it.");
   private final Word<Side> b =
-      parameter("B[@V][:/path]", CompareCommand::side, "The second, or a path in it.");
+      parameter(
+          "B[@V][:/path]",
+          CompareCommand::side,
+          "The second version, or a file or directory in it.");
 
   private final Word<Boolean> packages =
-      flag("--packages", "Compare the packages that are installed, not the files.");
+      flag("--packages", "Compare installed packages instead of files.");
   private final Word<Boolean> patch =
-      flag("--patch", "Print how text files differ, for 'patch -p1' and 'git apply'.");
+      flag(
+          "--patch",
+          "Print a unified diff of text files, suitable for 'patch -p1' and 'git apply'.");
   private final Word<Boolean> stat =
-      flag("--stat", "Count the lines that were added and removed in each text file.");
+      flag("--stat", "Show the number of lines added and removed in each text file.");
 
   /** A whole version, or a file or directory in one. */
   private record Side(ImageReference image, @Nullable PathReference path) {}
@@ -41,8 +49,8 @@ final class CompareCommand extends LibraryCommand {
     super(
         program,
         "compare",
-        "Compares two versions, or two of their directories, file by file.",
-        "It lists what B has more, what it lacks, and what differs.");
+        "Show the differences between two versions.",
+        "Lists the files that were added (+), removed (-) or modified (~) in B relative to A.");
     examples(
         "intarsia compare debian@1 debian@2",
         "intarsia compare debian web",
@@ -59,16 +67,17 @@ final class CompareCommand extends LibraryCommand {
   @Override
   protected void check() {
     if ((a.get().path == null) != (b.get().path == null)) {
-      throw program.wrongUsage("name a path on both sides, as in A:/etc B:/etc, or on none");
+      throw program.wrongUsage(
+          "specify a path for both versions, as in A:/etc B:/etc, or for neither");
     }
     if (Stream.of(packages, patch, stat).filter(Word::get).count() > 1) {
-      throw program.wrongUsage("--packages, --patch and --stat exclude each other");
+      throw program.wrongUsage("--packages, --patch and --stat are mutually exclusive");
     }
     if (patch.get() && program.json()) {
-      throw program.wrongUsage("--patch writes a patch, not JSON: leave out --json");
+      throw program.wrongUsage("--patch cannot be used with --json");
     }
     if (packages.get() && a.get().path != null) {
-      throw program.wrongUsage("--packages compares whole versions: leave out the paths");
+      throw program.wrongUsage("--packages compares whole versions; omit the paths");
     }
   }
 

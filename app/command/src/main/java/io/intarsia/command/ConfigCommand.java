@@ -17,9 +17,11 @@ final class ConfigCommand extends LibraryCommand {
   private static final int KEY_WIDTH = 18;
   private static final int VALUE_WIDTH = 7;
 
-  private final Word<String> key = optionalParameter("KEY", Setting.keys(), "Which setting.");
+  private final Word<String> key =
+      optionalParameter(
+          "KEY", Setting.keys(), "The setting to show or change. Default: show all settings.");
   private final Word<String> value =
-      optionalParameter("VALUE", "What it is from now on: such as 6, 2MiB, 20%, off, read.");
+      optionalParameter("VALUE", "The new value, such as 6, 2MiB, 20%, off or read.");
 
   private @Nullable Setting setting;
   private long number;
@@ -28,9 +30,9 @@ final class ConfigCommand extends LibraryCommand {
     super(
         program,
         "config",
-        "Shows the settings of a store, or one of them, or changes it.",
-        "What is stored already stays as it is: sizes and level are those of what is written from"
-            + " now on.");
+        "Show or change the store's settings.",
+        "Changes to sizes and to the compression level apply only to new data. Existing data"
+            + " is not rewritten.");
     examples(
         "intarsia config", "intarsia config compression.level 6", "intarsia config gc.auto 20%");
   }
@@ -45,10 +47,10 @@ final class ConfigCommand extends LibraryCommand {
     if (found == null) {
       String meant = NearestName.question(named, Setting.keys());
       throw wrong(
-          "there is no setting '"
+          "unknown setting '"
               + named
               + "'"
-              + (meant.isEmpty() ? "; 'intarsia config' lists them" : meant));
+              + (meant.isEmpty() ? "; run 'intarsia config' to list the settings" : meant));
     }
     setting = found;
     if (!value.isAbsent()) {

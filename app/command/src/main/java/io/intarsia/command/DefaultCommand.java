@@ -15,25 +15,28 @@ final class DefaultCommand extends LibraryCommand {
   private static final String NEWEST = "newest";
 
   private final Word<ImageReference> image =
-      parameter("NAME[@V]", Arguments::image, "The image, and the version that it is to mean.");
+      parameter("NAME[@V]", Arguments::image, "The image and its new default version.");
   private final Word<String> version =
       optionalParameter(
           "VERSION",
           List.of(NEWEST),
-          "Instead of @V: the same after a space, or 'newest' to follow each new version.");
+          "An alternative to @V: a version number, or 'newest' to always use the newest version.");
 
   DefaultCommand(Intarsia program) {
     super(
         program,
         "default",
-        "Sets the version that a bare name means; without this it is the newest.");
+        "Set the default version of an image.",
+        "The default version is used whenever NAME is"
+            + " given without @V. Until you set one, it is the newest version.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 
   @Override
   protected void check() {
     if (image.get().hasVersion() != version.isAbsent()) {
-      throw program.wrongUsage("name one version, as in 'default debian@2', or say 'newest'");
+      throw program.wrongUsage(
+          "specify one version, as in 'default debian@2' or 'default debian newest'");
     }
     chosen();
   }
@@ -49,7 +52,7 @@ final class DefaultCommand extends LibraryCommand {
       return ImageReference.parse(word.startsWith(prefix) ? word : prefix + word);
     } catch (LibraryException e) {
       throw program.wrongUsage(
-          "'" + word + "' is no number of a version; 'intarsia versions NAME' lists them");
+          "invalid version '" + word + "'; run 'intarsia versions NAME' to list the versions");
     }
   }
 

@@ -16,21 +16,25 @@ final class DemoCommand extends Command {
   DemoCommand(Intarsia program) {
     super(
         "demo",
-        "Shows in a minute what Intarsia does, on two disks made on the spot from files of this"
-            + " machine.",
-        "Needs no root and leaves nothing behind.");
-    examples("intarsia demo", "TMPDIR=/srv/tmp intarsia demo      with its 1 GB elsewhere");
+        "Run a one-minute demonstration.",
+        "Builds two disk images from files on this machine,"
+            + " checks them in, inspects them, and checks them out again.",
+        "The demo does not need root and deletes its files when it finishes.");
+    examples(
+        "intarsia demo",
+        "TMPDIR=/srv/tmp intarsia demo  # Put the temporary files (about 1 GB) elsewhere");
     withoutJson();
     this.program = program;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    program.refuseJson("demo writes text");
+    program.refuseJson("demo prints text");
     String script = System.getProperty(SCRIPT);
     String launcher = System.getProperty(LAUNCHER);
     if (script == null || launcher == null) {
-      throw new LibraryException("the demo needs the program's launcher: run 'intarsia demo'");
+      throw new LibraryException(
+          "the demo must be started through the launcher script; run 'intarsia demo'");
     }
     int status = new ProcessBuilder("sh", script, launcher).inheritIO().start().waitFor();
     return status == 0 ? ExitStatus.DONE : ExitStatus.FAILED;

@@ -20,29 +20,30 @@ final class DeployCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
   private final Word<String> file =
-      parameter("FILE", "The raw disk or block device that becomes the version's disk.");
+      parameter("FILE", "The raw disk file or block device to update.");
 
   private final Word<String> cache =
       option(
           "--cache",
           "DIR",
-          "A directory with disks that 'deploy' wrote, or with contents from 'cache fill'. What FILE"
-              + " lacks comes from the nearest disk and from these contents first.");
+          "A directory that contains previously deployed disks or data from 'cache fill'. Data"
+              + " is copied from the most similar disk and from the cache before it is read from the"
+              + " store.");
   private final Word<Integer> disk =
       option(
           "--disk",
           "N",
-          Arguments.number(0, "no number of a disk; the first one is 0"),
-          "Which disk of an image that has several, counted from 0.");
+          Arguments.number(0, "a disk number, starting at 0"),
+          "The disk to deploy if the version has several, numbered from 0.");
 
   DeployCommand(Intarsia program) {
     super(
         program,
         "deploy",
-        "Makes FILE the exact disk of a version, and writes only what differs.",
-        "FILE is changed in place. FILE.intarsia notes which version lies there; without it, all of"
-            + " FILE is read and compared.",
-        "After an interruption, FILE is no whole disk until the command is repeated.");
+        "Update a raw disk to a version, writing only the differences.",
+        "FILE is modified in place. The sidecar file FILE.intarsia records which version it"
+            + " contains; without the sidecar, all of FILE is read and compared.",
+        "If the command is interrupted, FILE is inconsistent until you run the command again.");
     examples(
         "intarsia deploy web /srv/vm/web.raw",
         "intarsia deploy web@latest /srv/vm/web.raw --cache /srv/vm/base",

@@ -9,10 +9,14 @@ import java.io.IOException;
 final class DescribeCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<String> description =
-      parameter("TEXT", "What the image is; an empty text takes the description away.");
+      parameter("TEXT", "The description. An empty string removes it.");
 
   DescribeCommand(Intarsia program) {
-    super(program, "describe", "Says what an image is. 'list' and 'show' print it.");
+    super(
+        program,
+        "describe",
+        "Set the description of an image.",
+        "The description is shown by 'list' and 'show'.");
     examples(
         "intarsia describe debian \"Base of all web servers\"", "intarsia describe debian \"\"");
   }

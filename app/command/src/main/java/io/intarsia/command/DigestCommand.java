@@ -14,18 +14,16 @@ final class DigestCommand extends LibraryCommand {
 
   private final Word<Integer> disk =
       option(
-          described(
-                  "--disk",
-                  "N",
-                  "Which disk of the image, counted from 0 (default: ${DEFAULT-VALUE}).")
-              .converters(Arguments.number(0, "no number of a disk; the first one is 0"))
+          described("--disk", "N", "The disk to hash, numbered from 0. Default: ${DEFAULT-VALUE}.")
+              .converters(Arguments.number(0, "a disk number, starting at 0"))
               .defaultValue("0"));
 
   DigestCommand(Intarsia program) {
     super(
         program,
         "digest",
-        "Prints the SHA-256 of the raw disk; it is computed once and remembered.");
+        "Print the SHA-256 of a version's raw disk.",
+        "The checksum is computed on first use" + " and then cached.");
     examples("intarsia digest debian", "intarsia digest debian@1");
   }
 

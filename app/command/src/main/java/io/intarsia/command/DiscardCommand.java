@@ -9,13 +9,14 @@ import java.io.IOException;
 
 /** {@code intarsia discard}. */
 final class DiscardCommand extends LibraryCommand {
-  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image.");
+  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to delete.");
 
   DiscardCommand(Intarsia program) {
     super(
         program,
         "discard",
-        "Deletes a live image, and what was written to it since its last commit. Versions stay.");
+        "Delete a live image and its uncommitted changes.",
+        "Versions committed from it are kept.");
     examples("intarsia discard vm1");
   }
 

@@ -24,20 +24,19 @@ final class ExtractCommand extends LibraryCommand {
 
   private final Word<List<String>> others =
       furtherParameters(
-          "DIR",
-          "More paths, if any, and last the directory to write into; - is a tar archive on standard"
-              + " output.");
+          "DIR", "The destination directory, or - to write a tar archive to standard output.");
 
   ExtractCommand(Intarsia program) {
     super(
         program,
         "extract",
-        "Writes files or directories inside versions, with what is below them, into a directory of"
-            + " this machine.",
-        "Names may hold *, ? and [...]. Owners, devices and attributes are kept as far as the user"
-            + " may set them; nothing is written outside DIR.",
-        "It ends with status 1 when a file could not be written, and with 3 when one is damaged in"
-            + " the store; each of these is named, and the others are there then.");
+        "Copy files and directories out of a version.",
+        "Directories are copied recursively, and paths may contain the wildcards *, ? and"
+            + " [...]. Ownership, device files and attributes are preserved as far as your"
+            + " privileges allow. Nothing is written outside DIR.",
+        "Files that cannot be extracted are reported and skipped. The exit status is 1 if a"
+            + " file could not be written, and 3 if a file is damaged in the store.");
+    synopsis("NAME[@V]:[PART:]/path... DIR");
     examples(
         "intarsia extract debian:/etc /tmp/etc-of-debian",
         "intarsia extract debian@1:/var/log/syslog .",
@@ -53,10 +52,11 @@ final class ExtractCommand extends LibraryCommand {
   protected void check() {
     if (directory().equals(ARCHIVE) && program.json()) {
       throw program.wrongUsage(
-          "the archive and --json cannot both go to standard output; name a directory");
+          "--json cannot be used when the archive is written to standard output; specify a"
+              + " directory");
     }
     if (directory().contains(":/")) {
-      throw program.wrongUsage("the last word must be the directory to write into");
+      throw program.wrongUsage("the last argument must be the destination directory");
     }
     paths();
   }
@@ -106,9 +106,9 @@ final class ExtractCommand extends LibraryCommand {
     if (result.missing() > 0) {
       throw new LibraryException(
           Counts.text(result.missing(), "file is", "files are")
-              + " missing in '"
+              + " missing from '"
               + directory()
-              + "', as noted; all else was written");
+              + "' (see above); everything else was extracted");
     }
     return ExitStatus.DONE;
   }
@@ -140,8 +140,8 @@ final class ExtractCommand extends LibraryCommand {
     long count = result.damaged().size() + result.damagedLeftOut();
     program.note(
         Counts.text(count, "file is", "files are")
-            + " damaged in the store and not in '"
+            + " damaged in the store and missing from '"
             + directory()
-            + "'; all else was written, and 'intarsia verify' says what is lost");
+            + "'; everything else was extracted. Run 'intarsia verify' for details");
   }
 }

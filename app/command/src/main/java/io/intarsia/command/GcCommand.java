@@ -10,13 +10,16 @@ import java.io.IOException;
 
 /** {@code intarsia gc}. */
 final class GcCommand extends LibraryCommand {
-  private final Word<Boolean> dryRun = flag("--dry-run", "Only say how much would be freed.");
+  private final Word<Boolean> dryRun =
+      flag("--dry-run", "Show how much space would be freed without changing anything.");
 
   GcCommand(Intarsia program) {
     super(
         program,
         "gc",
-        "Frees what no version needs any more. Check-ins and readers may go on meanwhile.");
+        "Free the space used by unreferenced data.",
+        "Garbage collection deletes data that no"
+            + " version needs any more. Check-ins and reads can continue while it runs.");
     examples("intarsia gc --dry-run", "intarsia gc");
   }
 

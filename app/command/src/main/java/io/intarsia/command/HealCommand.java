@@ -14,11 +14,11 @@ final class HealCommand extends LibraryCommand {
     super(
         program,
         "heal",
-        "Reads all packs, and heals damaged ones from the measurements that they have of"
-            + " themselves.",
-        "Needs no other copy, and no key of an encrypted store. About 3 % of a pack may be damaged"
-            + " in one piece.",
-        "Exit status 3 if more is damaged: then 'intarsia repair' takes the rest from elsewhere.");
+        "Repair damaged packs from their parity data.",
+        "Reads every pack in the store. No second copy is needed, nor the key of an"
+            + " encrypted store. Parity can correct a contiguous damaged range of about 3% of a pack.",
+        "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
+            + " restore the data from other sources.");
     examples("intarsia heal", "intarsia --store /backup/store heal");
   }
 
@@ -45,17 +45,17 @@ final class HealCommand extends LibraryCommand {
 
   private static void text(TextOutput text, HealResult result) throws IOException {
     for (String file : result.healed()) {
-      text.line("healed: " + file);
+      text.line("repaired: " + file);
     }
     for (String file : result.damaged()) {
-      text.line("too much is damaged: " + file);
+      text.line("too damaged to repair from parity: " + file);
     }
     text.line(
-        "compared "
+        "checked "
             + Counts.text(result.packs() - result.unprotected(), "pack", "packs")
             + "; "
             + result.healed().size()
-            + " healed, "
+            + " repaired, "
             + result.damaged().size()
             + " still damaged");
     if (result.unprotected() > 0) {

@@ -18,14 +18,16 @@ final class InitCommand extends LibraryCommand {
           described(
                   "--chunk-size",
                   "SIZE",
-                  "Up to how many bytes a piece has: 4KiB to 4MiB (default: ${DEFAULT-VALUE}).")
+                  "The maximum chunk size, from 4KiB to 4MiB. Chunks are the unit of deduplication."
+                      + " Default: ${DEFAULT-VALUE}.")
               .converters(Sizes::parse)
               .defaultValue("64KiB"));
   private final Word<Boolean> encrypt =
       flag(
           "--encrypt",
-          "Encrypt all that is stored. The key comes as that of every encrypted store does; a"
-              + " recovery key is shown, once, which opens the store too.");
+          "Encrypt the store. The key is read from --key-file or $INTARSIA_KEY_COMMAND, or you"
+              + " are prompted for a passphrase. A recovery key that also unlocks the store is"
+              + " printed once.");
 
   private static final int FETCHED_FRAME = 1 << 20;
 
@@ -36,22 +38,24 @@ final class InitCommand extends LibraryCommand {
           "--frame-size",
           "SIZE",
           Sizes::parse,
-          "How many bytes are compressed together: a chunk to 8MiB (default: 2MiB, and 1MiB in a"
-              + " cluster, whose hosts fetch them whole).");
+          "The amount of data compressed as one unit, from the chunk size to 8MiB. Default:"
+              + " 2MiB, or 1MiB in a cluster.");
   private final Word<Integer> compressionLevel =
       option(
           "--compression-level",
           "LEVEL",
-          Arguments.number(1, "no compression level; it is a number from 1 to 19"),
-          "The level of zstd, 1 to 19 (default: 2). 'intarsia config' changes it later.");
+          Arguments.number(1, "a compression level from 1 to 19"),
+          "The zstd compression level, from 1 to 19. It can be changed later with 'intarsia"
+              + " config'. Default: 2.");
 
   InitCommand(Intarsia program) {
     super(
         program,
         "init",
-        "Creates a store, readable by its owner alone.",
-        "Needed for other sizes of chunks and other places than the default store, which the first"
-            + " check-in creates.");
+        "Create a new store.",
+        "The first check-in creates the default store automatically. Use this command to"
+            + " choose a different location or chunk size, or to enable encryption. Only the owner"
+            + " can read the new store.");
     examples(
         "intarsia init",
         "intarsia --store /srv/images init --chunk-size 32KiB",
@@ -105,7 +109,7 @@ final class InitCommand extends LibraryCommand {
       try (TextOutput text = report(recoveryKey == null)) {
         text.line("created " + program.storeDirectory());
         if (recoveryKey != null) {
-          text.line("recovery key, shown only now; whoever has it opens the store:");
+          text.line("recovery key (shown only once; keep it safe, because it unlocks the store):");
           text.line("  " + recoveryKey);
         }
       }

@@ -50,8 +50,8 @@ public final class Intarsia extends Command {
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
-                  "The store's directory, the address or socket of 'intarsia serve', or the file of"
-                      + " a cluster; else $INTARSIA_STORE, else ~/.intarsia.")
+                  "The store to use: a directory, a server's URL or socket, or a cluster file."
+                      + " Default: $INTARSIA_STORE if set, otherwise ~/.intarsia.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Word<Path> keyFile =
@@ -59,24 +59,24 @@ public final class Intarsia extends Command {
           described(
                   "--key-file",
                   "FILE",
-                  "A file with the key of an encrypted store; else $INTARSIA_KEY_COMMAND prints it,"
-                      + " else it is asked for.")
+                  "Read the key of an encrypted store from FILE. Default: run $INTARSIA_KEY_COMMAND if"
+                      + " set, otherwise prompt.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Word<Boolean> json =
       flag(
           OptionSpec.builder(JSON)
-              .description("Print one JSON document on standard output.")
+              .description("Print the result as JSON.")
               .scopeType(ScopeType.INHERIT));
   private final Word<Boolean> quiet =
       flag(
           OptionSpec.builder("-q", "--quiet")
-              .description("Print no progress, and no report of work that went well.")
+              .description("Suppress progress and success messages.")
               .scopeType(ScopeType.INHERIT));
   private final Word<Boolean> verbose =
       flag(
           OptionSpec.builder("-v", "--verbose")
-              .description("Name the store and each long step on standard error, also in a log.")
+              .description("Log the store location and each long-running step to standard error.")
               .scopeType(ScopeType.INHERIT));
 
   private final Streams streams;
@@ -104,25 +104,23 @@ public final class Intarsia extends Command {
   private Intarsia(Streams streams, Places places, @Nullable Given given) {
     super(
         "intarsia",
-        "A library for virtual-machine images: stores every piece of every image once, shows what"
-            + " is inside each version, and gives each disk back bit for bit.");
+        "Intarsia is a deduplicating library for virtual machine images. It stores shared"
+            + " data only once, lets you browse the files in every version, and reproduces each"
+            + " disk bit for bit.");
     flag(
         OptionSpec.builder("-h", "--help")
             .usageHelp(true)
             .scopeType(ScopeType.INHERIT)
-            .description("Show this help and end."));
+            .description("Show this help and exit."));
     flag(
         OptionSpec.builder("-V", "--version")
             .versionHelp(true)
-            .description("Show the version and end."));
+            .description("Show the program version and exit."));
     examples(
-        "intarsia checkin debian.qcow2 debian        store an image",
-        "intarsia ls debian:/etc                     look inside",
-        "intarsia checkout debian@1 debian.raw       get version 1 back");
-    remarks(
-        "Exit status: 0 done, 1 failed, 2 wrong usage, 3 damage was found.",
-        "'intarsia help COMMAND' says more about each command.");
-    spec().usageMessage().synopsisSubcommandLabel("COMMAND").sortOptions(false);
+        "intarsia checkin debian.qcow2 debian  # Store an image",
+        "intarsia ls debian:/etc  # List files in it",
+        "intarsia checkout debian@1 debian.raw  # Write version 1 to a file");
+    synopsis("COMMAND [ARGUMENT...]");
     this.streams = streams;
     this.places = places;
     this.given = given;
@@ -130,7 +128,7 @@ public final class Intarsia extends Command {
 
   @Override
   public Integer call() {
-    throw wrongUsage("say which command");
+    throw wrongUsage("missing command");
   }
 
   /** Says which command line this is of; once, before it is read. */
@@ -169,7 +167,7 @@ public final class Intarsia extends Command {
    */
   public void refuseJson(String otherwise) {
     if (json()) {
-      throw wrongUsage(otherwise + ", not JSON: leave out " + JSON);
+      throw wrongUsage(otherwise + ", not JSON; omit " + JSON);
     }
   }
 
@@ -225,7 +223,7 @@ public final class Intarsia extends Command {
   void nameStore() {
     if (isVerbose()) {
       ServerAddress server = server();
-      messages().inform("the store is " + (server == null ? storeDirectory() : server));
+      messages().inform("using store " + (server == null ? storeDirectory() : server));
     }
   }
 
@@ -261,7 +259,8 @@ public final class Intarsia extends Command {
    */
   public Path storeDirectory() {
     if (server() != null) {
-      throw wrongUsage("this needs the files of the store: name its directory with --store");
+      throw wrongUsage(
+          "this command needs direct access to the store; specify its directory with --store");
     }
     return named().toAbsolutePath().normalize();
   }
@@ -298,13 +297,13 @@ public final class Intarsia extends Command {
     ServerAddress server = server();
     if (server != null) {
       if (!keyFile.isAbsent()) {
-        throw new KeyException("the server has the key of its store: leave out --key-file");
+        throw new KeyException("the server holds the key to its store; omit --key-file");
       }
       return open(server);
     }
     StoreLocation place = place();
     if (!keyFile.isAbsent() && place.exists() && !StoreKeys.exist(place)) {
-      throw new KeyException(place.directory() + " is not encrypted: leave out --key-file");
+      throw new KeyException(place.directory() + " is not encrypted; omit --key-file");
     }
     return Libraries.open(place, keys(), Principal.ofProcess());
   }
@@ -342,7 +341,7 @@ public final class Intarsia extends Command {
   /** Refuses to create an unencrypted store while a key is configured. */
   void refuseKey() throws KeyException {
     if (!keyFile.isAbsent()) {
-      throw new KeyException("--key-file goes with init --encrypt");
+      throw new KeyException("--key-file requires --encrypt when creating a store");
     }
     if (keys().isConfigured()) {
       throw new KeyException(
@@ -374,7 +373,9 @@ public final class Intarsia extends Command {
     if (store.isAbsent() && !Store.exists(directory) && mayCreate(directory)) {
       if (keys().isConfigured()) {
         throw new KeyException(
-            "there is no store in " + directory + ": intarsia init --encrypt creates one");
+            "no store found in "
+                + directory
+                + "; create an encrypted one with 'intarsia init --encrypt'");
       }
       if (first != null) {
         CheckIn.requireImage(first);

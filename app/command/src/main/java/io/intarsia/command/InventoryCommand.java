@@ -11,29 +11,32 @@ import java.io.IOException;
 /** {@code intarsia inventory}. */
 final class InventoryCommand extends LibraryCommand {
   private final Word<String> directory =
-      parameter("DIR", "The directory to write into; it is made if there is none.");
+      parameter("DIR", "The output directory. It is created if it does not exist.");
 
   private final Word<Boolean> defaultOnly =
-      flag("--default-only", "Only the default version of each image.");
+      flag("--default-only", "Include only the default version of each image.");
 
   private final Word<Boolean> partsOnly =
       flag(
           "--parts-only",
-          "For many versions: do not copy the parts into packages.csv and files.csv.");
+          "Write only the per-version files, not the combined packages.csv and files.csv."
+              + " Useful for large libraries.");
 
   private final Word<Boolean> spreadsheet =
       flag(
           "--spreadsheet",
-          "For Excel and LibreOffice: an apostrophe stands before text that looks like a formula.");
+          "Format for Excel and LibreOffice: prefix text that looks like a formula with an"
+              + " apostrophe.");
 
   InventoryCommand(Intarsia program) {
     super(
         program,
         "inventory",
-        "Writes the files and packages of all versions as CSV tables, for DuckDB, SQLite or Spark.",
-        "DIR gets versions.csv, packages.csv and files.csv, in place of older ones. DIR/packages"
-            + " and DIR/files have the same rows in parts, one for each version. The next run"
-            + " reads only new versions, and deletes the parts of those that are gone.");
+        "Export the files and packages of all versions as CSV.",
+        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies,"
+            + " for use with tools such as DuckDB, SQLite or Spark. DIR/packages and DIR/files"
+            + " contain the same rows, split into one file per version.",
+        "Later runs read only new" + " versions and delete the files of removed ones.");
     examples(
         "intarsia inventory tables",
         "intarsia inventory tables --default-only",

@@ -72,7 +72,8 @@ final class KeptTokens {
    */
   static String requireToken(String text) throws LibraryException {
     if (!text.matches("[\\x21-\\x7E]{1,4096}")) {
-      throw new LibraryException("this is no token: it is one word of letters, digits and signs");
+      throw new LibraryException(
+          "invalid token: expected printable ASCII characters without spaces");
     }
     return text;
   }

@@ -17,25 +17,28 @@ import java.util.List;
 
 /** {@code intarsia key}. */
 final class KeyCommand extends LibraryCommand {
-  private final Word<What> what = parameter("list|add|remove|rotate", What.class, "What to do.");
+  private final Word<What> what =
+      parameter("list|add|remove|rotate", What.class, "The action to perform.");
   private final Word<Integer> id =
       optionalParameter(
           "ID",
-          Arguments.number(0, "no ID of a key; 'intarsia key list' numbers them"),
-          "Which key to remove, as 'key list' numbers them.");
+          Arguments.number(0, "a key ID, as shown by 'intarsia key list'"),
+          "With 'remove': the key ID, as shown by 'key list'.");
   private final Word<Path> newKeyFile =
       option(
           "--new-key-file",
           "FILE",
           Path.class,
-          "A file with the key to add: a passphrase, or 32 random bytes or more. Else it is asked"
-              + " for.");
+          "With 'add': read the new key from FILE, which contains a passphrase or at least 32"
+              + " random bytes. Default: prompt for a passphrase.");
   private final Word<Boolean> reencrypt =
-      flag("--reencrypt", "After making a new data key, rewrite all that is stored under it.");
+      flag(
+          "--reencrypt", "With 'rotate': also re-encrypt all existing data with the new data key.");
   private final Word<Boolean> resume =
       flag(
           "--resume",
-          "With --reencrypt: make no other data key, and go on where it was interrupted.");
+          "With --reencrypt: resume an interrupted re-encryption instead of creating another"
+              + " data key.");
 
   /** The words. */
   enum What {
@@ -49,11 +52,13 @@ final class KeyCommand extends LibraryCommand {
     super(
         program,
         "key",
-        "Lists and changes the keys of an encrypted store. Any one of them opens it.",
-        "'add' lets another passphrase or key file in, 'remove' takes one away; no data is"
-            + " rewritten. Who has had a key and a copy of the store can still read what was stored"
-            + " until then: after 'rotate' not what is stored from then on, with --reencrypt"
-            + " nothing of the store as it is then.");
+        "Manage the keys of an encrypted store.",
+        "A store can have several keys, and any one of them unlocks it. 'add' adds a"
+            + " passphrase or key file, and 'remove' removes one. Neither rewrites any"
+            + " data.",
+        "Removing a key does not lock out someone who has that key and an old copy of"
+            + " the store. Use 'rotate' to encrypt future data with a new data key, and add"
+            + " --reencrypt to protect existing data too. Old copies remain readable.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",
@@ -66,16 +71,18 @@ final class KeyCommand extends LibraryCommand {
   protected void check() {
     if (id.isAbsent() == (what.get() == What.remove)) {
       throw program.wrongUsage(
-          what.get() == What.remove ? "say which key: its ID" : "only 'remove' takes an ID");
+          what.get() == What.remove
+              ? "specify the ID of the key to remove"
+              : "only 'remove' takes an ID");
     }
     if (!newKeyFile.isAbsent() && what.get() != What.add) {
-      throw program.wrongUsage("--new-key-file goes with 'add'");
+      throw program.wrongUsage("--new-key-file requires 'add'");
     }
     if (reencrypt.get() && what.get() != What.rotate) {
-      throw program.wrongUsage("--reencrypt goes with 'rotate'");
+      throw program.wrongUsage("--reencrypt requires 'rotate'");
     }
     if (resume.get() && !reencrypt.get()) {
-      throw program.wrongUsage("--resume goes with 'rotate --reencrypt'");
+      throw program.wrongUsage("--resume requires 'rotate --reencrypt'");
     }
   }
 
@@ -110,7 +117,7 @@ final class KeyCommand extends LibraryCommand {
     } else {
       List<String[]> rows = new ArrayList<>();
       for (KeyInfo key : keys) {
-        String mark = key.isOpening() ? "(used now)" : "";
+        String mark = key.isOpening() ? "(current)" : "";
         rows.add(new String[] {"" + key.id(), "" + key.kind(), Times.text(key.created()), mark});
       }
       try (TextOutput text = text()) {
@@ -150,12 +157,12 @@ final class KeyCommand extends LibraryCommand {
       }
     } else {
       try (TextOutput text = report(done.damaged().isEmpty())) {
-        text.line("what is stored from now on is under data key " + done.dataKey());
+        text.line("new data will be encrypted with data key " + done.dataKey());
         if (reencrypt.get()) {
-          text.line("rewrote " + Sizes.text(done.bytes()));
+          text.line("re-encrypted " + Sizes.text(done.bytes()));
         }
         for (String file : done.damaged()) {
-          text.line(file + " is damaged and stays under its old key");
+          text.line(file + " is damaged and remains encrypted with its old key");
         }
       }
     }

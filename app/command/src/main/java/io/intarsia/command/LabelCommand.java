@@ -14,8 +14,7 @@ import java.util.List;
 final class LabelCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<List<String>> words =
-      furtherParameters(
-          "KEY=VALUE", "A label and its value; KEY= without a value takes the label away.");
+      furtherParameters("KEY=VALUE", "A label to set. KEY= without a value removes the label.");
 
   private final List<ImageLabel> labels = new ArrayList<>();
 
@@ -23,7 +22,8 @@ final class LabelCommand extends LibraryCommand {
     super(
         program,
         "label",
-        "Gives an image labels, by which 'list --label' finds it, or takes them away.");
+        "Set or remove the labels of an image.",
+        "Use 'list --label' to find images by label.");
     examples("intarsia label debian team=web stage=test", "intarsia label debian stage=");
   }
 
@@ -32,7 +32,7 @@ final class LabelCommand extends LibraryCommand {
     for (String word : words.get()) {
       int equals = word.indexOf('=');
       if (equals < 1) {
-        throw program.wrongUsage("'" + word + "' is no label: write KEY=VALUE");
+        throw program.wrongUsage("invalid label '" + word + "': expected KEY=VALUE");
       }
       String value = word.substring(equals + 1);
       labels.add(new ImageLabel(word.substring(0, equals), value.isEmpty() ? null : value));

@@ -65,9 +65,10 @@ public abstract class LibraryCommand extends Command {
     return parameter(
         "NAME[@V]",
         Arguments::image,
-        "The image, and which version: a number, 'latest', or a day as in NAME@2026-12-01 for the"
-            + " newest one up to its end (UTC); else its default version. The id of a version or"
-            + " the SHA-256 of its disk, or their first digits, mean it as well.");
+        "The image and version. V is a version number, 'latest', or a date such as"
+            + " 2026-12-01, which selects the newest version as of the end of that day (UTC)."
+            + " Without @V, the default version is used. A version ID or a disk's SHA-256 also"
+            + " works, and may be abbreviated.");
   }
 
   /** A file inside a version. */
@@ -75,46 +76,46 @@ public abstract class LibraryCommand extends Command {
     return parameter(
         "NAME[@V]:[PART:]/path",
         Arguments::imagePath,
-        "The path; PART is a partition as 'show' lists it, else the root file system is meant.");
+        "A path in a version. PART is a partition as listed by 'show'; the default is the"
+            + " root file system.");
   }
 
   /** The name of an image. */
   protected final Word<String> nameParameter() {
-    return parameter("NAME", Arguments::name, "The image's name.");
+    return parameter("NAME", Arguments::name, "The image name.");
   }
 
   /** Whether a new version leaves the bare name its meaning. */
   protected final Word<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
-        "Have the bare NAME go on meaning the version that it means; 'intarsia default' releases"
-            + " the new one.");
+        "Keep the current default version. Use 'intarsia default' to switch to the new one later.");
   }
 
   /** Which versions stay; {@link Retention#NOTHING} where no option says so. */
   protected final Supplier<Retention> retentionOptions() {
     Word<Integer> last =
-        keep("--keep-last", "Remove all versions of NAME but the newest N and the default one.");
+        keep("--keep-last", "Keep the newest N versions. The default version is always kept.");
     Word<Integer> daily =
         keep(
             "--keep-daily",
-            "Keep the newest version of each of the last N days that have one (UTC).");
+            "Keep one version per day (the newest) for the last N days that have versions. Days"
+                + " are in UTC.");
     Word<Integer> weekly =
-        keep("--keep-weekly", "Keep the newest version of each of the last N weeks that have one.");
+        keep(
+            "--keep-weekly",
+            "Keep one version per week (the newest) for the last N weeks that have versions.");
     Word<Integer> monthly =
         keep(
             "--keep-monthly",
-            "Keep the newest version of each of the last N months that have one.");
+            "Keep one version per month (the newest) for the last N months that have versions.");
     return () ->
         new Retention(last.orElse(0), daily.orElse(0), weekly.orElse(0), monthly.orElse(0));
   }
 
   private Word<Integer> keep(String name, String description) {
     return option(
-        name,
-        "N",
-        Arguments.number(1, "no number of versions to keep; 1 is the least"),
-        description);
+        name, "N", Arguments.number(1, "a number of versions to keep, at least 1"), description);
   }
 
   /** The versions are removed, whatever becomes of gc. */
@@ -122,7 +123,9 @@ public abstract class LibraryCommand extends Command {
     try {
       return library.gcIfDue(program.progress());
     } catch (IOException e) {
-      program.note("removed, but gc, which gc.auto asks for, failed: " + e.getMessage());
+      program.note(
+          "the versions were removed, but automatic garbage collection (gc.auto) failed: "
+              + e.getMessage());
       return null;
     }
   }
@@ -148,7 +151,8 @@ public abstract class LibraryCommand extends Command {
   private void noteDamage() {
     for (String damage : opened == null ? List.<String>of() : opened.damages()) {
       if (notedDamage.add(damage)) {
-        program.note("worked around damage, which 'intarsia repair' mends: " + damage);
+        program.note(
+            "worked around damage in the store (run 'intarsia repair' to fix it): " + damage);
       }
     }
   }
@@ -160,9 +164,9 @@ public abstract class LibraryCommand extends Command {
             : null;
     if (shared != null) {
       program.note(
-          "the store is on "
+          "the store is on a shared file system ("
               + shared
-              + ", which several hosts can share: use it from one host at a time");
+              + "); use it from only one host at a time");
     }
   }
 

@@ -24,23 +24,24 @@ final class ListCommand extends LibraryCommand {
           described(
                   "--label",
                   "KEY[=VALUE]",
-                  "Only images with this label, and this value if there is one. Can be said again.")
+                  "List only images that have this label, with this value if one is given. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Word<Boolean> removed =
-      flag("--removed", "Lists the versions that were removed, of all images, and when.");
+      flag("--removed", "List the removed versions of all images, with the time of removal.");
 
   ListCommand(Intarsia program) {
     super(
         program,
         "list",
-        "Lists the images, and which of their versions 'verify' or 'repair' found damaged.");
+        "List the images in the library.",
+        "Versions that 'verify' or 'repair' found to be" + " damaged are marked.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }
 
   @Override
   protected void check() {
     if (removed.get() && !labels.get().isEmpty()) {
-      throw program.wrongUsage("--removed lists versions of all images, without --label");
+      throw program.wrongUsage("--removed cannot be used with --label");
     }
   }
 

@@ -17,7 +17,9 @@ final class LiveCommand extends LibraryCommand {
     super(
         program,
         "live",
-        "Lists the live images, the versions that they stand on, and the space that they take.");
+        "List live images.",
+        "Shows the backing version of each live image, its size, and how"
+            + " much data has been written to it. Use 'clone' to create a live image.");
     examples("intarsia live", "intarsia --json live");
   }
 
@@ -58,7 +60,7 @@ final class LiveCommand extends LibraryCommand {
   private static String place(LiveImage image) {
     String host = image.host();
     String state =
-        image.gone() ? "gone" : image.usedBy() == null ? "" : "open in " + image.usedBy();
+        image.gone() ? "gone" : image.usedBy() == null ? "" : "in use by " + image.usedBy();
     return host == null ? state : state.isEmpty() ? host : host + ", " + state;
   }
 

@@ -9,16 +9,17 @@ import java.io.IOException;
 final class LockCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<String> reason =
-      option("--reason", "TEXT", "Why, for those whom the lock refuses.");
+      option("--reason", "TEXT", "The reason for the lock, shown to anyone it blocks.");
   private final Word<Boolean> mine =
-      flag("--mine", "You can go on to add versions; only others cannot.");
+      flag("--mine", "Lock out only other users; you can still add versions.");
 
   LockCommand(Intarsia program) {
     super(
         program,
         "lock",
-        "Locks an image: it takes no new version, and none of its versions can be removed.",
-        "Who locked it can unlock it, and who has the right 'admin' to it.");
+        "Lock an image so that versions cannot be added or removed.",
+        "The lock can be released by the user who set it, or by anyone with the admin"
+            + " permission on the image.");
     examples(
         "intarsia lock debian", "intarsia lock debian --mine --reason \"upgrade until Friday\"");
   }

@@ -22,20 +22,21 @@ import picocli.CommandLine.TypeConversionException;
 final class LogCommand extends LibraryCommand {
   private final Word<String> name =
       optionalParameter(
-          "NAME", Arguments::name, "Only what happened to this image, also if it was removed.");
+          "NAME", Arguments::name, "Show only changes to this image, even if it has been removed.");
   private final Word<LocalDate> since =
       option(
           "--since",
-          "DAY",
+          "DATE",
           LogCommand::day,
-          "Only what happened on this day (UTC) or later, such as 2026-12-01.");
+          "Show only changes on or after this date (UTC), such as 2026-12-01.");
 
   LogCommand(Intarsia program) {
     super(
         program,
         "log",
-        "Lists who changed what in the library, the oldest change first.",
-        "Changes by older releases have '-' where those kept no user or time.");
+        "Show who changed what in the library.",
+        "Changes are listed oldest first. A '-' means that an older release did not record"
+            + " the user or time.");
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");
   }
 
@@ -43,7 +44,8 @@ final class LogCommand extends LibraryCommand {
     try {
       return LocalDate.parse(text);
     } catch (DateTimeParseException e) {
-      throw new TypeConversionException("'" + text + "' is no day; write it as 2026-12-01");
+      throw new TypeConversionException(
+          "invalid date '" + text + "': expected YYYY-MM-DD, such as 2026-12-01");
     }
   }
 

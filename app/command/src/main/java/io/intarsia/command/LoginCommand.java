@@ -17,9 +17,11 @@ final class LoginCommand extends Command {
   LoginCommand(Intarsia program) {
     super(
         "login",
-        "Keeps a token for a server, so that --store URL works without more words.",
-        "The token is asked for, or read from standard input. The server's pages and 'intarsia"
-            + " token create' make tokens. $INTARSIA_TOKEN counts before a kept one.");
+        "Save an access token for a server.",
+        "Afterwards, --store URL logs in automatically.",
+        "The command prompts for the token or reads it from standard input. Create a token"
+            + " in the server's web UI or with 'intarsia token create'. If $INTARSIA_TOKEN is set,"
+            + " it overrides the saved token.");
     withoutJson();
     examples(
         "intarsia login https://images.example.org",
@@ -38,10 +40,10 @@ final class LoginCommand extends Command {
     try (Library library = RemoteLibrary.open(tokens.access(address, token))) {
       library.list();
     } catch (LibraryException e) {
-      throw new LibraryException("nothing is kept: " + e.getMessage(), e);
+      throw new LibraryException("token not saved: " + e.getMessage(), e);
     }
     tokens.keep(address, token);
-    program.hint("the token is kept in " + tokens.file() + "; 'intarsia logout' forgets it");
+    program.hint("token saved in " + tokens.file() + "; run 'intarsia logout' to delete it");
     return ExitStatus.DONE;
   }
 }

@@ -14,8 +14,8 @@ final class LogoutCommand extends Command {
   LogoutCommand(Intarsia program) {
     super(
         "logout",
-        "Forgets the token that 'intarsia login' keeps for a server.",
-        "The token stays valid: 'intarsia token revoke' ends it.");
+        "Delete the saved access token for a server.",
+        "The token itself remains valid. Use 'intarsia token revoke' to revoke it.");
     withoutJson();
     examples("intarsia logout https://images.example.org");
     this.program = program;
@@ -24,7 +24,7 @@ final class LogoutCommand extends Command {
   @Override
   public Integer call() throws IOException {
     if (!new KeptTokens(program.streams().environment()).forget(server.get())) {
-      throw new LibraryException("no token is kept for " + server.get());
+      throw new LibraryException("no saved token for " + server.get());
     }
     return ExitStatus.DONE;
   }

@@ -10,11 +10,11 @@ import java.io.IOException;
 
 /** {@code intarsia ls}. */
 final class LsCommand extends LibraryCommand {
-  private final Word<Boolean> recursive = flag("-R", "List what is below, too, at any depth.");
+  private final Word<Boolean> recursive = flag("-R", "List subdirectories recursively.");
   private final Word<PathReference> path = pathParameter();
 
   LsCommand(Intarsia program) {
-    super(program, "ls", "Lists a file or directory inside a version.");
+    super(program, "ls", "List files in a version.");
     examples(
         "intarsia ls debian:/etc",
         "intarsia ls -R debian@1:/usr/bin",

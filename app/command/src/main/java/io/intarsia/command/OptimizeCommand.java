@@ -19,24 +19,26 @@ final class OptimizeCommand extends LibraryCommand {
       parameters(
           "NAME[@V]",
           Arguments::image,
-          "The versions that are to come out fast (of a bare name, the default version);"
-              + " without any, the newest version of each image.");
+          "The versions to optimize. A name alone means the default version. Default: the"
+              + " newest version of each image.");
 
   private final Word<Boolean> dryRun =
-      flag("--dry-run", "Only say how scattered they are and what it would bring.");
+      flag(
+          "--dry-run",
+          "Show the current fragmentation and the expected gain without changing anything.");
 
   OptimizeCommand(Intarsia program) {
     super(
         program,
         "optimize",
-        "Brings together in the store what some versions need, so that they come out faster.",
-        "After many versions, the pieces of the newest one lie scattered among those of older"
-            + " ones.",
-        "The first and the newest ones read least then, those in between up to 30 % more than"
-            + " before.",
-        "Frees on the way what 'intarsia gc' would.",
-        "Check-ins and readers may go on meanwhile. Interrupted, it keeps what it has done; run it"
-            + " again to go on.");
+        "Defragment the store so that recent versions check out faster.",
+        "As versions accumulate, the chunks of the newest one become scattered among those"
+            + " of older ones. This command regroups them and, like 'intarsia gc', frees"
+            + " unreferenced data.",
+        "The first and the newest versions benefit most. Checking out a version in between"
+            + " may read up to 30% more data than before.",
+        "Check-ins and reads can continue while it runs. If it is interrupted, run it again"
+            + " to resume.");
     examples(
         "intarsia optimize --dry-run", "intarsia optimize", "intarsia optimize debian nginx@7");
   }
@@ -64,17 +66,17 @@ final class OptimizeCommand extends LibraryCommand {
   private void text(TextOutput text, OptimizeResult result) throws IOException {
     text.line(
         Sizes.text(result.neededBytes())
-            + " are needed; reading them "
-            + (dryRun.get() ? "takes " : "took ")
+            + " of data; read amplification "
+            + (dryRun.get() ? "is " : "was ")
             + times(result.readBytes(), result)
-            + " as much, "
-            + (dryRun.get() ? "and would take " : "now ")
+            + ", "
+            + (dryRun.get() ? "would be " : "now ")
             + times(result.readBytesAfter(), result));
     GcReport.text(text, result.gc());
   }
 
   private static String times(long bytes, OptimizeResult result) {
     double part = (double) bytes / Math.max(1, result.neededBytes());
-    return String.format(Locale.ROOT, "%.2f times", part);
+    return String.format(Locale.ROOT, "%.2fx", part);
   }
 }

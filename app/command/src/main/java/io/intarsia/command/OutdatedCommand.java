@@ -14,8 +14,8 @@ final class OutdatedCommand extends LibraryCommand {
     super(
         program,
         "outdated",
-        "Lists the images whose base has a newer version than the one that they were made from.",
-        "'rebase' brings its changes into them.");
+        "List images whose base image has a newer version.",
+        "Use 'rebase' to apply the changes in the base to these images.");
     examples("intarsia outdated", "intarsia rebase --derived-from debian");
   }
 

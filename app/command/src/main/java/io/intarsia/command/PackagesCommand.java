@@ -24,30 +24,34 @@ final class PackagesCommand extends LibraryCommand {
 
   private final Word<ImageReference> image =
       optionalParameter(
-          "NAME[@V]", Arguments::image, "The image, and which version; else its default version.");
+          "NAME[@V]",
+          Arguments::image,
+          "The image and version. Without @V, the default version is used.");
 
   private final Word<Boolean> all =
-      flag("--all", "List the packages of all images, and which versions have them.");
+      flag("--all", "List the packages of all images, with the versions that contain them.");
 
   private final Word<Boolean> defaultOnly =
-      flag("--default-only", "With --all: only the default version of each image.");
+      flag("--default-only", "With --all: include only the default version of each image.");
 
   private final Word<String> manager =
       option(
-          "--manager", "M", "Only packages of this manager: " + String.join(", ", MANAGERS) + ".");
+          "--manager",
+          "MANAGER",
+          "List only packages from this package manager: " + String.join(", ", MANAGERS) + ".");
 
   private final Word<String> section =
       option(
           "--section",
-          "S",
-          "Only packages whose section or group contains this, such as database.");
+          "TEXT",
+          "List only packages whose section or group contains this text, such as 'database'.");
 
   PackagesCommand(Intarsia program) {
     super(
         program,
         "packages",
-        "Lists the packages that are installed in a version: those of the system, and those of"
-            + " Python, Node, Java, Ruby and Go.");
+        "List the packages installed in a version.",
+        "Includes system packages as well as" + " Python, Node, Java, Ruby and Go packages.");
     examples(
         "intarsia packages debian",
         "intarsia packages debian@2 --manager python",
@@ -57,16 +61,16 @@ final class PackagesCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (image.isAbsent() != all.get()) {
-      throw program.wrongUsage("name one image, or say --all");
+      throw program.wrongUsage("specify either one image or --all");
     }
     if (defaultOnly.get() && !all.get()) {
-      throw program.wrongUsage("--default-only goes with --all");
+      throw program.wrongUsage("--default-only requires --all");
     }
     if (!manager.isAbsent() && !MANAGERS.contains(manager.get())) {
       throw program.wrongUsage(
-          "'"
+          "unknown package manager '"
               + manager.get()
-              + "' is no package manager; there are "
+              + "': expected one of "
               + String.join(", ", MANAGERS));
     }
   }

@@ -15,23 +15,26 @@ final class PictureCommand extends Command {
   private static final String ANSWER = ".answer";
 
   private final Word<What> what =
-      parameter("keygen|sense|solve|recover", What.class, "What to do.");
+      parameter("keygen|sense|solve|recover", What.class, "The step to perform.");
   private final Word<Path> file =
       parameter(
           "FILE",
           Path.class,
-          "The key to make, the picture to sense (PNG or JPEG), or the samples to solve or to"
-              + " recover from.");
+          "For 'keygen', the key file to create. For 'sense', the picture (PNG or JPEG). For"
+              + " 'solve' and 'recover', the samples file.");
   private final Word<Path> answer =
       optionalParameter(
           "ANSWER",
           HostFiles::path,
-          "What 'solve' made of the samples; without it 'recover' solves them itself.");
+          "For 'recover': the output of 'solve'. Without it, 'recover' does the solving itself.");
   private final Word<Path> key =
-      option("--key", "KEY", Path.class, "The owner's key, for 'sense' and 'recover'.");
+      option("--key", "KEY", Path.class, "For 'sense' and 'recover': the owner's key file.");
   private final Word<Integer> samples =
       option(
-          described("--samples", "PERCENT", "How much 'sense' keeps: 10, 25, 50 or 100 percent.")
+          described(
+                  "--samples",
+                  "PERCENT",
+                  "For 'sense': the percentage of samples to keep (10, 25, 50 or 100).")
               .converters(PictureCommand::share)
               .completionCandidates(SHARES));
   private final Word<Path> output =
@@ -41,8 +44,8 @@ final class PictureCommand extends Command {
               .type(Path.class)
               .paramLabel("FILE")
               .description(
-                  "The file to write: of 'recover' a .png or .jpg. Without it, 'sense' writes"
-                      + " PICTURE.samples, and 'solve' the same name with .answer."));
+                  "The output file. Required for 'recover', where it must end in .png or .jpg."
+                      + " Default: PICTURE.samples for 'sense', PICTURE.answer for 'solve'."));
 
   private final Intarsia program;
 
@@ -57,10 +60,13 @@ final class PictureCommand extends Command {
   PictureCommand(Intarsia program) {
     super(
         "picture",
-        "Lets a server rebuild the details of a picture without seeing it.",
-        "'sense' makes samples of a picture, 'solve' is the server's part and needs neither key nor"
-            + " store, 'recover' checks its answer and writes the picture. To keep a picture"
-            + " secret, an encrypted JPEG is smaller and better.");
+        "Let a server reconstruct a picture without seeing it.",
+        "'keygen' creates a key, and 'sense' uses it to take compressed samples of a"
+            + " picture. 'solve' does the reconstruction; it runs on the server and needs neither"
+            + " the key nor a store. 'recover' verifies the server's answer and writes the"
+            + " picture.",
+        "If you only need to keep a picture secret, an encrypted JPEG is smaller"
+            + " and has better quality.");
     examples(
         "intarsia picture keygen my.key",
         "intarsia picture sense photo.jpg --key my.key --samples 25",
@@ -72,7 +78,7 @@ final class PictureCommand extends Command {
   private static Integer share(String text) {
     if (!SHARES.contains(text)) {
       throw new TypeConversionException(
-          "'" + text + "' percent of samples cannot be kept; 10, 25, 50 and 100 can");
+          "invalid percentage '" + text + "': expected 10, 25, 50 or 100");
     }
     return Integer.valueOf(text);
   }
@@ -113,7 +119,7 @@ final class PictureCommand extends Command {
 
   private void require(String words, Word<?> word, boolean needed, boolean allowed) {
     if (word.isAbsent() ? needed : !allowed) {
-      String verb = needed ? " needs " : " takes no ";
+      String verb = needed ? " requires " : " does not accept ";
       String noun = needed ? words : words.replaceFirst("^an ", "").replaceFirst(" .*", "");
       throw program.wrongUsage("'picture " + what.get() + "'" + verb + noun);
     }

@@ -66,7 +66,7 @@ final class PictureSteps {
   void recover(Path file, @Nullable Path answer, Path key, Path output) throws IOException {
     String format = PictureWriter.format(output.toString());
     if (format == null) {
-      throw program.wrongUsage("the picture's name must end in .png or .jpg");
+      throw program.wrongUsage("the output file name must end in .png or .jpg");
     }
     Owner owner = new Owner(of(key, () -> PictureKey.of(WrittenText.read(key))));
     Picture picture;
@@ -97,7 +97,7 @@ final class PictureSteps {
   /** Writes a file that gets its name only when it is whole. */
   private static void write(Path target, Sink sink) throws IOException {
     if (Files.exists(target) && !Files.isRegularFile(target)) {
-      throw new LibraryException(target + ": is no file that can be replaced");
+      throw new LibraryException(target + ": exists and is not a regular file");
     }
     Path temporary =
         target.resolveSibling(

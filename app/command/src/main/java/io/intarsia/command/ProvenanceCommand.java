@@ -14,10 +14,7 @@ final class ProvenanceCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
   ProvenanceCommand(Intarsia program) {
-    super(
-        program,
-        "provenance",
-        "Shows what a version was derived from, and what was derived from it, as a tree.");
+    super(program, "provenance", "Show the ancestors and descendants of a version as a tree.");
     examples("intarsia provenance web");
   }
 

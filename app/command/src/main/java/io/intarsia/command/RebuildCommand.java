@@ -13,7 +13,8 @@ final class RebuildCommand extends LibraryCommand {
     super(
         program,
         "rebuild",
-        "Makes the index anew from the packs, or the catalog from the version records.");
+        "Rebuild the index or the catalog.",
+        "The index is rebuilt from the packs, and the" + " catalog from the version records.");
     examples("intarsia rebuild index", "intarsia rebuild catalog");
   }
 

@@ -24,19 +24,22 @@ public final class ReindexCommand extends LibraryCommand {
 
   private final Word<ImageReference> image =
       optionalParameter(
-          "NAME[@V]", Arguments::image, "The image, and which version; else its default version.");
+          "NAME[@V]",
+          Arguments::image,
+          "The image and version. Without @V, the default version is used.");
 
-  private final Word<Boolean> all = flag("--all", "Look at all versions of all images.");
+  private final Word<Boolean> all = flag("--all", "Reindex all versions of all images.");
 
   private final Word<Boolean> text =
-      flag("--text", "Read the words of text files that 'search --text' does not know yet.");
+      flag("--text", "Add new text files to the full-text index used by 'search --text'.");
 
   public ReindexCommand(Intarsia program) {
     super(
         program,
         "reindex",
-        "Reads the file systems of stored versions again, after an update that reads more of them.",
-        "The disks stay the same.");
+        "Index the files in stored versions again.",
+        "Use this after upgrading to a release that supports more file systems. The contents"
+            + " of the disks do not change.");
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");
   }
 
@@ -45,8 +48,8 @@ public final class ReindexCommand extends LibraryCommand {
     if (text.get() ? !image.isAbsent() : all.get() != image.isAbsent()) {
       throw program.wrongUsage(
           text.get()
-              ? "--text reads what is new in all versions; name none"
-              : "name a version, or say --all, or --text");
+              ? "--text always covers all versions; omit the image name"
+              : "specify one of: a version, --all, --text");
     }
   }
 
@@ -72,8 +75,8 @@ public final class ReindexCommand extends LibraryCommand {
       try (TextOutput out = report()) {
         out.line(
             files == 0
-                ? "nothing is new"
-                : "read " + Sizes.text(bytes) + " in " + files + " files that are new");
+                ? "no new files to index"
+                : "indexed " + files + " new files (" + Sizes.text(bytes) + ")");
       }
     }
     return ExitStatus.DONE;
@@ -110,7 +113,8 @@ public final class ReindexCommand extends LibraryCommand {
       try {
         results.add(library.reindex(each, program.progress()));
       } catch (NoSuchVersionException e) {
-        program.note(each.name() + "@" + each.version() + " was removed meanwhile: left out");
+        program.note(
+            each.name() + "@" + each.version() + " skipped: it was removed during this run");
       }
     }
     return results;
@@ -124,7 +128,7 @@ public final class ReindexCommand extends LibraryCommand {
           versions.add(new ImageReference(version.image(), version.version()));
         }
       } catch (NoSuchVersionException e) {
-        program.note(each.name() + " was removed meanwhile: left out");
+        program.note(each.name() + " skipped: it was removed during this run");
       }
     }
     return versions;

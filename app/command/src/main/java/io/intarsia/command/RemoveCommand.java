@@ -18,18 +18,21 @@ final class RemoveCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
   private final Word<Boolean> all =
-      flag("--all", "Remove all versions of NAME, the default one too.");
+      flag("--all", "Remove all versions of NAME, including the default version.");
   private final Supplier<Retention> retention = retentionOptions();
   private final Word<Boolean> dryRun =
-      flag("--dry-run", "Only say what would be removed, and how much gc would free then.");
+      flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
   RemoveCommand(Intarsia program) {
     super(
         program,
         "remove",
-        "Removes a version, all versions, or all but those that a --keep option keeps.",
-        "'gc' frees their space; it runs by itself where 'config gc.auto' says so. Numbers of"
-            + " removed versions are never used again.");
+        "Remove versions of an image.",
+        "Removes one version, or all versions with --all. The"
+            + " --keep options define a retention policy: every version that none of them keeps is"
+            + " removed.",
+        "Run 'gc' afterwards to free the space, or set 'config gc.auto' to have it run"
+            + " automatically. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",
@@ -86,7 +89,7 @@ final class RemoveCommand extends LibraryCommand {
     try {
       return library.gcWithout(result.image(), result.versions(), program.progress());
     } catch (IOException e) {
-      program.note("how much would become free is not known: " + e.getMessage());
+      program.note("cannot estimate how much space would be freed: " + e.getMessage());
       return null;
     }
   }
@@ -94,10 +97,10 @@ final class RemoveCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (all.get() && keepsSome()) {
-      throw program.wrongUsage("--all keeps nothing: leave it out, or the --keep options");
+      throw program.wrongUsage("--all cannot be used with the --keep options");
     }
     if ((all.get() || keepsSome()) && image.get().hasVersion()) {
-      throw program.wrongUsage("--all and the --keep options take a NAME without a version");
+      throw program.wrongUsage("--all and the --keep options apply to a whole image; omit the @V");
     }
   }
 }

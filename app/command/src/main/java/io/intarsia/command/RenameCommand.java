@@ -8,11 +8,11 @@ import java.io.IOException;
 
 /** {@code intarsia rename}. */
 final class RenameCommand extends LibraryCommand {
-  private final Word<String> oldName = parameter("OLD", Arguments::name, "The name that it has.");
-  private final Word<String> newName = parameter("NEW", Arguments::name, "The name that it gets.");
+  private final Word<String> oldName = parameter("OLD", Arguments::name, "The current name.");
+  private final Word<String> newName = parameter("NEW", Arguments::name, "The new name.");
 
   RenameCommand(Intarsia program) {
-    super(program, "rename", "Gives an image another name; its versions keep their numbers.");
+    super(program, "rename", "Rename an image.", "Its versions keep their numbers.");
     examples("intarsia rename debian debian-12");
   }
 

@@ -21,11 +21,10 @@ final class RepairCommand extends LibraryCommand {
           described(
                   "--from",
                   "STORE|FILE",
-                  "Other stores, of any chunk size, and image files in any format, that may have"
-                      + " what is lost.",
-                  "They are only read. Where this store or the other one is encrypted, and neither"
-                      + " is a copy of the other, chunks are sought by their bytes: where the"
-                      + " versions have them, then in all images of the other store, read in full.")
+                  "Other stores (of any chunk size) or image files (in any format) that may contain"
+                      + " the lost data. They are not modified.",
+                  "If either store is encrypted and one is not a copy of the other, chunks must be"
+                      + " found by content, which may mean reading every image in the other store.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Word<Path> fromKeyFile =
@@ -33,22 +32,23 @@ final class RepairCommand extends LibraryCommand {
           "--from-key-file",
           "FILE",
           Path.class,
-          "A file with the key of the encrypted stores to take from; else"
-              + " $INTARSIA_FROM_KEY_COMMAND prints it, else the key of this store is tried, else"
-              + " it is asked for.");
+          "Read the key of encrypted source stores from FILE. Default: run"
+              + " $INTARSIA_FROM_KEY_COMMAND if set; otherwise use this store's key, or prompt.");
 
   RepairCommand(Intarsia program) {
     super(
         program,
         "repair",
-        "Reads all of the store, and restores what is damaged: from what is left of it, from other"
-            + " stores and from image files.",
-        "The index, the catalog, the settings and the list of retired packs are made anew, header"
-            + " and keys are written again from their copies.",
-        "Damaged and missing version records are written again from the catalog.",
-        "What both copies of have lost, and records that the catalog has not, only a copy of this"
-            + " very store has, to be put back with cp.",
-        "Exit status 3 while anything stays damaged; it is named then.");
+        "Find and repair damage in the store.",
+        "Reads the whole store. Damaged packs are first"
+            + " repaired from their parity data. Chunks that are still missing are recovered from"
+            + " intact data in this store, and then from the stores and image files given with --from.",
+        "The index, the catalog, the settings and the list of packs marked for repacking are"
+            + " rebuilt if necessary. The store header and keys are restored from their second"
+            + " copies, and version records from the catalog.",
+        "If both copies of the header or keys are damaged, or a lost version record is not"
+            + " in the catalog, copy the file back from a backup of this store.",
+        "Any remaining damage is listed, and the exit status is then 3.");
     examples(
         "intarsia repair --from /backup/store",
         "intarsia repair --from debian.qcow2 old/debian.raw",
@@ -93,7 +93,7 @@ final class RepairCommand extends LibraryCommand {
   private static void text(TextOutput text, RepairResult result) throws IOException {
     boolean damage = result.damagedFiles() > 0 || result.lost() > 0;
     if (!damage && result.notes().isEmpty() && result.damaged().isEmpty()) {
-      text.line("nothing was damaged");
+      text.line("no damage found");
       return;
     }
     if (damage) {
@@ -109,13 +109,14 @@ final class RepairCommand extends LibraryCommand {
       text.line(note);
     }
     if (!result.reindexed().isEmpty()) {
-      text.line("made anew: the file trees of " + String.join(", ", result.reindexed()));
+      text.line("rebuilt the file trees of " + String.join(", ", result.reindexed()));
     }
     DamageText.text(text, result.damaged(), result.damagedLeftOut());
     text.line(
         result.damaged().isEmpty()
-            ? "no damage is left"
-                + (result.lost() > 0 ? "; damaged packs stay until 'intarsia gc' removes them" : "")
-            : "the rest stays lost until a copy of it is found");
+            ? "all damage was repaired"
+                + (result.lost() > 0 ? "; run 'intarsia gc' to delete the damaged packs" : "")
+            : "the remaining data can only be restored from another copy; use 'intarsia repair"
+                + " --from STORE|FILE'");
   }
 }

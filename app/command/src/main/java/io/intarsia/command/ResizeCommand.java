@@ -12,16 +12,20 @@ import java.io.IOException;
 
 /** {@code intarsia resize}. */
 final class ResizeCommand extends LibraryCommand {
-  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image.");
+  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to resize.");
   private final Word<Long> size =
-      parameter("SIZE", Sizes::parseLong, "The new size, such as 20GiB; larger than before.");
+      parameter(
+          "SIZE",
+          Sizes::parseLong,
+          "The new size, such as 20GiB. It must be larger than the current size.");
 
   ResizeCommand(Intarsia program) {
     super(
         program,
         "resize",
-        "Makes a live image larger, while no VM has it.",
-        "The guest then enlarges its partition and file system, as with growpart and resize2fs.");
+        "Grow the disk of a live image.",
+        "The live image must not be in use. Afterwards, grow the partition and file system"
+            + " in the guest, for example with growpart and resize2fs.");
     examples("intarsia resize vm1 40GiB");
   }
 

@@ -37,19 +37,21 @@ final class SbomCommand extends LibraryCommand {
           described(
                   "--format",
                   "FORMAT",
-                  "cyclonedx for CycloneDX 1.6, or spdx for SPDX 2.3 (default: ${DEFAULT-VALUE}).")
+                  "The output format: cyclonedx (CycloneDX 1.6) or spdx (SPDX 2.3). Default:"
+                      + " ${DEFAULT-VALUE}.")
               .type(Format.class)
               .defaultValue(Format.cyclonedx.name()));
 
   private final Word<Path> output =
-      option("--output", "FILE", Path.class, "The file to write, instead of standard output.");
+      option("--output", "FILE", Path.class, "The file to write. Default: standard output.");
 
   SbomCommand(Intarsia program) {
     super(
         program,
         "sbom",
-        "Writes a bill of materials: the system and all packages of a version, in JSON.",
-        "The same version always gives the same bytes.");
+        "Generate a software bill of materials (SBOM) for a version.",
+        "The JSON document lists the operating system and all installed packages. The output"
+            + " is reproducible: the same version always yields the same bytes.");
     withoutJson();
     examples(
         "intarsia sbom debian > debian.cdx.json",

@@ -32,46 +32,57 @@ public final class SearchCommand extends LibraryCommand {
 
   private final Word<String> glob =
       optionalParameter(
-          "GLOB", "The file's name with *, ? and [...]; with a slash in it, the whole path.");
+          "GLOB",
+          "A file name pattern with the wildcards *, ? and [...]. A pattern that contains a"
+              + " slash is matched against the whole path.");
 
   private final Word<String> sha256 =
-      option("--sha256", "HEX", Arguments::sha256, "The SHA-256 of the file's content.");
+      option("--sha256", "HEX", Arguments::sha256, "Find files whose content has this SHA-256.");
   private final Word<ImageReference> image =
-      option("--image", "NAME[@V]", Arguments::image, "Search only this image, or this version.");
+      option("--image", "NAME[@V]", Arguments::image, "Search only this image or version.");
   private final Word<Boolean> defaultOnly =
       flag("--default-only", "Search only the default version of each image.");
 
-  private final Word<Boolean> ignoreCase =
-      flag("-i", "Take capital and small letters of the GLOB for the same.");
+  private final Word<Boolean> ignoreCase = flag("-i", "Ignore case when matching GLOB.");
 
   private final Word<String> text =
-      option("--text", "WORDS", "Words that a text file has, in any order, capital or small.");
+      option(
+          "--text",
+          "WORDS",
+          "Find text files that contain all of these words, in any order and ignoring case.");
   private final Word<FileConditions.Range> size =
-      option("--size", "SIZE", FileRanges::size, "How long a file is: '>10MB', '<4KiB', 1MB..2MB.");
+      option(
+          "--size",
+          "SIZE",
+          FileRanges::size,
+          "Find files by size, such as '>10MB', '<4KiB' or 1MB..2MB.");
   private final Word<FileConditions.Range> changed =
       option(
           "--changed",
-          "DAY",
+          "DATE",
           FileRanges::time,
-          "When a file was changed, in UTC: '>2026-12-01', 2026-12-01..2026-12-24.");
+          "Find files by modification time (UTC), such as '>2026-12-01' or 2026-12-01..2026-12-24.");
   private final Word<String> owner =
-      option("--owner", "USER", "Whose a file is: a number, or a name in the image's system.");
+      option(
+          "--owner",
+          "USER",
+          "Find files owned by this numeric user ID, or by this user name in the image.");
   private final Word<FileConditions.Mode> mode =
       option(
           "--mode",
           "MODE",
           FileRanges::mode,
-          "Permissions: 0644 exactly, --mode=-022 all of these bits, /6000 one of them.");
-  private final Word<Boolean> setuid =
-      flag("--setuid", "Files that run with the rights of their owner.");
+          "Find files by permission bits: 0644 matches exactly, /6000 matches any of these"
+              + " bits, and --mode=-022 matches all of them.");
+  private final Word<Boolean> setuid = flag("--setuid", "Find files that have the setuid bit set.");
 
   private final Word<List<PackageCondition>> packages =
       options(
           described(
                   "--package",
                   "PACKAGE",
-                  "A package that is installed, as 'openssl<3.0.15', 'openssl>=3,<3.0.15' or"
-                      + " 'python:requests'; versions must have all that are named.")
+                  "Find versions that have this package installed, such as 'openssl<3.0.15',"
+                      + " 'openssl>=3,<3.0.15' or 'python:requests'. If repeated, all packages must be present.")
               .auxiliaryTypes(PackageCondition.class)
               .converters(SearchCommand::condition));
 
@@ -79,10 +90,11 @@ public final class SearchCommand extends LibraryCommand {
     super(
         program,
         "search",
-        "Finds files in all versions of all images, by name, content, words or attributes.",
-        "Each line has the size, the time of the last change, and the newest version with that"
-            + " file. What is said must all hold. --text finds what 'intarsia reindex --text' has"
-            + " read.");
+        "Find files or packages across all images.",
+        "Searches all versions by file name, checksum, text or attributes. A file must match"
+            + " all of the given conditions. Each result shows the size, the modification time and"
+            + " the newest version that contains the file.",
+        "--text searches the full-text index," + " which 'intarsia reindex --text' updates.");
     examples(
         "intarsia search 'libssl*'",
         "intarsia search '/etc/*.conf' --image debian --default-only",
@@ -164,7 +176,7 @@ public final class SearchCommand extends LibraryCommand {
         search(library, isAsked, report::add);
         if (report.isEmpty() && !glob.isAbsent() && glob.get().indexOf('*') < 0) {
           program.note(
-              "no file is named '%1$s'; '*%1$s*' finds names that contain it, and -i ignores case"
+              "no file is named '%1$s'; try '*%1$s*' to match part of a name, or -i to ignore case"
                   .formatted(glob.get()));
         }
       }
@@ -182,14 +194,14 @@ public final class SearchCommand extends LibraryCommand {
     if (!versions.isEmpty()) {
       ImageReference first = versions.getFirst();
       program.note(
-          "the text of %s was not all read yet: %s"
+          "the full-text index is incomplete for %s; %s"
               .formatted(
                   versions.size() == 1
                       ? first.name() + "@" + first.version()
                       : versions.size() + " versions",
                   program.server() == null
-                      ? "'intarsia reindex --text' does that"
-                      : "the server is about to do that"));
+                      ? "run 'intarsia reindex --text' to update it"
+                      : "the server will update it shortly"));
     }
   }
 
@@ -212,16 +224,17 @@ public final class SearchCommand extends LibraryCommand {
             && !setuid.get();
     if (!packages.get().isEmpty()) {
       if (!isAny) {
-        throw program.wrongUsage("--package finds packages, not files: leave the others out");
+        throw program.wrongUsage("--package cannot be combined with conditions on files");
       }
       return;
     }
     if (isAny) {
       throw program.wrongUsage(
-          "say what to look for: a GLOB, --sha256, --text, --package or an attribute");
+          "specify what to search for: a GLOB, --sha256, --text, --package or a file attribute");
     }
     if (setuid.get() && !mode.isAbsent()) {
-      throw program.wrongUsage("--setuid and --mode exclude each other; --mode=-4000 is --setuid");
+      throw program.wrongUsage(
+          "--setuid and --mode are mutually exclusive; --setuid is the same as --mode=-4000");
     }
   }
 

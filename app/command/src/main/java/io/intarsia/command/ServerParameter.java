@@ -7,7 +7,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Reads the address of a server that has users of its own. */
 final class ServerParameter {
   static final String LABEL = "URL";
-  static final String DESCRIPTION = "The server, such as https://images.example.org.";
+  static final String DESCRIPTION = "The server's URL, such as https://images.example.org.";
 
   private ServerParameter() {}
 
@@ -20,6 +20,7 @@ final class ServerParameter {
     } catch (LibraryException e) {
       throw new TypeConversionException(e.getMessage());
     }
-    throw new TypeConversionException("'" + text + "' does not begin with https://");
+    throw new TypeConversionException(
+        "invalid server URL '" + text + "': it must start with https://");
   }
 }

@@ -20,8 +20,9 @@ final class ShowCommand extends LibraryCommand {
     super(
         program,
         "show",
-        "Shows a version: its system, disks, partitions and file systems, and what was not"
-            + " understood.");
+        "Show the details of a version.",
+        "Shows the operating system, disks, partitions and"
+            + " file systems, and anything that could not be parsed.");
     examples("intarsia show debian", "intarsia --json show debian@2");
   }
 

@@ -21,23 +21,19 @@ final class SimilarityCommand extends LibraryCommand {
       parameters(
           "NAME[@V]",
           Arguments::image,
-          "Versions to compare with each other, or one to compare with all images; else all images"
-              + " are compared.");
+          "Several versions to compare with each other, or one version to compare with all"
+              + " images. Default: compare all images.");
 
   private final Word<String> by =
-      option(
-          "--by",
-          "system",
-          SimilarityCommand::system,
-          "Take images with the same operating system together.");
+      option("--by", "system", SimilarityCommand::system, "Group images by operating system.");
 
   SimilarityCommand(Intarsia program) {
     super(
         program,
         "similarity",
-        "Says how many bytes of files images have in common.",
-        "Files with the same content count once, whatever they are called. Of images that are not"
-            + " named, the default version counts.");
+        "Show how much file data images have in common.",
+        "Files with identical content are counted once, regardless of their names. Each"
+            + " image is represented by its default version unless you specify another.");
     examples(
         "intarsia similarity",
         "intarsia similarity web",
@@ -47,7 +43,7 @@ final class SimilarityCommand extends LibraryCommand {
 
   private static String system(String word) {
     if (!word.equals("system")) {
-      throw new TypeConversionException("'" + word + "' groups no images; 'system' does");
+      throw new TypeConversionException("invalid value '" + word + "': expected 'system'");
     }
     return word;
   }
@@ -55,7 +51,8 @@ final class SimilarityCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (!by.isAbsent() && images.get().size() == 1) {
-      throw program.wrongUsage("--by system takes several images, or none for all");
+      throw program.wrongUsage(
+          "--by system requires at least two images, or none to compare all images");
     }
   }
 
@@ -96,7 +93,8 @@ final class SimilarityCommand extends LibraryCommand {
   /** What each has in common with any other, and which one is nearest. */
   private List<String[]> overview(List<SharedBytes> all) {
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {by.isAbsent() ? "IMAGE" : "SYSTEM", "FILES", "SHARED", "", "MOST WITH"});
+    rows.add(
+        new String[] {by.isAbsent() ? "IMAGE" : "SYSTEM", "FILES", "SHARED", "", "MOST SIMILAR"});
     for (SharedBytes each : all) {
       rows.add(
           new String[] {

@@ -12,7 +12,7 @@ final class StatsCommand extends LibraryCommand {
   private static final int WIDTH = 8;
 
   StatsCommand(Intarsia program) {
-    super(program, "stats", "Shows what the store holds and how large it is.");
+    super(program, "stats", "Show the size of the store and what it contains.");
     examples("intarsia stats", "intarsia --json stats");
   }
 
@@ -39,7 +39,9 @@ final class StatsCommand extends LibraryCommand {
         text.pair(WIDTH, "disks", Sizes.text(stats.virtualBytes()));
         text.pair(WIDTH, "data", Sizes.text(stats.dataBytes()));
         text.pair(
-            WIDTH, "chunks", stats.chunks() + ", " + Sizes.text(stats.chunkBytes()) + " plain");
+            WIDTH,
+            "chunks",
+            stats.chunks() + ", " + Sizes.text(stats.chunkBytes()) + " uncompressed");
         text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
         text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
       }

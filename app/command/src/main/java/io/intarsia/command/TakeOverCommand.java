@@ -11,14 +11,15 @@ import java.io.IOException;
 
 /** {@code intarsia takeover}. */
 final class TakeOverCommand extends LibraryCommand {
-  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image.");
+  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to move.");
 
   TakeOverCommand(Intarsia program) {
     super(
         program,
         "takeover",
-        "Has a live image of another host go on here, from its last commit.",
-        "What was written there since then stays on that host as a live image with another name.");
+        "Move a live image from another cluster host to this one.",
+        "The live image resumes here from its last commit. Changes made on the other host"
+            + " since that commit stay there, in a live image with a different name.");
     examples("intarsia --store cluster.toml takeover vm1");
   }
 
@@ -35,7 +36,7 @@ final class TakeOverCommand extends LibraryCommand {
       }
     } else {
       try (TextOutput text = report()) {
-        text.line(taken.name() + ": goes on here from " + taken.base());
+        text.line(taken.name() + ": moved to this host, resuming from " + taken.base());
       }
     }
     return ExitStatus.DONE;

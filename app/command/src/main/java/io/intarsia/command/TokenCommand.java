@@ -27,23 +27,38 @@ import org.jspecify.annotations.Nullable;
 /** {@code intarsia token}. */
 final class TokenCommand extends LibraryCommand {
   private final Word<What> what =
-      optionalParameter("create|revoke", What.class, "What to do; else all are listed.");
+      optionalParameter(
+          "create|revoke", What.class, "The action to perform. Default: list the tokens.");
   private final Word<String> word =
-      optionalParameter("ID|PURPOSE", "Which one to revoke; or what the new one is for.");
-  private final Word<Boolean> readOnly = flag("--read-only", "It may only read.");
-  private final Word<Boolean> writing =
-      flag("--write", "It may read and add versions, and nothing more.");
+      optionalParameter(
+          "ID|PURPOSE",
+          "For 'revoke', the token's ID. For 'create', a note on what the token is for.");
+  private final Word<Boolean> readOnly = flag("--read-only", "Allow only reading.");
+  private final Word<Boolean> writing = flag("--write", "Allow only reading and adding versions.");
   private final Word<Boolean> feed =
-      flag("--feed", "It may only read the feed of outdated images, also as part of an address.");
+      flag(
+          "--feed",
+          "Allow only reading the feed of outdated images. Such a token can be included in the"
+              + " feed's URL.");
   private final Word<Duration> expires =
-      option("--expires", "TIME", Durations::parse, "When it ends: after 12h, 30d or 8w.");
+      option(
+          "--expires",
+          "TIME",
+          Durations::parse,
+          "Expire the token after this time, such as 12h, 30d or 8w.");
   private final Word<List<String>> images =
       options(
           described(
-                  "--image", "NAME", "An image that it is for; once for each. Else all are meant.")
+                  "--image",
+                  "NAME",
+                  "Restrict the token to this image. Repeatable. Default: all images.")
               .auxiliaryTypes(String.class));
   private final Word<String> user =
-      option("--user", "USER", "Whose it is; administrators make them for others, too.");
+      option(
+          "--user",
+          "USER",
+          "The user that the token belongs to. Only administrators can create tokens for other"
+              + " users.");
 
   /** The words. */
   enum What {
@@ -55,9 +70,10 @@ final class TokenCommand extends LibraryCommand {
     super(
         program,
         "token",
-        "Lists, makes and revokes tokens, by which programs come in as a user.",
-        "A token never allows more than its user may do. It is shown once. Programs send it as"
-            + " 'Authorization: Bearer TOKEN', or as password.");
+        "List, create or revoke access tokens.",
+        "A token lets a program authenticate as a user, with at most that user's"
+            + " permissions. It is shown only once, when it is created. Send it in an"
+            + " 'Authorization: Bearer TOKEN' header or use it as the password.");
     examples(
         "intarsia token create 'nightly build' --user anna --image web --expires 30d",
         "intarsia token create --user anna --read-only",
@@ -68,15 +84,15 @@ final class TokenCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (what.orNull() == What.revoke && word.isAbsent()) {
-      throw program.wrongUsage("say which token: its ID");
+      throw program.wrongUsage("specify the ID of the token to revoke");
     }
     boolean isLimited = readOnly.get() || writing.get() || feed.get();
     boolean isDescribed = isLimited || !images.get().isEmpty();
     if (what.orNull() != What.create && (isDescribed || !expires.isAbsent() || !user.isAbsent())) {
-      throw program.wrongUsage("options go with 'create'");
+      throw program.wrongUsage("these options require 'token create'");
     }
     if ((readOnly.get() ? 1 : 0) + (writing.get() ? 1 : 0) + (feed.get() ? 1 : 0) > 1) {
-      throw program.wrongUsage("--read-only, --write and --feed exclude each other");
+      throw program.wrongUsage("--read-only, --write and --feed are mutually exclusive");
     }
   }
 
@@ -129,9 +145,10 @@ final class TokenCommand extends LibraryCommand {
       text.line(made.secret());
     }
     program.hint(
-        "nobody can show this token again; 'intarsia token revoke "
+        "save this token now, because it cannot be shown again; to revoke it, run 'intarsia"
+            + " token revoke "
             + made.token().id()
-            + "' ends it");
+            + "'");
   }
 
   private void revoked(String id) throws IOException {
@@ -156,7 +173,8 @@ final class TokenCommand extends LibraryCommand {
       return;
     }
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"ID", "USER", "RIGHTS", "IMAGES", "EXPIRES", "USED", "PURPOSE"});
+    rows.add(
+        new String[] {"ID", "USER", "PERMISSIONS", "IMAGES", "EXPIRES", "LAST USED", "PURPOSE"});
     for (AccessToken token : tokens) {
       rows.add(
           new String[] {

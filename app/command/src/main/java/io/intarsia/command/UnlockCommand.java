@@ -10,7 +10,7 @@ final class UnlockCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
 
   UnlockCommand(Intarsia program) {
-    super(program, "unlock", "Unlocks an image that was locked.");
+    super(program, "unlock", "Unlock an image.");
     examples("intarsia unlock debian");
   }
 

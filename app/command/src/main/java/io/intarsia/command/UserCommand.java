@@ -25,36 +25,37 @@ final class UserCommand extends LibraryCommand {
       optionalParameter(
           "add|change|password|disable|enable|remove",
           What.class,
-          "What to do; else all are listed.");
-  private final Word<String> name = optionalParameter("NAME", "The user's name.");
+          "The action to perform. Default: list the accounts.");
+  private final Word<String> name = optionalParameter("NAME", "The user name.");
   private final Word<List<String>> groups =
       options(
           described(
                   "--group",
                   "GROUP",
-                  "With 'add' and 'change': a group that the user is in; once for each.")
+                  "With 'add' or 'change': a group that the user belongs to. Repeatable. With"
+                      + " 'change', the given groups replace the current ones.")
               .auxiliaryTypes(String.class));
   private final Word<Boolean> administrator =
-      flag("--administrator", "With 'add' and 'change': the user may do everything.");
+      flag("--administrator", "With 'add' or 'change': make the user an administrator.");
   private final Word<Boolean> ordinary =
-      flag("--no-administrator", "With 'change': the user is no administrator any more.");
+      flag("--no-administrator", "With 'change': revoke administrator status.");
   private final Word<String> sameAs =
       option(
           "--same-as",
           "USER",
-          "With 'change': an account that OpenID Connect made for the same person. It is removed,"
-              + " and its login leads to this one.");
+          "With 'change': merge the OpenID Connect account USER into this account. USER is"
+              + " removed, and its login then opens this account.");
   private final Word<Boolean> takeOver =
       flag(
           "--take-over",
-          "With 'add' and 'change': the user gets the images and rights that a removed user of the"
-              + " same name had.");
+          "With 'add' or 'change': give the user the images and permissions of a removed user"
+              + " with the same name.");
   private final Word<Path> passwordFile =
       option(
           "--password-file",
           "FILE",
           Path.class,
-          "With 'add' and 'password': a file with the new password. Else it is asked for.");
+          "With 'add' or 'password': read the new password from FILE. Default: prompt.");
 
   /** The words. */
   enum What {
@@ -70,10 +71,12 @@ final class UserCommand extends LibraryCommand {
     super(
         program,
         "user",
-        "Lists and changes the accounts of users who come through 'intarsia serve'.",
-        "Names and groups are those of 'intarsia access'. Administrators manage all accounts,"
-            + " others their own password. A removed user's images stay, and so does their owner's"
-            + " name. Somebody else who gets the name later does not get them.");
+        "Manage the user accounts for 'intarsia serve'.",
+        "Use 'intarsia access' to grant permissions to users and groups. Administrators can"
+            + " manage all accounts; other users can only change their own password.",
+        "Removing a"
+            + " user does not remove their images. A new account with the same name does not"
+            + " inherit them unless you use --take-over.");
     examples(
         "intarsia user add anna --group web",
         "intarsia user change anna --group web --group db",
@@ -85,21 +88,22 @@ final class UserCommand extends LibraryCommand {
   protected void check() {
     What done = what.orNull();
     if (done != null && name.isAbsent()) {
-      throw program.wrongUsage("say which user");
+      throw program.wrongUsage("specify a user name");
     }
     boolean isDescribed = done == What.add || done == What.change;
     if (!isDescribed && (!groups.get().isEmpty() || administrator.get() || takeOver.get())) {
       throw program.wrongUsage(
-          "--group, --administrator and --take-over go with 'add' and 'change'");
+          "--group, --administrator and --take-over require 'add' or 'change'");
     }
     if (ordinary.get() && (done != What.change || administrator.get())) {
-      throw program.wrongUsage("--no-administrator goes with 'change'");
+      throw program.wrongUsage(
+          "--no-administrator requires 'change' and cannot be used with --administrator");
     }
     if (!sameAs.isAbsent() && done != What.change) {
-      throw program.wrongUsage("--same-as goes with 'change'");
+      throw program.wrongUsage("--same-as requires 'change'");
     }
     if (!passwordFile.isAbsent() && done != What.add && done != What.password) {
-      throw program.wrongUsage("--password-file goes with 'add' and 'password'");
+      throw program.wrongUsage("--password-file requires 'add' or 'password'");
     }
   }
 
@@ -161,16 +165,16 @@ final class UserCommand extends LibraryCommand {
     }
     if (apart > 0) {
       program.note(
-          "a removed user of this name had rights to "
+          "a removed user with this name had permissions on "
               + apart
               + (apart == 1 ? " image" : " images")
-              + ", which the new one does not get; 'intarsia user change "
+              + "; the new user does not inherit them unless you run 'intarsia user change "
               + user
-              + " --take-over' hands them on");
+              + " --take-over'");
     }
     if (own > 0) {
       program.note(
-          "'" + user + "' has rights to " + own + (own == 1 ? " image" : " images") + " already");
+          "'" + user + "' already has permissions on " + own + (own == 1 ? " image" : " images"));
     }
   }
 
@@ -191,7 +195,7 @@ final class UserCommand extends LibraryCommand {
     }
     Account other = find(accounts, sameAs.get());
     if (other.subject() == null || other.name().equals(account.name())) {
-      throw new LibraryException("'" + other.name() + "' is no other account of OpenID Connect");
+      throw new LibraryException("'" + other.name() + "' is not a separate OpenID Connect account");
     }
     return account.withSubject(other.subject());
   }
@@ -203,7 +207,9 @@ final class UserCommand extends LibraryCommand {
       }
     }
     throw new NotFoundException(
-        "there is no account '" + user + "' that you may see; 'intarsia user' lists them");
+        "account '"
+            + user
+            + "' not found; run 'intarsia user' to list the accounts that you can see");
   }
 
   private void say(What done, Account account) throws IOException {
@@ -221,7 +227,7 @@ final class UserCommand extends LibraryCommand {
             case password -> "changed the password of " + account.name();
             case disable -> account.name() + " can no longer log in";
             case enable -> account.name() + " can log in again";
-            case remove -> "removed " + account.name() + "; the user's images stay";
+            case remove -> "removed " + account.name() + "; the user's images were kept";
           });
     }
   }

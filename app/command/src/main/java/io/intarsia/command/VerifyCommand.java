@@ -13,27 +13,27 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code intarsia verify}. */
 final class VerifyCommand extends LibraryCommand {
   private final Word<Boolean> quick =
-      flag("--quick", "Check structures and tables of contents, not the data.");
+      flag("--quick", "Check only the store's structure and metadata, without reading the data.");
   private final Word<Double> sample =
       option(
           described(
                   "--sample",
                   "P",
-                  "Read P percent of the data (10 or 10%), spread over all of it.",
-                  "The next sample goes on with other parts: twenty of 5% have read everything.")
+                  "Read only P percent of the data (such as 10 or 10%), spread across the store.",
+                  "Each run reads a different sample, so twenty runs at 5% cover everything.")
               .converters(VerifyCommand::percentage)
               .defaultValue("100%"));
   private final Word<Boolean> resume =
-      flag("--resume", "Go on where 'intarsia verify' was interrupted; else begin anew.");
+      flag("--resume", "Resume an interrupted run, or start from the beginning if there is none.");
 
   VerifyCommand(Intarsia program) {
     super(
         program,
         "verify",
-        "Reads the store and checks every checksum and fingerprint.",
-        "Exit status 3 while anything is damaged: what is lost is named with every image, version"
-            + " and file that needs it.",
-        "'intarsia repair' takes it from elsewhere.");
+        "Check the integrity of the store.",
+        "Reads the store and verifies every checksum and" + " fingerprint.",
+        "If damage is found, the affected images, versions and files are listed and the exit"
+            + " status is 3. Use 'intarsia repair' to fix the damage.");
     examples(
         "intarsia verify",
         "intarsia verify --quick",
@@ -45,10 +45,10 @@ final class VerifyCommand extends LibraryCommand {
   protected void check() {
     boolean sampled = program.running().getParseResult().hasMatchedOption("--sample");
     if (quick.get() && sampled) {
-      throw program.wrongUsage("--quick reads no data; leave --sample out");
+      throw program.wrongUsage("--quick cannot be used with --sample");
     }
     if (resume.get() && (quick.get() || sampled)) {
-      throw program.wrongUsage("only 'intarsia verify' of all data can be resumed");
+      throw program.wrongUsage("--resume cannot be used with --quick or --sample");
     }
   }
 
@@ -80,6 +80,7 @@ final class VerifyCommand extends LibraryCommand {
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new TypeConversionException("'" + text + "' is no percentage from 0 to 100");
+    throw new TypeConversionException(
+        "invalid percentage '" + text + "': expected a number greater than 0 and at most 100");
   }
 }

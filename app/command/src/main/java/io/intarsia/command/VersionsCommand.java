@@ -13,13 +13,14 @@ import java.util.List;
 final class VersionsCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<Boolean> removed =
-      flag("--removed", "Lists the versions that were removed, and when.");
+      flag("--removed", "List the removed versions, with the time of removal.");
 
   VersionsCommand(Intarsia program) {
     super(
         program,
         "versions",
-        "Lists the versions of an image, the oldest first; * is the default one.");
+        "List the versions of an image.",
+        "Versions are listed oldest first. The default" + " version is marked with *.");
     examples("intarsia versions debian", "intarsia versions debian --removed");
   }
 

@@ -34,7 +34,7 @@ class CommandDocumentsTest {
                 new Given(damaged, null, null),
                 List.of("extract", "--", "web@1:/", "-"),
                 OutputStream.nullOutputStream()))
-        .hasMessageContaining("damaged files are missing");
+        .hasMessageContaining("damaged files were omitted");
   }
 
   @ParameterizedTest

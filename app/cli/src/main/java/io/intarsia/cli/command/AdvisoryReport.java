@@ -108,12 +108,12 @@ final class AdvisoryReport {
     if (!hits.isEmpty()) {
       hits(text, withImages);
     } else if (gaps.isEmpty()) {
-      text.line("no package has a known vulnerability");
+      text.line("no known vulnerabilities found");
     }
     for (Map.Entry<Gap, List<ImageReference>> each : gaps.entrySet()) {
       String file = each.getKey().file;
       text.line(
-          "not compared: "
+          "not checked: "
               + (file.isEmpty() ? PackagesReport.images(each.getValue()) : file)
               + ": "
               + each.getKey().reason);

@@ -18,7 +18,7 @@ final class CheckInDiskCommand extends CheckInCommand {
 
   CheckInDiskCommand(Intarsia program) {
     super(program);
-    example("intarsia checkin nbd://HOST/EXPORT vm9        a disk that an NBD server exports");
+    examples("intarsia checkin nbd://HOST/EXPORT vm9  # Read the disk from an NBD server");
   }
 
   private boolean isServed() {
@@ -29,7 +29,8 @@ final class CheckInDiskCommand extends CheckInCommand {
   protected void check() {
     super.check();
     if (isServed() && (layers.get() || keepFile.get() || !backing.isAbsent())) {
-      throw program.wrongUsage("--layers, --keep-file and --backing take a file");
+      throw program.wrongUsage(
+          "--layers, --keep-file and --backing require a file, not an NBD URL");
     }
   }
 

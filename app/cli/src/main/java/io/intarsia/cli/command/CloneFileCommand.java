@@ -15,7 +15,9 @@ final class CloneFileCommand extends CloneCommand {
 
   CloneFileCommand(Intarsia program) {
     super(program);
-    example("intarsia clone debian /srv/images/vm4.raw    a file of 'mount --live /srv/images'");
+    examples(
+        "intarsia clone debian /srv/images/vm4.raw  # Create a file in a live directory"
+            + " ('mount --live')");
   }
 
   @Override
@@ -24,7 +26,8 @@ final class CloneFileCommand extends CloneCommand {
       super.checkName(name);
     } else if (!size.isAbsent() || !disk.isAbsent()) {
       throw program.wrongUsage(
-          "a file begins as the whole first disk: leave out --size and --disk");
+          "--size and --disk cannot be used for a file in a live directory; it is always a"
+              + " clone of the first disk");
     }
   }
 

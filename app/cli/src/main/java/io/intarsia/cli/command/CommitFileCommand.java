@@ -18,7 +18,9 @@ final class CommitFileCommand extends CommitCommand {
 
   CommitFileCommand(Intarsia program) {
     super(program);
-    example("intarsia commit /srv/images/vm1.raw web    a file of 'mount --live /srv/images'");
+    examples(
+        "intarsia commit /srv/images/vm1.raw web  # Commit a file in a live directory"
+            + " ('mount --live')");
   }
 
   private boolean isFile() {
@@ -31,7 +33,7 @@ final class CommitFileCommand extends CommitCommand {
       super.check();
     } else if (name.isAbsent()) {
       throw program.wrongUsage(
-          "name the image that gets the version, as in 'commit " + live.get() + " web'");
+          "specify the image to add the version to, as in 'commit " + live.get() + " web'");
     }
   }
 

@@ -17,8 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
  * whether it is a file, an image or a live image, so a new command needs nothing here.
  */
 final class Completion {
-  private static final Pattern FILE = Pattern.compile("\\b(FILE|DIR|PATH|STORE|ANSWER)\\b|^WORD$");
-  private static final Pattern VERSION = Pattern.compile("\\[@V]|^(EXPORT|WORD)$");
+  private static final Pattern FILE = Pattern.compile("\\b(FILE|DIR|PATH|STORE|ANSWER)\\b| -- ");
+  private static final Pattern VERSION = Pattern.compile("\\[@V]|^EXPORT$");
   private static final Pattern IMAGE = Pattern.compile("NAME|BASE|OLD");
 
   private final Map<String, String> environment;

@@ -23,14 +23,17 @@ final class CompletionCommand extends Command {
   /** Words that mean nothing to a shell. A server could send any other as a name. */
   private static final Pattern PLAIN = Pattern.compile("[\\w.@:/-]+");
 
-  private final Word<Shell> shell = parameter("bash|zsh", Shell.class, "Which shell.");
+  private final Word<Shell> shell =
+      parameter("bash|zsh", Shell.class, "The shell to generate the script for.");
   private final Intarsia program;
 
   CompletionCommand(Intarsia program) {
     super(
         "completion",
-        "Prints a script that completes commands, options, files and image names in a shell.",
-        "An encrypted store gives names only if --key-file stands in the line.");
+        "Print a shell completion script.",
+        "The script completes commands, options, file names" + " and image names.",
+        "For an encrypted store, image names are completed only if the command line includes"
+            + " --key-file.");
     examples(
         "source <(intarsia completion bash)",
         "intarsia completion zsh > ~/.intarsia-completion",
@@ -41,7 +44,7 @@ final class CompletionCommand extends Command {
 
   @Override
   public Integer call() throws IOException {
-    program.refuseJson("completion writes a script");
+    program.refuseJson("completion prints a script");
     Map<String, String> environment = program.streams().environment();
     try (TextOutput text = new TextOutput(program.streams().out(), false)) {
       if (environment.containsKey(LINE)) {

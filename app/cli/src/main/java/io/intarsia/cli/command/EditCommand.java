@@ -32,39 +32,43 @@ final class EditCommand extends LibraryCommand {
 
   private final Word<List<String>> words =
       parameters(
-          "WORD",
+          "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images, each as NAME[@V], and after '--' what to run in their root directories. With"
-              + " --all or --derived-from only the latter.");
+          "The images to edit, then '--', then the command to run in the root directory of"
+              + " each. With --all or --derived-from, give only the command.");
   private final Word<Boolean> inside =
       flag(
           "--chroot",
-          "Run the command inside the image, with its programs, /proc, /dev and the host's network."
-              + " No service starts. Needs root.");
+          "Run the command in a chroot, using the image's own programs, with /proc, /dev and"
+              + " the host's network. Services are not started. Requires root.");
   private final Word<String> part =
-      option("--part", "PART", "Mount only this partition, as 'show' lists it.");
+      option("--part", "PART", "Mount only this partition, as listed by 'show'.");
   private final Word<String> message =
-      option("--message", "M", "A note to keep with the version; else the command.");
+      option("--message", "TEXT", "A message to store with the version. Default: the command.");
   private final Word<Boolean> keepDefault = keepDefaultFlag();
-  private final Word<Boolean> all = flag("--all", "Edit every image.");
+  private final Word<Boolean> all = flag("--all", "Edit all images.");
   private final Word<ImageReference> derivedFrom =
       option(
           "--derived-from",
           "NAME[@V]",
           Arguments::image,
-          "Edit every image that was made from this one, over however many steps.");
+          "Edit all images derived from this one, directly or indirectly.");
   private final Word<Boolean> retry =
       flag(
           "--retry",
-          "Of many images, leave out those whose newest version was made by this command already.");
+          "When editing several images, skip those whose newest version was already created by"
+              + " this command.");
 
   EditCommand(Intarsia program) {
     super(
         program,
         "edit",
-        "Runs a command on the files of an image, and stores what it changed as a new version.",
-        "If the command fails, the image stays as it is.",
-        "Root mounts the whole system; others one file system, by fuse2fs or ntfs-3g.");
+        "Run a command on an image's files and store the result.",
+        "The changes are stored as a"
+            + " new version. If the command fails, the image is left unchanged.",
+        "When run as root, all file systems of the guest are mounted. Other users can mount"
+            + " a single file system, using fuse2fs or ntfs-3g.");
+    synopsis("[NAME[@V]...] -- COMMAND...");
     examples(
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",
         "intarsia edit debian --chroot -- apt-get purge -y telnetd",
@@ -99,13 +103,13 @@ final class EditCommand extends LibraryCommand {
   @Override
   protected void check() {
     if ((all.get() && !derivedFrom.isAbsent()) || (isChosen() && !names().isEmpty())) {
-      throw program.wrongUsage("name images, or say --all, or --derived-from");
+      throw program.wrongUsage("specify only one of: image names, --all, --derived-from");
     }
     if (names().isEmpty() && !isChosen()) {
-      throw program.wrongUsage("name an image, as in 'edit debian -- rm etc/motd'");
+      throw program.wrongUsage("specify an image, as in 'edit debian -- rm etc/motd'");
     }
     if (commandStart() == words.get().size()) {
-      throw program.wrongUsage("say what to run, as in 'edit debian -- rm etc/motd'");
+      throw program.wrongUsage("specify a command to run, as in 'edit debian -- rm etc/motd'");
     }
     List<String> given = program.line().getParseResult().originalArgs();
     if (!given.contains(END_OF_NAMES)
@@ -117,7 +121,7 @@ final class EditCommand extends LibraryCommand {
       throw program.wrongUsage("put '--' before a command that has options");
     }
     if (retry.get() && !isOfMany()) {
-      throw program.wrongUsage("--retry goes with many images");
+      throw program.wrongUsage("--retry requires several images, --all or --derived-from");
     }
     try {
       references();
@@ -160,7 +164,7 @@ final class EditCommand extends LibraryCommand {
       }
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
       if (result == null && program.streams().errIsTerminal()) { // scripts read images this way
-        program.note("the command wrote nothing: no new version is made");
+        program.note("the command changed nothing; no version was created");
       }
       print(result);
     }
@@ -190,7 +194,7 @@ final class EditCommand extends LibraryCommand {
       images = base == null ? edit.all() : edit.derivedFrom(base);
     }
     if (images.isEmpty()) {
-      program.note("there is no such image");
+      program.note("no matching images");
     }
     if (retry.get()) {
       images = edit.notYetDone(images, request);
@@ -211,7 +215,8 @@ final class EditCommand extends LibraryCommand {
         failed
             + " of "
             + images.size()
-            + " images failed and stay as they are; the same command with --retry repeats these");
+            + " images failed and were left unchanged; repeat the command with --retry to retry"
+            + " only those");
     return ExitStatus.FAILED;
   }
 
@@ -239,7 +244,7 @@ final class EditCommand extends LibraryCommand {
               + " in "
               + Durations.text(result.seconds());
     } else if (outcome.problem() == null) {
-      what = outcome.image() + ": the command wrote nothing";
+      what = outcome.image() + ": the command changed nothing";
     } else {
       what = outcome.image() + ": failed: " + outcome.problem();
     }

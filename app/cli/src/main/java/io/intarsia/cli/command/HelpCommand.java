@@ -1,5 +1,6 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.cli.terminal.TerminalWidth;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -7,19 +8,22 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import java.io.IOException;
-import java.util.Map;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.IHelpSectionRenderer;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** {@code intarsia help}. */
 public final class HelpCommand extends Command {
   private final Word<String> command =
-      optionalParameter("COMMAND", ProgramCommands.ALL.names(), "Which; else all in short.");
+      optionalParameter(
+          "COMMAND",
+          ProgramCommands.ALL.names(),
+          "The command to describe. Default: list all commands.");
   private final Intarsia program;
 
   HelpCommand(Intarsia program) {
-    super("help", "Shows what a command does and which options it takes.");
+    super("help", "Show help for a command, or list all commands.");
     examples("intarsia help", "intarsia help checkin");
     withoutJson();
     this.program = program;
@@ -27,7 +31,7 @@ public final class HelpCommand extends Command {
 
   @Override
   public Integer call() throws IOException {
-    program.refuseJson("help writes text");
+    program.refuseJson("help prints text");
     CommandLine whole = program.line();
     String name = command.orNull();
     CommandLine asked = name == null ? whole : whole.getSubcommands().get(name);
@@ -38,15 +42,64 @@ public final class HelpCommand extends Command {
     return ExitStatus.DONE;
   }
 
-  /** Prints the help of a command. */
+  /** Prints the help of a command, or of the program with all of its commands. */
   public static void print(CommandLine command, Streams streams) throws IOException {
-    if (command.getParent() == null) {
-      Map<String, IHelpSectionRenderer> sections = command.getHelpSectionMap();
-      sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-      sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
+    HelpPage page = HelpPage.of(command.getCommandSpec());
+    HelpLayout layout = begin(page, streams);
+    boolean isProgram = command.getParent() == null;
+    if (isProgram) {
+      listCommands(layout, command, CommandGroup.values());
     }
+    layout.table("Arguments", page.arguments());
+    layout.table("Options", page.options());
+    layout.table("Global options", page.globalOptions());
+    layout.examples(page.examples());
+    if (isProgram) {
+      layout.paragraph("Exit status: " + HelpPage.EXIT_STATUS);
+      layout.paragraph("Run 'intarsia help COMMAND' for details on a command. " + manual());
+    }
+    print(layout, streams);
+  }
+
+  /** Prints the short overview that {@code intarsia} shows when run without arguments. */
+  public static void printCommonCommands(CommandLine program, Streams streams) throws IOException {
+    HelpLayout layout = begin(HelpPage.of(program.getCommandSpec()), streams);
+    listCommands(layout, program, CommandGroup.COMMON);
+    layout.paragraph(
+        "Run 'intarsia help' to list all commands, 'intarsia help COMMAND' for details on one,"
+            + " or 'intarsia demo' for a quick tour.");
+    print(layout, streams);
+  }
+
+  private static HelpLayout begin(HelpPage page, Streams streams) {
+    HelpLayout layout = new HelpLayout(TerminalWidth.of(streams));
+    layout.usage(page.synopsis());
+    page.description().forEach(layout::paragraph);
+    return layout;
+  }
+
+  private static void listCommands(HelpLayout layout, CommandLine program, CommandGroup... groups) {
+    int width = ProgramCommands.ALL.names().stream().mapToInt(String::length).max().orElse(0);
+    for (CommandGroup group : groups) {
+      layout.table(group.heading(), group.summaries(program), width);
+    }
+  }
+
+  /** Finds the manual relative to the launcher, in a source tree or an installed package. */
+  private static String manual() {
+    Path launcher = Path.of(System.getProperty("intarsia.launcher", "/usr/bin/intarsia"));
+    for (String place : List.of("docs", "../share/doc/intarsia/docs")) {
+      Path contents = launcher.resolveSibling(place).resolve("README.md").normalize();
+      if (Files.exists(contents)) {
+        return "The manual starts at " + contents;
+      }
+    }
+    return "The manual is in the docs directory of the source tree.";
+  }
+
+  private static void print(HelpLayout layout, Streams streams) throws IOException {
     try (TextOutput text = new TextOutput(streams.out(), streams.outIsTerminal())) {
-      text.print(command.getUsageMessage());
+      text.print(layout.toString());
     }
   }
 }

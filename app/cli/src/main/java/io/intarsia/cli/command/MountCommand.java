@@ -44,73 +44,79 @@ final class MountCommand extends LibraryCommand {
   private final Word<String> first =
       parameter(
           "[NAME[@V][:PART]]",
-          "One version's file system: PART as 'show' lists it, else the root file system. Without"
-              + " it the directory shows the whole library.");
-  private final Word<String> second = optionalParameter("DIR", "An empty directory.");
+          "The version whose files to mount. PART is a partition as listed by 'show'; the"
+              + " default is the root file system. Omit this argument to mount the whole library.");
+  private final Word<String> second =
+      optionalParameter("DIR", "The mount point, an empty directory.");
   private final Word<Boolean> forOthers =
       flag(
           "--allow-other",
-          "Let other users in, as the modes of files and the rights on images allow. Else only you"
-              + " can enter, and read everything.");
+          "Allow access by other users, subject to file modes and image permissions. Without"
+              + " this option, only you can access the mount, and you can read every file.");
 
   private final Word<Boolean> writable =
       flag(
           "--rw",
-          "Mount the version to change its files: a live image is made of it, which 'commit' makes"
-              + " a version of. live/NAME takes one that is there.",
-          "Root mounts the whole system; others one file system, by fuse2fs or ntfs-3g.");
+          "Mount the version read-write. Changes go to a new live image, which 'commit' turns"
+              + " into a version. To mount an existing live image, specify live/NAME.",
+          "When run as root, all file systems of the guest are mounted. Other users can mount"
+              + " a single file system, using fuse2fs or ntfs-3g.");
 
   private final Word<Boolean> live =
       flag(
           "--live",
-          "Keep files in the directory: what programs write there is deduplicated while they work."
-              + " A store has one such directory.");
+          "Mount the store's live directory: files written to it are deduplicated in the"
+              + " background, even while they are in use. Each store has one live directory.");
 
   private final Word<Integer> storeAfter =
       option(
           "--store-after",
           "SECONDS",
-          Arguments.number(1, "no number of seconds from 1 on"),
-          "With --live: store what was written after this time at the latest, 300 if not given."
-              + " Files that nobody writes any more are stored after some seconds.");
+          Arguments.number(1, "a number of seconds, at least 1"),
+          "With --live: the maximum time before written data is moved into the store. Idle"
+              + " files are stored after a few seconds. Default: 300.");
 
   private final Word<Long> storeOver =
       option(
           "--store-over",
           "SIZE",
           Sizes::parseLong,
-          "With --live: store a file earlier when it is larger than this, 8GiB if not given.");
+          "With --live: store a file early once it exceeds this size. Default: 8GiB.");
 
   private final Word<MountOptions> options =
       option(
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "As 'mount' has them: ro, nosuid, nodev, noexec. With --live, set-user-id programs and"
-              + " device files work if root mounts a store of its own.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and"
+              + " device files work only with --live, and only if root mounts a store that root owns.");
 
   private final Word<Boolean> background =
       flag(
           "--background",
-          "Return when the directory is mounted, and serve it in the background. Messages go to"
-              + " standard error only if that is a file.");
+          "Return once the directory is mounted and keep serving it in the background. Later"
+              + " messages are logged only if standard error is redirected to a file.");
 
   MountCommand(Intarsia program) {
     super(
         program,
         "mount",
-        "Shows the library, or the files of one version, as a directory until it is unmounted.",
-        "images/NAME/VERSION/disk.raw are the disks, images/NAME/VERSION/files/PART the files in"
-            + " them, and live/NAME.raw the live images, which can be written.");
+        "Mount the library, or the files of one version.",
+        "The command runs until the"
+            + " directory is unmounted with 'intarsia umount' or you press Ctrl-C.",
+        "When the whole library is mounted, images/NAME/VERSION/disk.raw is the disk of a"
+            + " version and images/NAME/VERSION/files/PART contains its files. Live images appear"
+            + " as writable disks at live/NAME.raw.");
     withoutJson();
+    synopsis("[NAME[@V][:PART]] DIR");
     examples(
-        "intarsia mount /mnt                     the library",
-        "intarsia mount debian@1 /mnt            the files of one version",
-        "intarsia mount debian /mnt --rw         to change them",
-        "intarsia mount --live /srv/images       a directory that deduplicates what is written"
-            + " there",
-        "intarsia mount --background /mnt        for scripts: returns when it is mounted",
-        "intarsia umount /mnt                    ends it, as Ctrl-C does");
+        "intarsia mount /mnt  # Mount the whole library",
+        "intarsia mount debian@1 /mnt  # Mount the files of one version",
+        "intarsia mount debian /mnt --rw  # Mount them read-write",
+        "intarsia mount --live /srv/images  # Mount a directory that deduplicates the files"
+            + " written to it",
+        "intarsia mount --background /mnt  # In scripts: return as soon as the mount is ready",
+        "intarsia umount /mnt  # Unmount");
   }
 
   /** Live disks can be mounted themselves, by root: then the whole process must be fit for it. */
@@ -126,16 +132,16 @@ final class MountCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (writable.get() && second.isAbsent()) {
-      throw program.wrongUsage("--rw needs an image, as in 'mount debian /mnt --rw'");
+      throw program.wrongUsage("--rw requires an image, as in 'mount debian /mnt --rw'");
     }
     if (writable.get() && !options.isAbsent()) {
-      throw program.wrongUsage("-o does not go with --rw");
+      throw program.wrongUsage("-o cannot be used with --rw");
     }
     if (live.get() && !second.isAbsent()) {
       throw program.wrongUsage("--live takes only a directory, as in 'mount --live /srv/images'");
     }
     if (!live.get() && !(storeAfter.isAbsent() && storeOver.isAbsent())) {
-      throw program.wrongUsage("--store-after and --store-over belong to --live");
+      throw program.wrongUsage("--store-after and --store-over require --live");
     }
   }
 
@@ -270,7 +276,10 @@ final class MountCommand extends LibraryCommand {
     Path store = library.directory().toRealPath();
     if (store.startsWith(real) || real.startsWith(store)) {
       throw new LibraryException(
-          directory + " and the store " + store + " lie in each other: choose another directory");
+          directory
+              + " and the store "
+              + store
+              + " overlap; choose a mount point that neither contains the store nor is inside it");
     }
     return real;
   }
@@ -285,7 +294,7 @@ final class MountCommand extends LibraryCommand {
       text.line(
           "mounted on "
               + directory
-              + (background.get() ? "" : "; 'intarsia umount' or Ctrl-C ends it"));
+              + (background.get() ? "" : "; press Ctrl-C or run 'intarsia umount' to unmount"));
     }
     if (background.get()) {
       ServerProcess.detach();

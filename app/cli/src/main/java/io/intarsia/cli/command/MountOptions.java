@@ -43,7 +43,7 @@ final class MountOptions {
     for (String word : words) {
       if (!isKnown(word)) {
         throw new TypeConversionException(
-            "'" + word + "' is no option of a mount; there are ro, nosuid, nodev and noexec");
+            "unknown mount option '" + word + "': expected ro, nosuid, nodev or noexec");
       }
     }
     return new MountOptions(words);

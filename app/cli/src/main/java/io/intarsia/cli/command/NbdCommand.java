@@ -34,51 +34,53 @@ final class NbdCommand extends LibraryCommand {
       parameters(
           "EXPORT",
           text -> text,
-          "What to export: NAME or NAME@V, which can be read; live/NAME, which can be written.",
-          "Without any, all that the library has.");
+          "A disk to export: NAME or NAME@V for a read-only version, or live/NAME for a"
+              + " writable live image.",
+          "Default: everything in the library.");
   private final Word<ListenAddress> listen =
       option(
           "--listen",
           "unix:PATH|HOST:PORT",
           NbdCommand::address,
-          "Where to listen (default: the socket that systemd passes, else a Unix socket that only"
-              + " you can open).");
+          "The address to listen on. Default: the socket passed by systemd, if any; otherwise"
+              + " a Unix socket that only you can access.");
   private final Word<String> socketUser =
       option(
           "--socket-user",
           "USER",
-          "Give the socket of --listen to this user, such as the one of libvirt's QEMU. Needs root.");
-  private final Word<Boolean> readOnly = flag("--read-only", "Let nobody write to live images.");
+          "Make this user the owner of the --listen socket, for example the user that libvirt"
+              + " runs QEMU as. Requires root.");
+  private final Word<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
   private final Word<Boolean> single =
-      flag("--single", "Admit one client at a time to each live image.");
+      flag("--single", "Allow only one client at a time for each live image.");
   private final Word<Boolean> commitOnClose =
-      flag("--commit-on-close", "At the end make a version of each live image that was written.");
+      flag("--commit-on-close", "On shutdown, commit each live image that was modified.");
   private final Word<Path> certificate =
       option(
           "--tls-cert",
           "FILE",
           Path.class,
-          "Require TLS, and show this certificate (PEM, with those that vouch for it behind it).");
+          "Require TLS, using this certificate (PEM, followed by any intermediate certificates).");
   private final Word<Path> key =
-      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM).");
+      option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
   private final Word<Path> authority =
       option(
           "--tls-ca",
           "FILE",
           Path.class,
-          "Take only clients with a certificate that this one signed (PEM).");
+          "Accept only clients with a certificate signed by this CA (PEM).");
   private final Word<Boolean> insecure =
-      flag("--insecure", "Let other machines connect without TLS.");
+      flag("--insecure", "Allow connections from other hosts without TLS.");
 
   NbdCommand(Intarsia program) {
     super(
         program,
         "nbd",
-        "Serves versions and live images as disks to QEMU and other NBD clients until it is"
-            + " stopped.",
-        "Ctrl-C and SIGTERM stop it. What clients wrote is durable then.");
+        "Serve versions and live images to QEMU and other NBD clients.",
+        "The server runs until it receives Ctrl-C or SIGTERM. All writes are flushed to disk"
+            + " before it exits.");
     examples(
-        "intarsia nbd live/vm1                          a writable disk for a VM",
+        "intarsia nbd live/vm1  # Serve a writable disk to a VM",
         "intarsia nbd debian@3 --listen unix:/run/debian.sock",
         "intarsia nbd --listen 0.0.0.0:10809 --tls-cert server.pem --tls-key server.key",
         "nbdcopy 'nbd+unix:///debian?socket=/run/debian.sock' debian.raw");
@@ -95,28 +97,29 @@ final class NbdCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (certificate.isAbsent() != key.isAbsent()) {
-      throw program.wrongUsage("--tls-cert and --tls-key need each other");
+      throw program.wrongUsage("--tls-cert and --tls-key must be used together");
     }
     if (certificate.isAbsent() && !authority.isAbsent()) {
-      throw program.wrongUsage("--tls-ca needs --tls-cert and --tls-key");
+      throw program.wrongUsage("--tls-ca requires --tls-cert and --tls-key");
     }
     if (!listen.isAbsent()) {
       checkAddress(listen.get());
     }
     if (!socketUser.isAbsent() && (listen.isAbsent() || !listen.get().isUnix())) {
-      throw program.wrongUsage("--socket-user needs --listen unix:PATH");
+      throw program.wrongUsage("--socket-user requires --listen unix:PATH");
     }
   }
 
   private void checkAddress(ListenAddress address) {
     if (!address.isLocal() && certificate.isAbsent() && !insecure.get()) {
       throw program.wrongUsage(
-          "other machines can reach "
+          ""
               + address
-              + ": add --tls-cert and --tls-key, or --insecure to let anybody read and write");
+              + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to let"
+              + " anyone read and write the disks");
     }
     if (address.isUnix() && !certificate.isAbsent()) {
-      throw program.wrongUsage("TLS needs an address HOST:PORT, no Unix socket");
+      throw program.wrongUsage("TLS requires a HOST:PORT address, not a Unix socket");
     }
   }
 
@@ -186,12 +189,12 @@ final class NbdCommand extends LibraryCommand {
   static void tellWhoCanConnect(Intarsia program, ListenAddress address) throws IOException {
     if (address.isOpenToAllUsers()) {
       program.note(
-          "every user of this machine can open "
+          "any user on this host can connect to "
               + address
-              + " and use all disks there; "
+              + " and access all exported disks; "
               + (address.isUnix()
-                  ? "set SocketMode=0600 in the socket's unit of systemd"
-                  : "a Unix socket is for you alone"));
+                  ? "set SocketMode=0600 in the systemd socket unit"
+                  : "use a Unix socket to restrict access to yourself"));
     }
   }
 
@@ -212,7 +215,7 @@ final class NbdCommand extends LibraryCommand {
       return;
     }
     try (TextOutput text = text()) {
-      text.line("listening on " + address + "; Ctrl-C ends it");
+      text.line("listening on " + address + "; press Ctrl-C to stop");
       for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
         text.line("  " + address.uri(name, tls));
       }

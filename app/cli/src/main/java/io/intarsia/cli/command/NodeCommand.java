@@ -32,31 +32,32 @@ final class NodeCommand extends Command {
           "--listen",
           "HOST:PORT",
           NodeCommand::reachable,
-          "Where other nodes reach this one: an address of this host. Without it, this node asks"
-              + " others but serves none.");
+          "The address at which other nodes can reach this host. Without it, this node fetches"
+              + " data from other nodes but does not serve them.");
   private final Word<ListenAddress> nbd =
       option(
           "--nbd",
           "unix:PATH|HOST:PORT",
           NodeCommand::local,
-          "Where the VMs of this host find their disks (default: a Unix socket that only you can"
-              + " open).");
+          "The address on which to serve disks to local VMs. Default: a Unix socket that only"
+              + " you can access.");
   private final Word<Long> cacheSize =
       option(
           "--cache-size",
           "SIZE",
           Sizes::parseLong,
-          "How much of the store is kept on this host, as in 200GiB (default: what the cluster's"
-              + " file says).");
+          "The size of the local cache, such as 200GiB. Default: the size set in the cluster file.");
   private final Intarsia program;
 
   NodeCommand(Intarsia program) {
     super(
         "node",
-        "Serves the disks of a shared store to the VMs of this host, until it is stopped.",
-        "What was read is kept, and other nodes are asked before the store. Without database and"
-            + " bucket, VMs go on with what this host and the others have.",
-        "Ctrl-C and SIGTERM stop it. What VMs wrote is durable then.");
+        "Serve a cluster's disks to the VMs on this host.",
+        "The node caches the data it reads, and tries other nodes before it reads from the"
+            + " bucket. If the database and the bucket are unavailable, VMs keep running on the"
+            + " data cached here and on other nodes.",
+        "The node runs until it receives Ctrl-C or SIGTERM. All writes are flushed to disk"
+            + " before it exits.");
     examples(
         "intarsia --store cluster.toml node --listen 10.0.0.5:8470",
         "intarsia --store cluster.toml node --nbd unix:/run/intarsia-nbd.sock --cache-size 200GiB");
@@ -70,7 +71,7 @@ final class NodeCommand extends Command {
       return address;
     }
     throw new TypeConversionException(
-        "'" + text + "' tells other nodes no address; write the one that they reach, and a port");
+        "invalid address '" + text + "': expected a HOST:PORT that other nodes can connect to");
   }
 
   private static ListenAddress local(String text) {
@@ -79,7 +80,7 @@ final class NodeCommand extends Command {
       return address;
     }
     throw new TypeConversionException(
-        "other machines can reach " + text + ": 'intarsia nbd' serves them with TLS");
+        "" + text + " is reachable from other hosts; use 'intarsia nbd' with TLS to serve them");
   }
 
   @Override
@@ -142,11 +143,11 @@ final class NodeCommand extends Command {
     }
     try (TextOutput text =
         new TextOutput(program.streams().out(), program.streams().outIsTerminal())) {
-      text.line("node " + node.address() + "; Ctrl-C ends it");
+      text.line("node " + node.address() + "; press Ctrl-C to stop");
       if (!node.isConnected()) {
-        text.line("the database does not answer: this node serves what it knows");
+        text.line("the database is unreachable; this node is serving from its cached state");
       }
-      text.line("disks at " + address + (names.isEmpty() ? "" : ", such as"));
+      text.line("disks at " + address + (names.isEmpty() ? "" : ", for example"));
       if (!names.isEmpty()) {
         text.line("  " + address.uri(names.getFirst(), false));
       }

@@ -23,21 +23,23 @@ final class NodesCommand extends Command {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Make the filters by which nodes find what others have for caches of this size, on all"
-              + " nodes (at first 100GiB).");
+          "Size the filters for caches of this size. Applies to all nodes. Initial value: 100GiB.");
   private final Word<Double> wrongAnswers =
       option(
           "--filter-errors",
           "PERCENT",
           NodesCommand::percent,
-          "How often a full filter may name what a node does not have (at first 1).");
+          "The false-positive rate of a full filter, in percent. Initial value: 1.");
   private final Intarsia program;
 
   NodesCommand(Intarsia program) {
     super(
         "nodes",
-        "Lists the nodes and servers on a shared store, whether they answer, and what they have"
-            + " cached.");
+        "List a cluster's nodes and servers.",
+        "Shows whether each one is responding and how" + " much data it has cached.",
+        "Each node publishes a filter, a compact summary of its"
+            + " cache that tells other nodes what they can fetch from it. The options tune these"
+            + " filters.");
     examples(
         "intarsia --store cluster.toml nodes",
         "intarsia --store cluster.toml nodes --filter-cache-size 500GiB");
@@ -53,7 +55,8 @@ final class NodesCommand extends Command {
     } catch (NumberFormatException e) {
       // said below
     }
-    throw new TypeConversionException("'" + text + "' is no number above 0 and up to 50");
+    throw new TypeConversionException(
+        "invalid percentage '" + text + "': expected a number greater than 0 and at most 50");
   }
 
   @Override
@@ -66,7 +69,7 @@ final class NodesCommand extends Command {
       }
       nodes = own.nodes();
       if (!own.isConnected()) {
-        program.note("the database does not answer: this is what this host knew last");
+        program.note("the database is unreachable; showing the last state known to this host");
       }
     }
     if (program.json()) {

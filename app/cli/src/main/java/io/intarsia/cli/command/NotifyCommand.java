@@ -31,13 +31,13 @@ final class NotifyCommand extends LibraryCommand {
   private static final String OFF = "off";
 
   private final Word<String> webhook =
-      option("--webhook", "URL|off", "Post each message as JSON to this address.");
+      option("--webhook", "URL|off", "POST each notification to this URL as JSON.");
   private final Word<List<String>> to =
       options(
           described(
                   "--mail",
                   "ADDRESS|off",
-                  "Send each message to this e-mail address; once for each.")
+                  "Send each notification to this e-mail address. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Word<String> smtp =
       option(
@@ -45,22 +45,27 @@ final class NotifyCommand extends LibraryCommand {
           "URL",
           "The mail server: smtp://HOST, smtp://USER@HOST:587 or smtps://USER@HOST.");
   private final Word<Path> passwordFile =
-      option("--smtp-password-file", "FILE", Path.class, "A file with that user's password.");
+      option(
+          "--smtp-password-file", "FILE", Path.class, "Read the SMTP user's password from FILE.");
   private final Word<String> from =
-      option("--from", "ADDRESS", "The sender of the e-mail; else its first receiver.");
+      option("--from", "ADDRESS", "The sender address. Default: the first recipient.");
   private final Word<String> link =
-      option("--link", "URL|off", "The address of the web pages, for links in messages.");
-  private final Word<Boolean> test = flag("--test", "Send one test message to each receiver.");
+      option("--link", "URL|off", "The URL of the web UI, used for links in notifications.");
+  private final Word<Boolean> test = flag("--test", "Send a test message to each recipient.");
   private final Word<Boolean> send =
-      flag("--send", "Look at the library once and send what is new, where no server runs.");
+      flag(
+          "--send",
+          "Check the library once and send any new notifications. Use this when no server is"
+              + " running.");
 
   NotifyCommand(Intarsia program) {
     super(
         program,
         "notify",
-        "Sets a webhook or an e-mail address that gets a message when something needs attention.",
-        "A server looks each minute at backups, damage, free space, nodes, scans and bases. It sends"
-            + " one message for each cause. Without options, this shows what is set.");
+        "Configure notifications by webhook or e-mail.",
+        "Once a minute, a running server checks backups, damage, free space, nodes, scan"
+            + " results and outdated images. It sends one notification for each problem.",
+        "Without" + " options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",
         "intarsia notify --mail ops@example.org --smtp smtp://mail.example.org --test",
@@ -71,7 +76,7 @@ final class NotifyCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     if (program.server() != null) {
       throw new LibraryException(
-          "'notify' needs the files of the store: run it on the server's machine, with --store DIR");
+          "'notify' needs direct access to the store; run it on the server's host with --store DIR");
     }
     Notifications notifications =
         new Notifications(library, new OutwardConnections(program.streams().environment()));
@@ -81,7 +86,7 @@ final class NotifyCommand extends LibraryCommand {
     }
     if ((test.get() || send.get()) && notifications.settings().channels().isEmpty()) {
       throw new LibraryException(
-          "no receiver is set: add --webhook URL, or --mail ADDRESS --smtp URL");
+          "no recipient is configured; add --webhook URL, or --mail ADDRESS --smtp URL");
     }
     List<State> tries = new ArrayList<>(test.get() ? notifications.test(Instant.now()) : List.of());
     tries.addAll(send.get() ? notifications.send(null, Instant.now()) : List.of());
@@ -116,7 +121,7 @@ final class NotifyCommand extends LibraryCommand {
       return changesMail() ? null : before;
     }
     if (before == null && (to.get().isEmpty() || smtp.isAbsent())) {
-      throw new LibraryException("e-mail needs both --mail ADDRESS and --smtp URL");
+      throw new LibraryException("e-mail requires both --mail ADDRESS and --smtp URL");
     }
     Mail old = before == null ? new Mail(to.get(), to.get().getFirst(), smtp.get(), null) : before;
     String server = smtp.orElse(old.server());
@@ -152,7 +157,7 @@ final class NotifyCommand extends LibraryCommand {
     }
     try (TextOutput text = report(test.get() || send.get())) {
       if (states.isEmpty()) {
-        text.line("notifications are off; --webhook or --mail turns them on");
+        text.line("notifications are off; enable them with --webhook or --mail");
       }
       for (State state : states) {
         text.line(
@@ -164,7 +169,7 @@ final class NotifyCommand extends LibraryCommand {
 
   private static String last(State state) {
     if (state.time() == null) {
-      return "no message yet";
+      return "nothing sent yet";
     }
     String time = Times.text(state.time());
     return state.error() == null ? "last message " + time : "failed " + time + ": " + state.error();

@@ -83,11 +83,11 @@ public final class ProgramCommands {
   /** What to answer to a word that is none of them. */
   public static String unknown(String word) {
     String meant = OtherNames.command(word);
-    return "there is no command '"
+    return "unknown command '"
         + word
         + "'"
         + (meant == null
             ? NearestName.question(word, ALL.names())
-            : "; 'intarsia " + meant + "' does that");
+            : "; use 'intarsia " + meant + "' instead");
   }
 }

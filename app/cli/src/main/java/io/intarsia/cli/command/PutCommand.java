@@ -18,19 +18,20 @@ final class PutCommand extends LibraryCommand {
       parameter(
           "LIVE:[PART:]/path",
           Arguments::imagePath,
-          "The file of a live image, which nobody uses meanwhile. It is made if it is missing.");
+          "The file to write in a live image. It is created if it does not exist.");
   private final Word<String> sha256 =
       parameter(
           "SHA256",
           Arguments::sha256,
-          "The SHA-256 of a file of any version, as 'sha256sum' prints it.");
+          "The SHA-256 of a file in any stored version, as printed by 'sha256sum'.");
 
   PutCommand(Intarsia program) {
     super(
         program,
         "put",
-        "Replaces a file of a live image by a content that is stored already.",
-        "Owner and mode stay. 'commit' makes a version of it.");
+        "Replace a file in a live image with content from the store.",
+        "The live image must not be in use. The file keeps its owner and mode. Run 'commit'"
+            + " afterwards to create a version.");
     withoutJson();
     examples("intarsia put vm1:/usr/bin/openssl $(sha256sum < openssl | cut -c 1-64)");
   }
@@ -38,7 +39,7 @@ final class PutCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (target.get().image().hasVersion()) {
-      throw program.wrongUsage("versions do not change: name a live image");
+      throw program.wrongUsage("versions are read-only; specify a live image");
     }
   }
 

@@ -26,48 +26,51 @@ import org.jspecify.annotations.Nullable;
 final class RebaseCommand extends LibraryCommand {
   private final Word<ImageReference> image =
       optionalParameter(
-          "NAME[@V]", Arguments::image, "The image that was made from an older version of BASE.");
+          "NAME[@V]",
+          Arguments::image,
+          "The image to rebase. It must be derived from an older version of BASE.");
   private final Word<ImageReference> onto =
       option(
-          "--onto",
-          "BASE[@V]",
-          Arguments::image,
-          "The version of the base whose changes the image gets.");
+          "--onto", "BASE[@V]", Arguments::image, "The version of the base image to rebase onto.");
   private final Word<String> derivedFrom =
       option(
           "--derived-from",
           "BASE",
           Arguments::name,
-          "Instead of one image: all that build on an older version of BASE, one after the other.");
+          "Rebase all images derived from an older version of BASE, one at a time.");
   private final Word<Boolean> ours =
-      flag("--ours", "Where both changed a file, keep that of the image.");
+      flag("--ours", "Resolve conflicts by keeping the image's file.");
   private final Word<Boolean> theirs =
-      flag("--theirs", "Where both changed a file, take that of the base.");
+      flag("--theirs", "Resolve conflicts by taking the base's file.");
   private final Word<String> command =
       option(
           "--resolve",
           "COMMAND",
-          "Where both changed a file, run COMMAND as 'git merge-file' is run: with the image's"
-              + " file, which becomes the result, the common one, and that of the base.");
-  private final Word<Boolean> dryRun = flag("--dry-run", "Only say what would be done.");
+          "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three"
+              + " files: the image's, the common ancestor and the base's. It must write the result"
+              + " to the first.");
+  private final Word<Boolean> dryRun =
+      flag("--dry-run", "Show what would be done without changing anything.");
   private final Word<Boolean> online =
       flag(
           "--online",
-          "Have apt take packages from the image's own sources, too, where the base has none that"
-              + " fit.");
+          "Let apt download from the image's own package sources when the base has no suitable"
+              + " package.");
   private final Word<Boolean> allowRemovals =
-      flag("--allow-removals", "Let packages go that do not fit the new base.");
-  private final Word<String> message = option("--message", "M", "A note to keep with the version.");
+      flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
+  private final Word<String> message =
+      option("--message", "TEXT", "A message to store with the version.");
   private final Word<Boolean> keepDefault = keepDefaultFlag();
 
   RebaseCommand(Intarsia program) {
     super(
         program,
         "rebase",
-        "Brings the changes of a base into an image that was made from an older version of it, as"
-            + " a new version of the image.",
-        "The image's own apt upgrades the packages. The image keeps its name, keys and logs.",
-        "Where both changed a file, that of the image stays, and the exit status is 1.");
+        "Apply updates from a base image to an image derived from it.",
+        "The result is stored as a new version of the image. Packages are upgraded by the"
+            + " image's own apt. The image keeps its host name, keys and logs.",
+        "A file that changed in both the image and the base is a conflict. By default, the"
+            + " image's file is kept and the exit status is 1.");
     examples(
         "intarsia rebase web --onto debian --dry-run",
         "intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
@@ -87,13 +90,14 @@ final class RebaseCommand extends LibraryCommand {
   @Override
   protected void check() {
     if ((ours.get() ? 1 : 0) + (theirs.get() ? 1 : 0) + (command.isAbsent() ? 0 : 1) > 1) {
-      throw program.wrongUsage("--ours, --theirs and --resolve exclude each other");
+      throw program.wrongUsage("--ours, --theirs and --resolve are mutually exclusive");
     }
     boolean isOne = !image.isAbsent() && !onto.isAbsent() && derivedFrom.isAbsent();
     boolean isMany = image.isAbsent() && onto.isAbsent() && !derivedFrom.isAbsent();
     if (!isOne && !isMany) {
       throw program.wrongUsage(
-          "name an image and its base, as in 'rebase web --onto debian', or only --derived-from");
+          "specify an image and its base, as in 'rebase web --onto debian', or use"
+              + " --derived-from alone");
     }
   }
 

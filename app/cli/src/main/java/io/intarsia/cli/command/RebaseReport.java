@@ -85,11 +85,11 @@ final class RebaseReport {
     CheckInResult version = result.version();
     text.line(version == null ? result.image() : version.image() + "@" + version.version());
     if (result.from().equals(result.onto())) {
-      text.pair(WIDTH, "  base", result.onto() + ", as before: nothing is to be done");
+      text.pair(WIDTH, "  base", result.onto() + ", already up to date");
       return;
     }
     text.pair(WIDTH, "  base", result.from() + " -> " + result.onto());
-    text.pair(WIDTH, "  files", Counts.text(result.applied(), "path changes", "paths change"));
+    text.pair(WIDTH, "  files", Counts.text(result.applied(), "changed path", "changed paths"));
     long added = result.packages().stream().filter(each -> each.from() == null).count();
     int removed = removed(result).size();
     text.pair(
@@ -98,7 +98,7 @@ final class RebaseReport {
         result.packages().size()
             - added
             - removed
-            + " newer, "
+            + " upgraded, "
             + added
             + " new"
             + (removed == 0 ? "" : ", " + removed + " removed"));
@@ -125,7 +125,7 @@ final class RebaseReport {
 
   private static String state(Conflict conflict) {
     String versions =
-        "common "
+        "ancestor "
             + orNone(conflict.common())
             + ", ours "
             + orNone(conflict.ours())
@@ -135,9 +135,9 @@ final class RebaseReport {
     return versions
         + ": "
         + switch (resolution) {
-          case null -> "ours stays";
-          case OURS -> "ours stays";
-          case THEIRS -> "theirs taken";
+          case null -> "kept ours";
+          case OURS -> "kept ours";
+          case THEIRS -> "took theirs";
           case COMMAND -> "merged by the command";
         };
   }

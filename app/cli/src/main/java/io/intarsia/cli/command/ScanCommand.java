@@ -28,35 +28,38 @@ import java.util.Map;
 /** {@code intarsia scan}. */
 final class ScanCommand extends LibraryCommand {
   private final Word<List<ImageReference>> images =
-      parameters("NAME[@V]", Arguments::image, "The images, and which versions of them.");
+      parameters(
+          "NAME[@V]",
+          Arguments::image,
+          "The versions to scan. A name alone means the default version.");
 
   private final Word<Boolean> all = flag("--all", "Scan all versions of all images.");
 
   private final Word<Boolean> defaultOnly =
-      flag("--default-only", "With --all: only the default version of each image.");
+      flag("--default-only", "With --all: scan only the default version of each image.");
 
   private final Word<Path> advisories =
       option(
           "--advisories",
           "DIR",
           Path.class,
-          "Look for vulnerable packages with these advisories: files of osv.dev, or of Debian's"
-              + " security tracker.");
+          "Check installed packages against the advisories in DIR, downloaded from osv.dev or"
+              + " the Debian security tracker.");
 
   private final Word<String> scanner =
       option(
           "--with",
           "COMMAND",
-          "Have this command look at the files. It gets their names, and prints those in which it"
-              + " finds something, with what it is.");
+          "Scan files with COMMAND. It receives file names as arguments, and must print a line"
+              + " with the file name and the finding for each match.");
 
   private final Word<String> rules =
       option(
           described(
                   "--with-version",
                   "V",
-                  "Version of what COMMAND looks for, such as the day of its signatures. What it"
-                      + " has seen under the same version is not scanned again.")
+                  "The version of the scanner's rules, such as the date of its signatures. Files"
+                      + " already scanned with the same version are skipped.")
               .defaultValue(""));
 
   private final Word<Integer> exitCode =
@@ -64,12 +67,19 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--exit-code",
                   "N",
-                  "The exit status when something was found (default: ${DEFAULT-VALUE}).")
-              .converters(Arguments.number(0, "no exit status"))
+                  "The exit status to return if anything is found. Default: ${DEFAULT-VALUE}.")
+              .converters(Arguments.number(0, "an exit status, such as 4"))
               .defaultValue("0"));
 
   ScanCommand(Intarsia program) {
-    super(program, "scan", "Looks for known vulnerabilities in the packages of versions.");
+    super(
+        program,
+        "scan",
+        "Scan versions for vulnerable packages or malware.",
+        "Use --advisories to check the"
+            + " installed packages for known vulnerabilities, or --with to run an external scanner"
+            + " such as ClamAV on the files.",
+        "The exit status is 5 if the scan was incomplete," + " unless --exit-code applies.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");
@@ -78,16 +88,16 @@ final class ScanCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (images.get().isEmpty() != all.get()) {
-      throw program.wrongUsage("name images, or say --all");
+      throw program.wrongUsage("specify either image names or --all");
     }
     if (defaultOnly.get() && !all.get()) {
-      throw program.wrongUsage("--default-only goes with --all");
+      throw program.wrongUsage("--default-only requires --all");
     }
     if (advisories.isAbsent() == scanner.isAbsent()) {
-      throw program.wrongUsage("say either --advisories DIR or --with COMMAND");
+      throw program.wrongUsage("specify either --advisories DIR or --with COMMAND");
     }
     if (scanner.isAbsent() && !rules.get().isEmpty()) {
-      throw program.wrongUsage("--with-version goes with --with");
+      throw program.wrongUsage("--with-version requires --with");
     }
   }
 
@@ -137,8 +147,8 @@ final class ScanCommand extends LibraryCommand {
       }
       throw new LibraryException(
           advisories.get()
-              + " has no advisories: it needs files of osv.dev, such as all.zip, or the JSON of"
-              + " Debian's security tracker");
+              + " contains no advisories; expected files from osv.dev, such as all.zip, or JSON from"
+              + " the Debian security tracker");
     }
     AdvisoryReport report = new AdvisoryReport();
     ScanTally tally = new ScanTally();
@@ -189,12 +199,12 @@ final class ScanCommand extends LibraryCommand {
     }
     program.note(
         "scanned "
-            + Sizes.text(result.scannedBytes())
-            + " in "
             + result.scanned()
             + " new of "
             + result.contents()
-            + " distinct files");
+            + " distinct files ("
+            + Sizes.text(result.scannedBytes())
+            + ")");
     return status(!report.isEmpty(), result.notes().isEmpty());
   }
 }

@@ -73,7 +73,7 @@ final class ScanTally {
       }
       library.reportScan(command, batch);
     } catch (IOException e) {
-      note.accept("the start page will not show this scan: " + e.getMessage());
+      note.accept("cannot record this scan for the web UI: " + e.getMessage());
     }
   }
 }

@@ -100,9 +100,9 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
     }
     return "the scanner '"
         + name
-        + "' ended with status "
+        + "' exited with status "
         + status
-        + (status == FOUND ? " but named no file" : "")
+        + (status == FOUND ? " but reported no file" : "")
         + (said.isEmpty() ? "" : ": " + TextFile.value(said));
   }
 }

@@ -43,32 +43,35 @@ final class ServeCommand extends LibraryCommand {
       new ListenAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8470));
 
   private final Word<Path> socket =
-      option("--socket", "PATH", Path.class, "A Unix socket for the users of this machine.");
+      option("--socket", "PATH", Path.class, "Listen on this Unix socket for local users.");
   private final Word<ListenAddress> listen =
       option(
           "--listen",
           "HOST:PORT",
           ServeCommand::address,
-          "Where to listen for browsers and other machines (default, without --socket: "
+          "Listen on this address for browsers and remote clients. Default: "
               + LOOPBACK
-              + ").");
+              + ", unless --socket is given.");
   private final Word<Path> certificate =
       option(
           "--tls-cert",
           "FILE",
           Path.class,
-          "Use TLS, and show this certificate (PEM, with those that vouch for it behind it).");
+          "Enable TLS, using this certificate (PEM, followed by any intermediate certificates).");
   private final Word<Path> key =
-      option("--tls-key", "FILE", Path.class, "The key of that certificate (PEM).");
+      option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
   private final Word<Boolean> insecure =
-      flag("--insecure", "Let other machines connect without TLS, as behind a proxy that has it.");
+      flag(
+          "--insecure",
+          "Allow connections from other hosts without TLS, for example behind a proxy that"
+              + " terminates TLS.");
   private final Word<List<String>> administrators =
       options(
           described(
                   "--administrator",
                   "USER|@GROUP",
-                  "Who else may do everything, beside root, the store's owner and you; once for"
-                      + " each.")
+                  "Make this local user or group an administrator. Root, the store's owner and you are"
+                      + " always administrators. Repeatable.")
               .auxiliaryTypes(String.class));
 
   private final Word<URI> keystone =
@@ -76,26 +79,29 @@ final class ServeCommand extends LibraryCommand {
           "--keystone",
           "URL",
           ServeCommand::keystone,
-          "Take tokens of OpenStack's identity service at this address, and be its image service"
-              + " at /image.");
+          "Accept tokens from the OpenStack identity service (Keystone) at URL, and serve the"
+              + " OpenStack image API at /image.");
   private final Word<String> issuer =
-      option("--oidc-issuer", "URL", "Let users of this issuer of OpenID Connect log in, too.");
+      option(
+          "--oidc-issuer",
+          "URL",
+          "Also allow login through this OpenID Connect identity provider.");
   private final Word<String> client =
-      option("--oidc-client", "ID", "What the issuer calls this server.");
+      option("--oidc-client", "ID", "The client ID of this server at the identity provider.");
   private final Word<Path> secretFile =
       option(
           "--oidc-secret-file",
           "FILE",
           Path.class,
-          "A file with the secret that goes with the ID.");
+          "Read the OpenID Connect client secret from FILE.");
 
   private final Word<List<Schedule>> schedules =
       options(
           described(
                   "--schedule",
                   "WHEN",
-                  "Does gc, verify or optimize at times: 'gc daily 03:00', 'verify weekly sunday"
-                      + " 04:00', 'gc every 6h'; once for each.")
+                  "Run gc, verify or optimize on a schedule, such as 'gc daily 03:00', 'verify weekly"
+                      + " sunday 04:00' or 'gc every 6h'. Repeatable.")
               .auxiliaryTypes(Schedule.class)
               .converters(ServeCommand::schedule));
 
@@ -103,10 +109,12 @@ final class ServeCommand extends LibraryCommand {
     super(
         program,
         "serve",
-        "Lets others work with the library, each with own rights, until it is stopped.",
-        "Users of this machine need no access to the store's files, nor its key: they name the"
-            + " socket with --store unix:PATH. Who may enter its directory may connect.",
-        "Ctrl-C and SIGTERM stop it, after what is under way.");
+        "Serve the library to other users, with a web UI and an HTTP API.",
+        "Each user has their own permissions and needs no access to the store's files or"
+            + " key. Local users connect with --store unix:PATH; anyone who can access the"
+            + " socket's directory can connect.",
+        "The server runs until it receives Ctrl-C or SIGTERM, and finishes requests in"
+            + " progress before it exits.");
     examples(
         "intarsia serve",
         "intarsia serve --socket /run/intarsia/socket",
@@ -132,7 +140,8 @@ final class ServeCommand extends LibraryCommand {
     } catch (IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
     }
-    throw new TypeConversionException("for a Unix socket there is --socket PATH");
+    throw new TypeConversionException(
+        "--listen takes HOST:PORT; use --socket PATH for a Unix socket");
   }
 
   private static URI keystone(String text) {
@@ -144,26 +153,29 @@ final class ServeCommand extends LibraryCommand {
     } catch (URISyntaxException e) {
       // said below
     }
-    throw new TypeConversionException("'" + text + "' is no address as in https://cloud:5000/v3");
+    throw new TypeConversionException(
+        "invalid URL '" + text + "': expected a URL such as https://cloud:5000/v3");
   }
 
   @Override
   protected void check() {
     if (certificate.isAbsent() != key.isAbsent()) {
-      throw program.wrongUsage("--tls-cert and --tls-key need each other");
+      throw program.wrongUsage("--tls-cert and --tls-key must be used together");
     }
     if (issuer.isAbsent() != client.isAbsent() || client.isAbsent() != secretFile.isAbsent()) {
-      throw program.wrongUsage("--oidc-issuer, --oidc-client and --oidc-secret-file go together");
+      throw program.wrongUsage(
+          "--oidc-issuer, --oidc-client and --oidc-secret-file must be used together");
     }
     ListenAddress address = network();
     if (address == null && !certificate.isAbsent()) {
-      throw program.wrongUsage("TLS needs --listen HOST:PORT");
+      throw program.wrongUsage("TLS requires --listen HOST:PORT");
     }
     if (address != null && !address.isLocal() && certificate.isAbsent() && !insecure.get()) {
       throw program.wrongUsage(
-          "other machines can reach "
+          ""
               + address
-              + ": add --tls-cert and --tls-key, or --insecure to send passwords in the clear");
+              + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to send"
+              + " passwords unencrypted");
     }
   }
 
@@ -249,7 +261,7 @@ final class ServeCommand extends LibraryCommand {
       return;
     }
     try (TextOutput text = text()) {
-      text.line("listening on " + (path == null ? url : path) + "; Ctrl-C ends it");
+      text.line("listening on " + (path == null ? url : path) + "; press Ctrl-C to stop");
       if (path != null) {
         text.line("  intarsia --store unix:" + path + " list");
         if (url != null) {
@@ -257,7 +269,7 @@ final class ServeCommand extends LibraryCommand {
         }
       }
       if (firstLogin != null) {
-        text.line("log in as administrator, once and within an hour:");
+        text.line("log in as administrator with this link (valid once, for one hour):");
         text.line("  " + url + firstLogin);
       }
     }

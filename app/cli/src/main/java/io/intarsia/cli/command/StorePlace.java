@@ -23,7 +23,7 @@ public final class StorePlace {
     }
     if (named.toString().endsWith(".toml") && !Files.exists(named)) {
       throw new LibraryException(
-          "'" + named + "' does not exist; docs/guides/cluster.md shows such a file");
+          "cluster file '" + named + "' does not exist; see docs/guides/cluster.md for an example");
     }
     return StoreLocation.of(named);
   }
@@ -37,9 +37,9 @@ public final class StorePlace {
     Path named = program.storeDirectory();
     if (!program.isCluster()) {
       throw new LibraryException(
-          "nodes need a store of many hosts, and '"
+          "nodes require a cluster, but '"
               + named
-              + "' is no file that describes one: docs/guides/cluster.md shows how to make it");
+              + "' is not a cluster file; see docs/guides/cluster.md to set one up");
     }
     return settings(named, program);
   }

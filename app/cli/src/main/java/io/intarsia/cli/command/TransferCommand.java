@@ -39,27 +39,29 @@ final class TransferCommand extends LibraryCommand {
   private final Word<List<String>> words =
       furtherParameters(
           "[NAME[@V]] STORE",
-          "The version, unless it is --all, and the other store, as --store takes it.");
+          "The version to copy (omit it with --all), and the other store, in any form that"
+              + " --store accepts.");
   private final Word<Boolean> all =
       flag(
           "--all",
-          "All images with their versions, names, defaults, locks, labels, descriptions, owners"
-              + " and access lists. They replace those at the receiver. What only it has stays.");
+          "Copy all images with their versions, names, default versions, locks, labels,"
+              + " descriptions, owners and permissions. This metadata is overwritten at the"
+              + " destination. Images and versions that exist only there are kept.");
   private final Word<String> as =
-      option("--as", "NAME", Arguments::name, "The name of the image where it arrives.");
+      option("--as", "NAME", Arguments::name, "The name of the image in the destination store.");
   private final Word<Path> otherKeyFile =
       option(
           "--from-key-file",
           "FILE",
           Path.class,
-          "A file with the key of the other store, if that is encrypted; else"
-              + " $INTARSIA_FROM_KEY_COMMAND prints it, else the key of this store is tried, else"
-              + " it is asked for.");
+          "Read the key of the other store from FILE, if that store is encrypted. Default: run"
+              + " $INTARSIA_FROM_KEY_COMMAND if set; otherwise use this store's key, or prompt.");
 
   private TransferCommand(
       Intarsia program, boolean isPush, String name, String[] examples, String... description) {
     super(program, name, description);
     this.isPush = isPush;
+    synopsis("[NAME[@V]] STORE");
     examples(examples);
   }
 
@@ -74,9 +76,10 @@ final class TransferCommand extends LibraryCommand {
           "intarsia push --all /backup/store",
           "intarsia push debian https://images.example.org"
         },
-        "Sends a version to another store: only what that has not, and changed files as"
-            + " differences.",
-        "Run again after an interruption, it sends what is left.");
+        "Copy versions to another store.",
+        "Only data missing from the destination is sent, and"
+            + " changed files are sent as deltas.",
+        "To resume an interrupted transfer, run the command again.");
   }
 
   static TransferCommand pull(Intarsia program) {
@@ -85,9 +88,10 @@ final class TransferCommand extends LibraryCommand {
         false,
         "pull",
         new String[] {"intarsia pull debian /backup/store", "intarsia pull --all /backup/store"},
-        "Fetches a version from another store: only what this one has not, and changed files as"
-            + " differences.",
-        "Run again after an interruption, it fetches what is left.");
+        "Copy versions from another store.",
+        "Only data missing from this store is fetched, and"
+            + " changed files are fetched as deltas.",
+        "To resume an interrupted transfer, run the command again.");
   }
 
   @Override
@@ -95,11 +99,11 @@ final class TransferCommand extends LibraryCommand {
     if (words.get().size() != (all.get() ? 1 : 2)) {
       throw program.wrongUsage(
           all.get()
-              ? "--all takes a STORE and nothing else"
-              : "name a version and the other store, or --all and the other store");
+              ? "with --all, specify only the other store"
+              : "specify a version and the other store, or --all and the other store");
     }
     if (all.get() && !as.isAbsent()) {
-      throw program.wrongUsage("--as names a single image: leave out --all");
+      throw program.wrongUsage("--as cannot be used with --all");
     }
   }
 
@@ -117,7 +121,7 @@ final class TransferCommand extends LibraryCommand {
             Retries.whileBroken(() -> new PushAll(from, to, progress).run(results::add));
         if (!kept.isEmpty()) {
           program.note(
-              "owner, rights and description stay as they were set there: "
+              "kept the owner, permissions and description set at the destination for: "
                   + String.join(", ", kept));
         }
         if (ServerAddress.parse(store) == null && !(library instanceof AccountService.Provider)) {
@@ -161,7 +165,7 @@ final class TransferCommand extends LibraryCommand {
   /** What a server on one of two stores of this machine keeps beside the images. */
   private void mirrorService(Library from, Library to) throws IOException {
     if (!MirroredAccounts.bring(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
-      program.note("accounts and tokens stay as they were set there");
+      program.note("kept the accounts and tokens set at the destination");
     }
     MirroredImages.bring(from, to);
   }
@@ -199,7 +203,7 @@ final class TransferCommand extends LibraryCommand {
 
   private void text(TextOutput text, List<PushResult> results) throws IOException {
     if (results.isEmpty()) {
-      text.line("all versions were there already");
+      text.line("all versions are already present");
     }
     for (PushResult result : results) {
       String version = result.received().name() + "@" + result.received().version();
@@ -209,9 +213,9 @@ final class TransferCommand extends LibraryCommand {
                   + version
                   + ": "
                   + Sizes.text(result.sentBytes())
-                  + " for "
+                  + " in "
                   + Counts.text(result.sentChunks(), "new chunk", "new chunks")
-              : version + " was there already");
+              : version + " is already present");
     }
   }
 }

@@ -11,8 +11,7 @@ import java.nio.file.Path;
 
 /** Ends a mount. */
 final class UmountCommand extends Command {
-  private final Word<Path> directory =
-      parameter("DIR", Path.class, "The directory that 'intarsia mount' shows something in.");
+  private final Word<Path> directory = parameter("DIR", Path.class, "The mount point.");
 
   private final Intarsia program;
 
@@ -20,7 +19,7 @@ final class UmountCommand extends Command {
    * @param program opens no store for this
    */
   UmountCommand(Intarsia program) {
-    super("umount", "Ends what 'intarsia mount' shows in a directory.");
+    super("umount", "Unmount a directory mounted with 'intarsia mount'.");
     withoutJson();
     examples("intarsia umount /mnt");
     this.program = program;

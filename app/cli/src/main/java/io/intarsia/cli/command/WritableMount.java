@@ -61,13 +61,13 @@ record WritableMount(String live, @Nullable String part) {
 
   /** How to go on after it. */
   static String nextSteps(String live) {
-    return "the live image '"
+    return "your changes are in the live image '"
         + live
-        + "' has what was written: 'intarsia commit "
+        + "'; run 'intarsia commit "
         + live
-        + "' makes a version of it, 'intarsia discard "
+        + "' to store them as a version, or 'intarsia discard "
         + live
-        + "' drops it";
+        + "' to delete them";
   }
 
   /** Mounts a live image at a directory until somebody ends that. */

@@ -106,7 +106,7 @@ public final class Inventory {
           if (Failure.of(e).kind() != Failure.Kind.DAMAGED) {
             throw e;
           }
-          notes.accept(part.reference() + " is left out of the tables: " + e.getMessage());
+          notes.accept(part.reference() + " was omitted from the tables: " + e.getMessage());
           damaged++;
         }
       }
@@ -129,7 +129,7 @@ public final class Inventory {
   }
 
   private void noteGone(Object name) {
-    notes.accept(name + " is left out of the tables: it was removed or renamed during this run");
+    notes.accept(name + " was omitted from the tables: it was removed or renamed during this run");
   }
 
   private void writeJoined(Journal journal) throws IOException {

@@ -34,7 +34,7 @@ final class InventoryDirectory implements AutoCloseable {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       } catch (FileAlreadyExistsException e) {
         throw new LibraryException(
-            table.parts(path) + " is no directory: move it away, or name another DIR", e);
+            table.parts(path) + " is not a directory; move it away or choose another DIR", e);
       }
     }
     lock =

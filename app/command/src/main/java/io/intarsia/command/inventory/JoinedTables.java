@@ -73,7 +73,8 @@ final class JoinedTables {
     if (known != null && known.getLast().equals(stamp(table))) {
       Files.delete(file);
     } else if (Files.exists(file)) {
-      notes.accept(file + " is not kept up to date with --parts-only: delete it if it is a table");
+      notes.accept(
+          file + " is not updated with --parts-only; delete it if it is an old inventory table");
     }
   }
 

@@ -82,7 +82,7 @@ public final class CheckInReport {
       text.pair(WIDTH, "  " + each.place(), text(each));
     }
     for (String leftOut : result.leftOut()) {
-      text.pair(WIDTH, "  left out", leftOut);
+      text.pair(WIDTH, "  omitted", leftOut);
     }
   }
 

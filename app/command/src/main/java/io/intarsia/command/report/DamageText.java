@@ -64,7 +64,7 @@ public final class DamageText {
       touched(text, file.getValue());
     }
     if (leftOut > 0) {
-      text.line("and " + leftOut + " more, of which neither versions nor files are listed");
+      text.line("and " + leftOut + " more; the versions and files that they affect are not listed");
     }
     places(text, damaged);
   }
@@ -78,7 +78,7 @@ public final class DamageText {
     }
     if (!versions.isEmpty()) {
       text.line(
-          "  " + (lost == 0 ? "" : lost + " lost; ") + "touches " + String.join(", ", versions));
+          "  " + (lost == 0 ? "" : lost + " lost; ") + "affects " + String.join(", ", versions));
     }
   }
 
@@ -91,7 +91,7 @@ public final class DamageText {
     }
     places.sort(BY_PLACE.thenComparingInt(Touch::version));
     if (!places.isEmpty()) {
-      text.line("cannot be read in full:");
+      text.line("not fully readable:");
     }
     int next;
     for (int at = 0; at < places.size(); at = next) {
@@ -103,7 +103,7 @@ public final class DamageText {
       place(text, places.get(at), VersionNumbers.text(versions));
     }
     if (more > 0) {
-      text.line("  and what is in " + Counts.text(more, "more place", "more places"));
+      text.line("  and " + Counts.text(more, "more location", "more locations"));
     }
   }
 
@@ -116,7 +116,7 @@ public final class DamageText {
     if (path != null) {
       text.name(path).line();
     } else {
-      text.line(touch.offset() == null ? " metadata" : " blocks that are in no file");
+      text.line(touch.offset() == null ? " metadata" : " blocks outside any file");
     }
   }
 }

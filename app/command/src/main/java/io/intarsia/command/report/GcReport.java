@@ -23,23 +23,27 @@ public final class GcReport {
   public static void text(TextOutput text, GcResult result) throws IOException {
     long freed = result.freedBytes();
     if (freed < 0) {
-      text.line((result.dryRun() ? "would take " : "took ") + Sizes.text(-freed) + " for now");
+      text.line(
+          (result.dryRun() ? "would use an extra " : "used an extra ")
+              + Sizes.text(-freed)
+              + " temporarily");
     } else {
       text.line((result.dryRun() ? "would free " : "freed ") + Sizes.text(freed));
     }
     if (result.waitingBytes() > 0) {
-      text.line(Sizes.text(result.waitingBytes()) + " wait for processes that may still use them");
+      text.line(
+          Sizes.text(result.waitingBytes())
+              + " pending deletion: running processes may still be using the data");
     }
     if (result.keptBytes() > 0) {
       text.line(
           Sizes.text(result.keptBytes())
-              + " of deleted files stay in the bucket for backups, for as long as gc.keep-days"
-              + " says");
+              + " of deleted files are retained in the bucket for backups (see gc.keep-days)");
     }
     if (result.blockedBytes() > 0) {
       text.line(
           Sizes.text(result.blockedBytes())
-              + " could not be rewritten, as the disk is full: make room on it and run gc again");
+              + " could not be repacked because the disk is full; free some space and run gc again");
     }
   }
 }

@@ -32,7 +32,7 @@ public final class LayerReport {
    */
   public static void text(TextOutput text, List<Layer> layers, String done) throws IOException {
     for (Layer layer : layers) {
-      String what = layer.wasThere() ? "was there" : Sizes.text(layer.bytes()) + " " + done;
+      String what = layer.wasThere() ? "already present" : Sizes.text(layer.bytes()) + " " + done;
       text.line(layer.version() + " in " + layer.file() + ", " + what);
     }
   }

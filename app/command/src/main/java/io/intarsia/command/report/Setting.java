@@ -11,16 +11,18 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The settings that {@code config} knows, by their keys. */
 public enum Setting {
-  COMPRESSION_LEVEL("compression.level", "zstd's, 1 to 19", Unit.NUMBER),
-  FRAME_SIZE("frame.size", "bytes compressed together, up to 8MiB", Unit.SIZE),
-  FRAME_CHECK("frame.check", "what was compressed is compared before it is written", Unit.ON_OFF),
-  PACK_SIZE("pack.size", "bytes of a pack, up to 1024MiB", Unit.SIZE),
-  HEALING("healing", "packs get 4 % more bytes, from which damage is healed", Unit.ON_OFF),
-  GC_REWRITE_BELOW("gc.rewrite-below", "gc rewrites a pack of which less is live", Unit.PERCENT),
-  GC_SLACK("gc.slack", "gc leaves at most so much dead data, of the live", Unit.PERCENT),
-  GC_AUTO("gc.auto", "gc runs after a removal once so much is dead", Unit.PERCENT_OR_OFF),
-  GC_KEEP_DAYS("gc.keep-days", "a cluster keeps deleted files for backups", Unit.NUMBER),
-  ACCESS_DEFAULT("access.default", "what all users may do with new images", Unit.ACCESS);
+  COMPRESSION_LEVEL("compression.level", "zstd level, 1 to 19", Unit.NUMBER),
+  FRAME_SIZE("frame.size", "data compressed as one unit, up to 8MiB", Unit.SIZE),
+  FRAME_CHECK("frame.check", "verify compressed data before writing it", Unit.ON_OFF),
+  PACK_SIZE("pack.size", "size of a pack file, up to 1024MiB", Unit.SIZE),
+  HEALING("healing", "add 4% parity to packs so that damage can be repaired", Unit.ON_OFF),
+  GC_REWRITE_BELOW(
+      "gc.rewrite-below", "gc repacks packs with less live data than this", Unit.PERCENT),
+  GC_SLACK("gc.slack", "unused data that gc may leave, relative to live data", Unit.PERCENT),
+  GC_AUTO("gc.auto", "run gc after a removal once this much data is unused", Unit.PERCENT_OR_OFF),
+  GC_KEEP_DAYS(
+      "gc.keep-days", "days that a cluster retains deleted files for backups", Unit.NUMBER),
+  ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS);
 
   private final String key;
   private final String meaning;
@@ -167,7 +169,8 @@ public enum Setting {
         return switch (text) {
           case "on" -> 1;
           case "off" -> 0;
-          default -> throw new TypeConversionException("'" + text + "' is neither on nor off");
+          default ->
+              throw new TypeConversionException("invalid value '" + text + "': expected on or off");
         };
       }
     },
@@ -181,7 +184,8 @@ public enum Setting {
       long parse(String text) {
         int value = ACCESS_NAMES.indexOf(text);
         if (value < 0) {
-          throw new TypeConversionException("'" + text + "' is none of none, read and write");
+          throw new TypeConversionException(
+              "invalid value '" + text + "': expected none, read or write");
         }
         return value;
       }
@@ -208,7 +212,7 @@ public enum Setting {
       try {
         return Long.parseUnsignedLong(digits);
       } catch (NumberFormatException e) {
-        throw new TypeConversionException("'" + text + "' is no number");
+        throw new TypeConversionException("invalid value '" + text + "': expected a number");
       }
     }
   }

@@ -158,8 +158,8 @@ public final class ShowReport {
       text.pair(
           WIDTH,
           "damaged",
-          Counts.text(summary.lost(), "chunk of it is", "chunks of it are")
-              + " lost; 'intarsia verify' names the files");
+          Counts.text(summary.lost(), "chunk is", "chunks are")
+              + " lost; run 'intarsia verify' to list the affected files");
     }
     text.pair(WIDTH, "created", Times.text(summary.created()) + " UTC");
     if (summary.derivedFrom() != null) {
@@ -168,14 +168,14 @@ public final class ShowReport {
     if (summary.message() != null) {
       text.pair(WIDTH, "message", MessageLine.of(summary.message()));
     }
-    text.pair(WIDTH, "from", details.format());
+    text.pair(WIDTH, "format", details.format());
     VersionDetails.FileDetails file = details.file();
     if (file != null) {
-      text.pair(WIDTH, "file kept", file.format() + ", " + Sizes.text(file.bytes()));
-      text.pair(WIDTH, "its sha256", file.sha256());
+      text.pair(WIDTH, "original", file.format() + ", " + Sizes.text(file.bytes()));
+      text.pair(WIDTH, "file sha256", file.sha256());
     }
     for (String leftOut : details.leftOut()) {
-      text.pair(WIDTH, "left out", leftOut);
+      text.pair(WIDTH, "omitted", leftOut);
     }
     for (String note : details.notes()) {
       text.pair(WIDTH, "note", note);
@@ -243,8 +243,7 @@ public final class ShowReport {
 
   private static void remarks(TextOutput text, PartitionDetails partition) throws IOException {
     if (partition.rootDirectory() != null) {
-      text.line(
-          partition.name() + ": the system has " + partition.rootDirectory() + " as its root");
+      text.line(partition.name() + ": the system's root directory is " + partition.rootDirectory());
     }
     if (partition.problem() != null) {
       text.line(partition.name() + ": " + partition.problem());

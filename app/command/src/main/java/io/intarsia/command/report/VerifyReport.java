@@ -46,14 +46,14 @@ public final class VerifyReport {
     List<Damage> damaged = result.damaged();
     DamageText.text(text, damaged, result.damagedLeftOut());
     if (damaged.isEmpty()) {
-      text.line("no damage");
+      text.line("no damage found");
     } else {
       text.line(damaged.size() + result.damagedLeftOut() + " damaged; " + advice(damaged));
     }
     if (result.healable() > 0) {
       text.line(
           Counts.text(result.healable(), "damaged pack", "damaged packs")
-              + " can be healed without another copy: 'intarsia repair' does that first");
+              + " can be repaired from parity; run 'intarsia repair'");
     }
     if (result.unprotected() > 0) {
       text.line(unprotected(result.unprotected()));
@@ -63,7 +63,7 @@ public final class VerifyReport {
   /** What to know of packs without measurements. */
   public static String unprotected(long packs) {
     return Counts.text(packs, "pack has", "packs have")
-        + " no sound measurements to be healed from; 'intarsia repair' makes them";
+        + " no usable parity data; run 'intarsia repair' to add it";
   }
 
   /** What to do about it. */
@@ -72,20 +72,20 @@ public final class VerifyReport {
     damaged.forEach(damage -> kinds.add(damage.kind()));
     List<String> advice = new ArrayList<>();
     if (kinds.contains(Kind.CHUNK) || kinds.contains(Kind.OBJECT)) {
-      advice.add("'intarsia repair --from STORE|FILE' takes what is lost from elsewhere");
+      advice.add(
+          "run 'intarsia repair --from STORE|FILE' to restore the lost data from another copy");
     } else if (!kinds.isEmpty()) {
-      advice.add("'intarsia repair' makes it anew, without another copy");
+      advice.add("run 'intarsia repair' to rebuild the damaged files (no other copy is needed)");
     }
     if (kinds.contains(Kind.HEADER)) {
       advice.add(
-          "a header that is still damaged, because 'store.copy' is too, is nowhere else but in a"
-              + " copy of this very store: put it back from there with 'cp'");
+          "if the header is still damaged because 'store.copy' is damaged too, copy it back"
+              + " from a backup of this store");
     }
     if (kinds.contains(Kind.RECORD)) {
       advice.add(
-          "version records that are still damaged, because the catalog does not have them, are"
-              + " nowhere else but in a copy of this very store: put them back from there with"
-              + " 'cp'");
+          "if version records are still damaged because they are not in the catalog, copy them"
+              + " back from a backup of this store");
     }
     return String.join("; then ", advice);
   }
@@ -94,12 +94,12 @@ public final class VerifyReport {
     double percent = 100.0 * result.readBytes() / result.dataBytes();
     String read =
         String.format(Locale.ROOT, "%.1f", percent)
-            + " % of the data was read, "
+            + "% of the data was read, "
             + Sizes.text(result.readBytes())
             + " of "
             + Sizes.text(result.dataBytes());
     return result.skippedBytes() == 0
         ? read
-        : read + "; " + Sizes.text(result.skippedBytes()) + " were found sound before";
+        : read + "; " + Sizes.text(result.skippedBytes()) + " had already been verified";
   }
 }

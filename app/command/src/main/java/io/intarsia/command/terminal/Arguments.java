@@ -37,7 +37,7 @@ public final class Arguments {
   public static String name(String text) {
     if (text.matches("[\\w.-]+@[\\w-]+")) {
       throw new TypeConversionException(
-          "'" + text + "' is no image name, and no single version is meant here: leave out the @V");
+          "invalid image name '" + text + "': a version is not allowed here; omit the @V");
     }
     try {
       ImageReference.checkName(text);
@@ -51,7 +51,7 @@ public final class Arguments {
   public static String sha256(String text) {
     if (!text.matches("[0-9A-Fa-f]{64}")) {
       throw new TypeConversionException(
-          "'" + text + "' is no SHA-256; it has 64 hexadecimal digits");
+          "invalid SHA-256 '" + text + "': expected 64 hexadecimal digits");
     }
     return text.toLowerCase(Locale.ROOT);
   }
@@ -60,9 +60,9 @@ public final class Arguments {
    * A whole number.
    *
    * @param least the smallest one
-   * @param refusal what any other word is said to be
+   * @param expected describes the valid values, for the error message
    */
-  public static ITypeConverter<Integer> number(int least, String refusal) {
+  public static ITypeConverter<Integer> number(int least, String expected) {
     return text -> {
       int number;
       try {
@@ -71,7 +71,7 @@ public final class Arguments {
         number = least - 1;
       }
       if (number < least) {
-        throw new TypeConversionException("'" + text + "' is " + refusal);
+        throw new TypeConversionException("invalid value '" + text + "': expected " + expected);
       }
       return number;
     };
@@ -90,6 +90,6 @@ public final class Arguments {
       }
     }
     throw new TypeConversionException(
-        "'" + text + "' cannot be dropped; swap, pagefile and hibernation can");
+        "invalid value '" + text + "': expected swap, pagefile or hibernation");
   }
 }

@@ -22,7 +22,8 @@ public final class Durations {
   public static Duration parse(String text) {
     Matcher matcher = WRITTEN.matcher(text);
     if (!matcher.matches()) {
-      throw new TypeConversionException("'" + text + "' is no time; write 12h, 30d or 8w");
+      throw new TypeConversionException(
+          "invalid duration '" + text + "': expected hours, days or weeks, such as 12h, 30d or 8w");
     }
     int number = Integer.parseInt(matcher.group(1));
     return switch (matcher.group(2)) {

@@ -52,9 +52,9 @@ public final class FileRanges {
           day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toEpochSecond() - 1);
     } catch (DateTimeParseException e) {
       throw new TypeConversionException(
-          "'"
+          "invalid date '"
               + text
-              + "' is no day; write it as 2026-12-01, '2026-12-01 13:00' or 2026-12-01T13:00:00Z");
+              + "': expected a form such as 2026-12-01, '2026-12-01 13:00' or 2026-12-01T13:00:00Z");
     }
   }
 
@@ -92,6 +92,9 @@ public final class FileRanges {
       // said below
     }
     throw new TypeConversionException(
-        "'" + text + "' is no mode; write it as 0644, =-022 for all of these bits, /6000 for any");
+        "invalid mode '"
+            + text
+            + "': expected octal bits, such as 0644 (exactly), /6000 (any of them) or --mode=-022"
+            + " (all of them)");
   }
 }

@@ -19,11 +19,12 @@ public final class HostFiles {
    */
   public static Path path(String name) throws LibraryException {
     if (name.isEmpty()) {
-      throw new LibraryException("the name of a file or directory is empty; give one");
+      throw new LibraryException("the file or directory name is empty; specify a path");
     }
     if (NameBytes.hasEscapes(name)) {
       throw new LibraryException(
-          "a file name has bytes that are no UTF-8; give the file a link with another name");
+          "a file name is not valid UTF-8; rename the file, or create a link to it with a"
+              + " valid name");
     }
     return Path.of(name);
   }
@@ -32,7 +33,8 @@ public final class HostFiles {
   public static Path imageFile(String name) throws IOException {
     Path file = path(name);
     if (Files.isDirectory(file)) {
-      throw new LibraryException(name + ": is a directory; give an image file or a block device");
+      throw new LibraryException(
+          name + ": is a directory; specify an image file or a block device");
     }
     if (!Files.exists(file)) {
       throw new NoSuchFileException(name);

@@ -66,14 +66,14 @@ public final class KeyInput implements KeySource {
     if (given != null) {
       return given;
     }
-    char[] typed = ask("Passphrase of the store" + (otherwise == null ? ": " : " to take from: "));
+    char[] typed = ask("Passphrase for the " + (otherwise == null ? "store: " : "other store: "));
     if (typed == null) {
       throw new KeyException(
-          "the store is encrypted: give its key with "
+          "the store is encrypted; provide its key with "
               + option
-              + " FILE or by $"
+              + " FILE or $"
               + variable
-              + ", or be at a terminal to be asked");
+              + ", or run the command in a terminal to be prompted");
     }
     return secret(typed);
   }
@@ -86,7 +86,7 @@ public final class KeyInput implements KeySource {
   /** The first key of a new store: as every key, but typed twice. */
   public Secret newSecret() throws IOException {
     Secret given = given();
-    return given != null ? given : askTwice("--key-file FILE or by $" + COMMAND);
+    return given != null ? given : askTwice("--key-file FILE or $" + COMMAND);
   }
 
   /** A further key of a store. */
@@ -106,19 +106,23 @@ public final class KeyInput implements KeySource {
 
   private static Secret askTwice(String otherwise) throws IOException {
     char[] first = ask("New passphrase: ");
-    char[] second = first == null ? null : ask("The same again: ");
+    char[] second = first == null ? null : ask("Repeat the passphrase: ");
     if (first == null || second == null) {
-      throw new KeyException("give the new key with " + otherwise + ", or be at a terminal");
+      throw new KeyException(
+          "provide the new key with "
+              + otherwise
+              + ", or run the command in a terminal to be prompted");
     }
     if (!Arrays.equals(first, second)) {
-      throw new KeyException("the two passphrases are not the same");
+      throw new KeyException("the passphrases do not match");
     }
     return secret(first);
   }
 
   private static Secret read(Path keyFile) throws IOException {
     if (Files.isDirectory(keyFile)) {
-      throw new KeyException("'" + keyFile + "' is a directory; name the file that holds the key");
+      throw new KeyException(
+          "'" + keyFile + "' is a directory; specify the file that contains the key");
     }
     try (InputStream in = Files.newInputStream(keyFile)) {
       return secret(in, keyFile.toString());
@@ -135,7 +139,7 @@ public final class KeyInput implements KeySource {
       byte[] bytes = out.readNBytes(Secret.MAX_LENGTH + 1);
       int status = process.waitFor();
       if (status != 0) {
-        throw new KeyException("the command in $" + variable + " ended with status " + status);
+        throw new KeyException("the command in $" + variable + " exited with status " + status);
       }
       return Secret.of(bytes);
     } catch (InterruptedException e) {

@@ -24,20 +24,21 @@ public final class PasswordInput {
       return WrittenText.firstLine(WrittenText.read(file));
     }
     char[] first = ask("New password: ");
-    char[] second = first == null ? null : ask("The same again: ");
+    char[] second = first == null ? null : ask("Repeat the password: ");
     if (first == null || second == null) {
       throw new LibraryException(
-          "give the password with --password-file FILE, or be at a terminal to be asked");
+          "provide the password with --password-file FILE, or run the command in a terminal to"
+              + " be prompted");
     }
     if (!Arrays.equals(first, second)) {
-      throw new LibraryException("the two passwords are not the same");
+      throw new LibraryException("the passwords do not match");
     }
     return new String(first);
   }
 
   /** The password until now; null if nobody can be asked, or nothing was typed. */
   public static @Nullable String current() {
-    char[] typed = ask("Current password (administrators: none): ");
+    char[] typed = ask("Current password (administrators can leave this empty): ");
     return typed == null || typed.length == 0 ? null : new String(typed);
   }
 

@@ -25,7 +25,7 @@ public final class TypedSecret {
     try {
       return WrittenText.firstLine(WrittenText.of(streams.in().readNBytes(MOST_BYTES)));
     } catch (CharacterCodingException e) {
-      throw new IOException("standard input is no text: save it as UTF-8", e);
+      throw new IOException("standard input is not valid UTF-8 text", e);
     }
   }
 }

@@ -1,0 +1,41 @@
+package io.intarsia.cli.terminal;
+
+import io.intarsia.command.terminal.Streams;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/** The width to which help is wrapped. */
+public final class TerminalWidth {
+  private static final int DEFAULT = 80;
+  private static final int MIN = 40;
+
+  private TerminalWidth() {}
+
+  /** Returns $COLUMNS if it is valid, otherwise the width of standard output's terminal, or 80. */
+  public static int of(Streams streams) {
+    String columns = streams.environment().getOrDefault("COLUMNS", "");
+    if (!isValid(columns) && streams.outIsTerminal()) {
+      columns = askTerminal();
+    }
+    return isValid(columns) ? Math.max(MIN, Integer.parseInt(columns)) : DEFAULT;
+  }
+
+  private static boolean isValid(String columns) {
+    return columns.matches("[1-9]\\d{0,3}");
+  }
+
+  private static String askTerminal() {
+    ProcessBuilder stty =
+        new ProcessBuilder("stty", "size")
+            .redirectInput(new File("/proc/self/fd/1"))
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (InputStream out = stty.start().getInputStream()) {
+      String rowsAndColumns = new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip();
+      return rowsAndColumns.substring(rowsAndColumns.indexOf(' ') + 1);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}
