@@ -14,34 +14,34 @@
 @if(made != null)
 <div class="notice" role="status">
 @if(made.token().rights() == TokenRights.FEED)
-<p>Give this address to your feed reader. It is shown only now.</p>
+<p>Add this URL to your feed reader. It will not be shown again.</p>
 <p><code class="secret">${Address.of("feed").with("token", made.secret()).toString()}</code></p>
 @else
-<p>This is the new token. It is shown only now.</p>
+<p>Copy your new token now. It will not be shown again.</p>
 <p><code class="secret">${made.secret()}</code></p>
 @endif
 </div>
 @endif
 @if(account == null)
-<p>You come as a user of the server's machine, who needs neither password nor tokens here.</p>
+<p>You are signed in as a local user of the server's host, so you need no password or tokens.</p>
 @else
 <h2>Tokens</h2>
-<p class="muted">Programs use a token in place of your password: <code>Authorization: Bearer …</code></p>
+<p class="muted">Programs authenticate with a token instead of your password: <code>Authorization: Bearer …</code></p>
 @template.tokens(tokens = tokens)
 <h3>Create a token</h3>
 <form class="fields" method="post" action="${Address.of("account", "tokens").toString()}">
-<label>What it is for
+<label>Purpose
 <input name="purpose" maxlength="200" required autocomplete="off" placeholder="build server"></label>
-<label>It allows to
+<label>Permissions
 <select name="rights">
 @for(TokenRights rights : TokenRights.values())
 <option value="${rights.name()}" selected="${rights == TokenRights.READ}">${TokenText.allows(rights)}</option>
 @endfor
 </select></label>
-<label>Only for these images
-<input name="images" maxlength="2000" autocomplete="off" placeholder="all that you may use"></label>
-<label>It ends after
-<select name="days"><option value="7">a week</option><option value="30" selected>30 days</option><option value="365">a year</option><option value="">never</option></select></label>
+<label>Limit to these images
+<input name="images" maxlength="2000" autocomplete="off" placeholder="all images you can access"></label>
+<label>Expires after
+<select name="days"><option value="7">7 days</option><option value="30" selected>30 days</option><option value="365">1 year</option><option value="">never</option></select></label>
 <button>Create token</button>
 </form>
 @if(account.subject() == null)

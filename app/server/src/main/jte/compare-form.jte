@@ -18,5 +18,5 @@
 </datalist>
 <button>Compare</button>
 </form>
-<p class="muted">A name alone means the default version. <code>NAME@3</code>, <code>NAME@latest</code> and <code>NAME@2026-12-01</code> name others.</p>
+<p class="muted">A name alone selects the default version. Use <code>NAME@3</code>, <code>NAME@latest</code> or <code>NAME@2026-12-01</code> to select another.</p>
 `)

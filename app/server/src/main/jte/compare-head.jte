@@ -7,9 +7,9 @@
 <span aria-hidden="true">→</span>
 <a href="${Sides.page(sides.after()).toString()}">${sides.to()}</a>
 <a class="button quiet" href="${sides.reversed().toString()}">Swap</a>
-<a class="button quiet" href="${Address.of("compare").with("from", sides.from()).with("to", sides.to()).toString()}">Choose others</a>
+<a class="button quiet" href="${Address.of("compare").with("from", sides.from()).with("to", sides.to()).toString()}">Change versions</a>
 </nav>
-<nav class="tabs" aria-label="What is compared">
+<nav class="tabs" aria-label="Comparison type">
 <a href="${sides.address().toString()}" aria-current="${current.equals("files") ? "page" : null}">Files</a>
 <a href="${sides.address("packages").toString()}" aria-current="${current.equals("packages") ? "page" : null}">Packages</a>
 </nav>

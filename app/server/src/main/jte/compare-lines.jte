@@ -10,13 +10,13 @@
 @template.layout(frame = frame, content = @`
 @template.compare-head(sides = sides, current = "")
 @if(!isText)
-<p>This is no text file, or a very long one: its lines are not compared.</p>
+<p>This file is binary or too large to compare line by line.</p>
 @elseif(lines.isEmpty())
 <p>The file has the same lines in both versions.</p>
 @else
 <div class="scroll" tabindex="0" role="region" aria-label="Changed lines">
 <table class="patch">
-<thead class="hidden"><tr><th>Line before</th><th>Line after</th><th>Change</th><th>Text</th></tr></thead>
+<thead class="hidden"><tr><th>Old line</th><th>New line</th><th>Change</th><th>Text</th></tr></thead>
 <tbody>
 @for(PatchLine line : lines)
 <tr class="${line.kind().name().toLowerCase(java.util.Locale.ROOT)}">
@@ -31,6 +31,6 @@
 </div>
 @endif
 @if(isCut)
-<p class="notice">Only the first ${lines.size()} lines are shown. <code>intarsia compare --patch</code> writes all.</p>
+<p class="notice">Only the first ${lines.size()} lines are shown. Use <code>intarsia compare --patch</code> for the full diff.</p>
 @endif
 `)

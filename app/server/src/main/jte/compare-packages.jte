@@ -8,15 +8,15 @@
 @param PackageComparison packages
 @template.layout(frame = frame, content = @`
 @template.compare-head(sides = sides, current = "packages")
-<p>${packages.upgraded().size()} newer, ${packages.downgraded().size()} older, <span class="added">${packages.added().size()} added</span>, <span class="removed">${packages.removed().size()} removed</span></p>
+<p>${packages.upgraded().size()} upgraded, ${packages.downgraded().size()} downgraded, <span class="added">${packages.added().size()} added</span>, <span class="removed">${packages.removed().size()} removed</span></p>
 <table class="cards">
 <thead><tr><th>Package</th><th>Change</th><th>${sides.from()}</th><th>${sides.to()}</th></tr></thead>
 <tbody>
 @for(PackageComparison.Change change : packages.upgraded())
-<tr><td class="name">${Shown.name(change.to().name())}</td><td>newer</td><td class="name" data-label="${sides.from()}">${Shown.name(change.from().version())}</td><td class="name" data-label="${sides.to()}">${Shown.name(change.to().version())}</td></tr>
+<tr><td class="name">${Shown.name(change.to().name())}</td><td>upgraded</td><td class="name" data-label="${sides.from()}">${Shown.name(change.from().version())}</td><td class="name" data-label="${sides.to()}">${Shown.name(change.to().version())}</td></tr>
 @endfor
 @for(PackageComparison.Change change : packages.downgraded())
-<tr><td class="name">${Shown.name(change.to().name())}</td><td>older</td><td class="name" data-label="${sides.from()}">${Shown.name(change.from().version())}</td><td class="name" data-label="${sides.to()}">${Shown.name(change.to().version())}</td></tr>
+<tr><td class="name">${Shown.name(change.to().name())}</td><td>downgraded</td><td class="name" data-label="${sides.from()}">${Shown.name(change.from().version())}</td><td class="name" data-label="${sides.to()}">${Shown.name(change.to().version())}</td></tr>
 @endfor
 @for(InstalledPackage each : packages.added())
 <tr class="added"><td class="name">${Shown.name(each.name())}</td><td>added</td><td></td><td>${Shown.name(each.version())}</td></tr>

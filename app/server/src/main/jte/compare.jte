@@ -12,14 +12,14 @@
 @template.compare-head(sides = sides, current = "files")
 <p><span class="added">${files.added()} added</span>, <span class="removed">${files.removed()} removed</span>, ${files.changed()} changed
 @if(!files.in().isEmpty())
- in <code>${Shown.name(files.in())}</code> · <a href="${sides.address().toString()}">all folders</a>
+ in <code>${Shown.name(files.in())}</code> · <a href="${sides.address().toString()}">all directories</a>
 @endif
 @if(files.onlyTimes() > 0)
- <span class="muted">· ${files.onlyTimes()} more differ only in their times</span>
+ <span class="muted">· ${files.onlyTimes()} more differ only in their timestamps</span>
 @endif
 </p>
 @if(!files.below().isEmpty())
-<ul class="folders" aria-label="Folders">
+<ul class="folders" aria-label="Directories">
 @for(Map.Entry<String, Integer> folder : files.below().entrySet())
 <li><a href="${sides.address().with("in", folder.getKey()).toString()}">${Shown.name(folder.getKey().substring(files.in().length()))}</a> <span class="muted">${folder.getValue()}</span></li>
 @endfor

@@ -8,12 +8,12 @@
 @param ImageHead head
 @param Part<VersionSummary> versions
 @template.image(frame = frame, head = head, content = @`
-<p><a href="${Address.of("provenance", head.image().name(), head.version()).toString()}">Show as a picture what was made from what</a></p>
+<p><a href="${Address.of("provenance", head.image().name(), head.version()).toString()}">Show the provenance graph</a></p>
 @if(versions.items().isEmpty())
-<p>No image that you may read was made from this one.</p>
+<p>No image that you can access is derived from this one.</p>
 @else
 <table class="cards">
-<thead><tr><th scope="col">Image</th><th scope="col">Made from</th><th scope="col">Message</th><th scope="col">Checked in</th></tr></thead>
+<thead><tr><th scope="col">Image</th><th scope="col">Derived from</th><th scope="col">Message</th><th scope="col">Checked in</th></tr></thead>
 <tbody>
 @for(VersionSummary version : versions.items())
 <tr>

@@ -21,14 +21,14 @@
 <p>This directory is empty.</p>
 @else
 <table class="cards files">
-<thead><tr><th scope="col">Name</th><th scope="col" class="number">Size</th><th scope="col">Mode</th><th scope="col">Owner</th><th scope="col">Changed</th></tr></thead>
+<thead><tr><th scope="col">Name</th><th scope="col" class="number">Size</th><th scope="col">Mode</th><th scope="col">Owner</th><th scope="col">Modified</th></tr></thead>
 <tbody>
 @for(FileRow row : rows)
 <tr>
 <td class="name"><a class="${row.isDirectory() ? "folder" : null}" href="${head.below(row.name()).toString()}">${Shown.name(row.name())}@if(row.isDirectory())/@endif</a>@if(!row.target().isEmpty()) <span class="muted">→ ${row.target()}</span>@endif</td>
 <td class="number">${row.size()}</td>
 <td><code>${Shown.mode(row.entry().type(), row.entry().mode())}</code></td>
-<td class="nowrap" data-label="of">${row.entry().uid()}:${row.entry().gid()}</td>
+<td class="nowrap" data-label="owner">${row.entry().uid()}:${row.entry().gid()}</td>
 <td class="nowrap">${Shown.time(row.entry().mtimeSeconds())}</td>
 </tr>
 @endfor
@@ -38,7 +38,7 @@
 @if(from > 0 || !next.isEmpty())
 <nav class="pager" aria-label="Pages">
 @if(from > 0)<a class="button quiet" href="${head.to(head.names().size()).toString()}">First page</a>@endif
-@if(!next.isEmpty())<a class="button quiet" rel="next" href="${next}">More of this directory</a>@endif
+@if(!next.isEmpty())<a class="button quiet" rel="next" href="${next}">Next page</a>@endif
 </nav>
 @endif
 `)

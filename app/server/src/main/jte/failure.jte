@@ -6,7 +6,7 @@
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>This did not work · Intarsia</title>
+<title>Request failed · Intarsia</title>
 <link rel="icon" href="${Address.of("assets", "icon.svg").toString()}">
 <link rel="stylesheet" href="${Address.of("assets", "style.css").toString()}">
 </head>
@@ -15,7 +15,7 @@
 <nav aria-label="Main"><a class="home" href="${Address.of().toString()}"><img src="${Address.of("assets", "icon.svg").toString()}" alt="" width="20" height="20">Intarsia</a></nav>
 </header>
 <main id="content">
-<h1>This did not work</h1>
+<h1>Request failed</h1>
 <p class="problem">${failure.message()}</p>
 <p><a href="${Address.of("images").toString()}">All images</a></p>
 </main>

@@ -8,7 +8,7 @@
 @param Content content
 @template.image(frame = frame, head = head.image(), content = @`
 <div class="bar">
-<nav class="path" aria-label="Path"><a href="${head.image().of().toString()}">Version ${head.image().version()}</a><span>:</span>@if(!head.part().isEmpty())<a href="${head.to(0).toString()}">${Shown.name(head.part())}</a><span>:</span>@endif<a href="${head.to(0).toString()}" title="The root directory">/</a>@for(int i = 0; i < head.names().size(); i++)@if(i > 0)<span>/</span>@endif<a href="${head.to(i + 1).toString()}" aria-current="${i + 1 == head.names().size() ? "page" : null}">${Shown.name(head.names().get(i))}</a>@endfor</nav>
+<nav class="path" aria-label="Path"><a href="${head.image().of().toString()}">Version ${head.image().version()}</a><span>:</span>@if(!head.part().isEmpty())<a href="${head.to(0).toString()}">${Shown.name(head.part())}</a><span>:</span>@endif<a href="${head.to(0).toString()}" title="Root directory">/</a>@for(int i = 0; i < head.names().size(); i++)@if(i > 0)<span>/</span>@endif<a href="${head.to(i + 1).toString()}" aria-current="${i + 1 == head.names().size() ? "page" : null}">${Shown.name(head.names().get(i))}</a>@endfor</nav>
 <span class="end">${actions}</span>
 </div>
 ${content}

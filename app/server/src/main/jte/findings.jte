@@ -12,25 +12,25 @@
 @param boolean isAll
 @template.layout(frame = frame, content = @`
 @if(findings.total() == 0)
-<p>No scan has findings here. This command compares the packages of all default versions with advisories:</p>
+<p>There are no scan findings. To check the packages of all default versions against security advisories, run:</p>
 <pre class="command">intarsia --store ${frame.server()} scan --all --default-only --advisories DIR</pre>
 @else
 <table class="cards">
-<thead><tr><th scope="col">Findings</th><th scope="col">Scanned</th><th scope="col"><span class="hidden">Accept them</span></th></tr></thead>
+<thead><tr><th scope="col">Findings</th><th scope="col">Scanned</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
 <tbody>
 @for(ScanFindings each : findings.items())
 !{Concern line = Concerns.of(each);}
 <tr>
 <td class="name"><a href="${Address.of("images", each.image(), each.version(), each.scanner().isEmpty() ? "packages" : "files").toString()}">${line.subject()}</a> ${Shown.name(line.text())}@if(each.isAccepted()) <span class="badge">accepted</span>@endif
-<div class="muted">All of them: <code>${line.command()}</code></div></td>
+<div class="muted">Full list: <code>${line.command()}</code></div></td>
 <td class="nowrap" data-label="scanned">${Shown.time(each.time().toString())}</td>
-<td>@if(writable.contains(each.image()))<form method="post" action="${Address.of("findings", each.image()).toString()}"><input type="hidden" name="findings" value="${each.key()}"><input type="hidden" name="accepted" value="${each.isAccepted() ? "no" : "yes"}"><input type="hidden" name="back" value="${isAll ? "all" : "image"}"><button class="quiet">${each.isAccepted() ? "Show again" : "Accept"}</button></form>@endif</td>
+<td>@if(writable.contains(each.image()))<form method="post" action="${Address.of("findings", each.image()).toString()}"><input type="hidden" name="findings" value="${each.key()}"><input type="hidden" name="accepted" value="${each.isAccepted() ? "no" : "yes"}"><input type="hidden" name="back" value="${isAll ? "all" : "image"}"><button class="quiet">${each.isAccepted() ? "Reopen" : "Accept"}</button></form>@endif</td>
 </tr>
 @endfor
 </tbody>
 </table>
 @template.pager(part = findings)
-<p class="muted">Accepted findings leave the start page until a scan finds something new in their image.</p>
+<p class="muted">Accepted findings are hidden from the start page until a scan finds something new in the same image.</p>
 @endif
 @if(!isAll)
 <p><a href="${Address.of("findings").toString()}">Findings in all images</a></p>

@@ -19,7 +19,7 @@
 @for(Map.Entry<String, String> label : head.image().details().labels().entrySet())
 <a class="badge" href="${Address.of("images").with("label", label.getKey() + "=" + label.getValue()).toString()}">${Shown.name(label.getKey())}@if(!label.getValue().isEmpty())=${Shown.name(label.getValue())}@endif</a>
 @endfor
-<span class="muted">owned by ${head.image().owner()}@if(head.base() != null), made from <a href="${Address.version(head.base()).toString()}">${head.base()}</a>@endif</span>
+<span class="muted">owned by ${head.image().owner()}@if(head.base() != null), derived from <a href="${Address.version(head.base()).toString()}">${head.base()}</a>@endif</span>
 </div>
 @if(head.image().details().description() != null)
 <p class="said">${head.image().details().description()}</p>

@@ -5,7 +5,7 @@
 @import java.util.Map
 @param List<ImageSummary> images
 <table class="cards">
-<thead><tr><th scope="col">Name</th><th scope="col">Labels</th><th scope="col">Version</th><th scope="col" class="number">Size</th><th scope="col">Changed</th><th scope="col">Owner</th></tr></thead>
+<thead><tr><th scope="col">Name</th><th scope="col">Labels</th><th scope="col">Version</th><th scope="col" class="number">Size</th><th scope="col">Updated</th><th scope="col">Owner</th></tr></thead>
 <tbody>
 @for(ImageSummary image : images)
 <tr>
@@ -18,7 +18,7 @@
 <td data-label="version"><a href="${Address.of("images", image.name(), image.defaultVersion()).toString()}">${image.defaultVersion()}</a></td>
 <td class="number">${Shown.size(image.virtualBytes())}</td>
 <td class="nowrap"><time datetime="${image.created()}">${Shown.time(image.created())}</time></td>
-<td data-label="of">${image.owner()}</td>
+<td data-label="owner">${image.owner()}</td>
 </tr>
 @endfor
 </tbody>

@@ -2,7 +2,7 @@
 @import java.util.List
 @param List<ShownJob> jobs
 <table class="cards">
-<thead><tr><th>Job</th><th>State</th><th>Begun</th><th class="number">Time</th><th>User</th></tr></thead>
+<thead><tr><th>Job</th><th>State</th><th>Started</th><th class="number">Duration</th><th>User</th></tr></thead>
 <tbody>
 @for(ShownJob each : jobs)
 <tr>

@@ -10,8 +10,8 @@
 @template.layout(frame = frame, content = @`
 <p role="status">@template.job-state(job = job)</p>
 <dl class="facts">
-<dt>Asked for</dt><dd>${job.begun()} by ${job.job().owner()}</dd>
-<dt>Time</dt><dd>${job.time()}</dd>
+<dt>Requested</dt><dd>${job.begun()} by ${job.job().owner()}</dd>
+<dt>Duration</dt><dd>${job.time()}</dd>
 @if(job.image() != null)
 <dt>Image</dt><dd><a href="${Address.of("images", job.image()).toString()}">${job.image()}</a></dd>
 @endif
@@ -20,8 +20,8 @@
 @endif
 </dl>
 @if(!job.job().isFinished())
-<form class="bar" method="post" action="${job.address().toString() + "/cancel"}"><button class="danger">Cancel this job</button></form>
-<p class="muted">This page shows the progress by itself. The job goes on when you leave it.</p>
+<form class="bar" method="post" action="${job.address().toString() + "/cancel"}"><button class="danger">Cancel job</button></form>
+<p class="muted">This page refreshes automatically. The job keeps running if you leave.</p>
 @endif
 @if(!lines.isEmpty())
 <h2>Log</h2>

@@ -5,7 +5,7 @@
 @param Part<ShownJob> jobs
 @template.layout(frame = frame, content = @`
 @if(jobs.items().isEmpty())
-<p>No job is under way, and none has ended lately. Check-ins from the browser and maintenance of the store are jobs.</p>
+<p>There are no running or recent jobs. Check-ins from the browser and store maintenance run as jobs.</p>
 @else
 @template.job-table(jobs = jobs.items())
 @endif

@@ -1,2 +1,2 @@
 @param String what
-<p class="notice" role="status">${what} This takes longer than a second. The page looks again by itself.</p>
+<p class="notice" role="status">${what} This page refreshes automatically.</p>

@@ -16,7 +16,7 @@
 <link rel="stylesheet" href="${Address.of("assets", "tools.css").toString()}">
 </head>
 <body>
-<a class="skip" href="#content">To the content</a>
+<a class="skip" href="#content">Skip to content</a>
 <header class="top">
 <nav aria-label="Main">
 <a class="home" href="${Address.of().toString()}" aria-current="${frame.path().equals("/") ? "true" : null}"><img src="${Address.of("assets", "icon.svg").toString()}" alt="" width="20" height="20"><span>Intarsia</span></a>
@@ -25,10 +25,10 @@
 @endfor
 </nav>
 <form class="search" role="search" action="${Address.of("search").toString()}">
-<input type="search" name="q" value="${frame.search()}" aria-label="Search in all images" placeholder="Images, files, packages" maxlength="200">
+<input type="search" name="q" value="${frame.search()}" aria-label="Search all images" placeholder="Images, files, packages" maxlength="200">
 <button class="quiet">Search</button>
 </form>
-<span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Log out</a></span>
+<span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Sign out</a></span>
 </header>
 <main id="content">
 @if(heading != null)

@@ -21,28 +21,28 @@
 @endif
 @if(form.kind() == LoginForm.Kind.LOG_OUT)
 <form method="post" action="${Address.of("logout").toString()}">
-<p><button autofocus>Log out</button></p>
+<p><button autofocus>Sign out</button></p>
 </form>
 @else
 @if(form.kind() == LoginForm.Kind.FIRST_ACCOUNT)
-<p>You are logged in as administrator. With an account you can come back without a new link.</p>
+<p>You are signed in as an administrator. Create an account to sign in again without a new link.</p>
 @endif
 <form class="fields" method="post" action="${form.action()}">
 <input type="hidden" name="to" value="${form.to()}">
-<label>Name
+<label>User name
 <input name="name" value="${form.name()}" autocomplete="username" autocapitalize="none" spellcheck="false" maxlength="100" required autofocus="${form.name().isEmpty()}"></label>
 @if(form.kind() == LoginForm.Kind.FIRST_ACCOUNT)
-<label>Password, at least 8 characters
+<label>Password (at least 8 characters)
 <input name="password" type="password" autocomplete="new-password" minlength="8" maxlength="1000" required autofocus></label>
-<div class="bar"><button>Create the account</button> <a href="${Address.of().toString()}">Not now</a></div>
+<div class="bar"><button>Create account</button> <a href="${Address.of().toString()}">Not now</a></div>
 @else
 <label>Password
 <input name="password" type="password" autocomplete="current-password" maxlength="1000" required autofocus="${!form.name().isEmpty()}"></label>
-<button>Log in</button>
+<button>Sign in</button>
 @endif
 </form>
 @if(form.issuer() != null)
-<p><a href="${form.issuer()}">Log in with your organisation's account</a></p>
+<p><a href="${form.issuer()}">Sign in with your organisation's account</a></p>
 @endif
 @endif
 </main>

@@ -6,10 +6,10 @@
 @param Frame frame
 @param List<Notifications.State> channels
 @template.layout(frame = frame, content = @`
-<p>The server can send the lines of the <a href="${Address.of().toString()}">start page</a> by webhook and by e-mail, once for each cause.@if(channels.isEmpty()) Both are off.@endif</p>
+<p>The server can send the alerts on the <a href="${Address.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) Neither is configured.@endif</p>
 @if(!channels.isEmpty())
 <table class="cards">
-<thead><tr><th scope="col">Channel</th><th scope="col">Receiver</th><th scope="col">Last message</th></tr></thead>
+<thead><tr><th scope="col">Channel</th><th scope="col">Recipient</th><th scope="col">Last message</th></tr></thead>
 <tbody>
 @for(Notifications.State each : channels)
 <tr>
@@ -22,8 +22,8 @@
 </table>
 <form class="bar" method="post" action="${Address.of("notifications", "test").toString()}"><button>Send a test message</button></form>
 @endif
-<h2>Set a receiver</h2>
-<p>Run one of these commands on the server's machine. The server follows within a minute.</p>
+<h2>Configure a recipient</h2>
+<p>Run one of these commands on the server's host. The change takes effect within a minute.</p>
 <pre class="command">intarsia --store DIR notify --link ${frame.server()} --test --webhook URL</pre>
 <pre class="command">intarsia --store DIR notify --link ${frame.server()} --test --smtp smtp://HOST --mail ADDRESS</pre>
 `)

@@ -7,16 +7,16 @@
 @param Part<OutdatedImage> outdated
 @template.layout(frame = frame, content = @`
 @if(outdated.total() == 0)
-<p>No image of yours was made from an old version of another one.</p>
+<p>None of your images is derived from an outdated version.</p>
 @else
 <table class="cards">
-<thead><tr><th>Image</th><th>Made from</th><th>Newer default</th><th>To update it</th></tr></thead>
+<thead><tr><th>Image</th><th>Derived from</th><th>Newer default</th><th>Update command</th></tr></thead>
 <tbody>
 @for(OutdatedImage each : outdated.items())
 <tr>
 <td class="name"><a href="${Address.of("images", each.image()).toString()}">${each.image()}</a></td>
-<td class="name" data-label="made from">${each.base()}</td>
-<td class="name" data-label="newer">${each.newest()} <a class="nowrap" href="${OutdatedPage.changes(each).toString()}">What changed</a></td>
+<td class="name" data-label="derived from">${each.base()}</td>
+<td class="name" data-label="newer">${each.newest()} <a class="nowrap" href="${OutdatedPage.changes(each).toString()}">Changes</a></td>
 <td class="name wide"><code>intarsia rebase ${each.image()} --onto ${each.newest()}</code></td>
 </tr>
 @endfor
@@ -24,5 +24,5 @@
 </table>
 @template.pager(part = outdated)
 @endif
-<p class="muted">A feed reader can tell you: <a href="${Address.of("account").toString()}">create a token</a> for the feed.</p>
+<p class="muted">To follow this list in a feed reader, <a href="${Address.of("account").toString()}">create a token</a> for the feed.</p>
 `)

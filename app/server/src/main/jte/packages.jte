@@ -12,16 +12,16 @@
 @template.image(frame = frame, head = head, content = @`
 <form class="bar" action="${head.of("packages").toString()}">
 <a href="${head.of().toString()}">Version ${head.version()}</a>
-<input type="search" name="filter" value="${filter}" aria-label="Name or version of a package" placeholder="Name or version">
+<input type="search" name="filter" value="${filter}" aria-label="Package name or version" placeholder="Name or version">
 <button class="quiet">Filter</button>
 @if(software != null)<span class="muted">${Shown.count(packages.total())} packages</span>@endif
 </form>
 @if(software == null)
-@template.later(what = "The packages are being read.")
+@template.later(what = "Reading the package list.")
 @else
 @for(String note : software.notes())<p class="notice">${Shown.name(note)}</p>@endfor
 @if(packages.items().isEmpty())
-<p>@if(filter.isEmpty())No package was found in this version.@else No package is called so.@endif</p>
+<p>@if(filter.isEmpty())No packages were found in this version.@else No packages match the filter.@endif</p>
 @else
 <table class="cards">
 <thead><tr><th scope="col">Package</th><th scope="col">Version</th><th scope="col">Architecture</th><th scope="col">Manager</th><th scope="col">Source</th></tr></thead>

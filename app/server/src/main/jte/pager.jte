@@ -4,7 +4,7 @@
 @if(part.before() != null || part.next() != null)
 <nav class="pager" aria-label="Pages">
 @if(part.before() != null)
-<a class="button quiet" rel="prev" href="${part.before()}">Back</a>
+<a class="button quiet" rel="prev" href="${part.before()}">Previous</a>
 @endif
 <span class="muted">${Shown.count(part.from() + 1)} to ${Shown.count(part.from() + part.items().size())} of ${Shown.count(part.total())}</span>
 @if(part.next() != null)

@@ -2,7 +2,7 @@
 @import io.intarsia.server.page.PlacedVersion
 @import io.intarsia.server.page.ProvenancePicture
 @param ProvenancePicture picture
-<div class="scroll picture" tabindex="0" role="region" aria-label="Versions and what was made from them">
+<div class="scroll picture" tabindex="0" role="region" aria-label="Provenance graph">
 <svg width="${picture.width()}" height="${picture.height()}" role="group" aria-label="Provenance">
 <defs><marker id="arrow" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto"><path d="M0 0L8 4L0 8z"></path></marker></defs>
 @for(PlacedVersion version : picture.versions())

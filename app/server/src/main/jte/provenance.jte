@@ -8,7 +8,7 @@
 @param List<Ancestor> ancestors
 @template.layout(frame = frame, content = @`
 @if(!ancestors.isEmpty())
-<p>Made from
+<p>Derived from
 @for(Ancestor each : ancestors.subList(0, Math.min(12, ancestors.size())))
 @if(each.removed())
 <span class="muted">${each.toString()} (removed)</span>
@@ -20,8 +20,8 @@
 </p>
 @endif
 @if(picture.leftOut() > 0)
-<p class="notice">The picture has no room for ${picture.leftOut()} more versions.</p>
+<p class="notice">${picture.leftOut()} more versions are not shown.</p>
 @endif
 @template.provenance-picture(picture = picture)
-<p class="muted">Arrows lead from a version to what was made from it.</p>
+<p class="muted">Arrows point from a version to the versions derived from it.</p>
 `)

@@ -4,12 +4,12 @@
 @param ImageHead head
 @template.image(frame = frame, head = head, content = @`
 <h2>Remove version ${head.version()}?</h2>
-<p>It cannot be checked out or looked into any more. Images that were made from it stay whole. Its number is not used again.</p>
+<p>You will no longer be able to check out or browse this version. Images derived from it remain intact. Its number will not be reused.</p>
 @if(head.image().versions() == 1)
-<p class="problem">This is the only version: the image leaves all lists with it.</p>
+<p class="problem">This is the only version: removing it also removes the image from all lists.</p>
 @endif
 <form class="bar" method="post" action="${head.of("remove").toString()}">
 <button class="danger">Remove version ${head.version()}</button>
-<a class="button quiet" href="${head.of().toString()}">Keep it</a>
+<a class="button quiet" href="${head.of().toString()}">Cancel</a>
 </form>
 `)

@@ -10,7 +10,7 @@
 @template.imagetable(images = found.hits(Answer.ImageHit.class).stream().map(Answer.ImageHit::image).toList())
 @elseif(found.kind() == Kind.VERSIONS)
 <table class="cards">
-<thead><tr><th scope="col">Its id, a disk or its image file has this SHA-256</th></tr></thead>
+<thead><tr><th scope="col">Versions whose ID, disk or image file has this SHA-256</th></tr></thead>
 <tbody>
 @for(Answer.VersionHit hit : found.hits(Answer.VersionHit.class))
 <tr><th scope="row" class="name"><a href="${Address.version(hit.version().toString()).toString()}">${hit.version().toString()}</a></th></tr>
@@ -33,7 +33,7 @@
 </table>
 @else
 <table class="cards">
-<thead><tr><th scope="col">File</th><th scope="col">Image</th><th scope="col" class="number">Size</th><th scope="col">Changed</th></tr></thead>
+<thead><tr><th scope="col">File</th><th scope="col">Image</th><th scope="col" class="number">Size</th><th scope="col">Modified</th></tr></thead>
 <tbody>
 @for(Answer.FileHit hit : found.hits(Answer.FileHit.class))
 <tr>

@@ -15,16 +15,16 @@
 <p class="notice">${text.hint()}</p>
 @endif
 @if(found.isEmpty())
-<p>Type into the field above:</p>
+<p>Enter one of the following in the search field:</p>
 <dl class="facts">
-<dt>A name</dt><dd><code>nginx</code> finds images, packages, files, and words in files</dd>
+<dt>A name</dt><dd><code>nginx</code> finds images, packages, file names and file contents</dd>
 <dt>A package</dt><dd><code>openssl&lt;3.0.15</code>, <code>openssl 3.0.11</code></dd>
 <dt>A path</dt><dd><code>/etc/hosts</code>, <code>/etc/*.conf</code></dd>
-<dt>A SHA-256</dt><dd>of a file or a disk, or a line of <code>sha256sum</code></dd>
+<dt>A SHA-256</dt><dd>of a file or a disk, or a line of <code>sha256sum</code> output</dd>
 </dl>
 @else
-<nav class="tabs" aria-label="What to find">
-<a href="${Address.of("search").with("q", text.typed()).toString()}" aria-current="${only == null ? "page" : null}">Best</a>
+<nav class="tabs" aria-label="Result type">
+<a href="${Address.of("search").with("q", text.typed()).toString()}" aria-current="${only == null ? "page" : null}">Top results</a>
 @for(Kind kind : Kind.values())
 @if(kind == only || text.kinds().contains(kind))
 <a href="${SearchFound.address(text, kind).toString()}" aria-current="${kind == only ? "page" : null}">${kind.title()}@for(SearchFound each : found)@if(each.kind() == kind && row.isEmpty() && each.answer() != null && each.answer().isSearched()) <span class="count">${Shown.count(each.total())}</span>@endif@endfor</a>
@@ -33,7 +33,7 @@
 </nav>
 @for(SearchFound each : found)
 @if(each.answer() == null)
-<p class="notice" role="status">${each.kind().title()} are still being searched. The page looks again by itself.</p>
+<p class="notice" role="status">${each.kind().title()} are still being searched. This page refreshes automatically.</p>
 @else
 @if(each.total() > 0)
 <section class="hits">
@@ -46,10 +46,10 @@
 @if(only != null)
 @template.pager(part = each.part())
 @if(each.total() > each.part().total())
-<p class="muted">These pages have the best ${Shown.count(each.part().total())}. Type more to find the others.</p>
+<p class="muted">Only the top ${Shown.count(each.part().total())} results are listed. Refine the query to find the others.</p>
 @endif
 @elseif(each.total() > each.part().total())
-<p><a href="${each.all().toString()}">All ${Shown.count(each.total())} ${each.kind() == Kind.WORDS ? "files with these words" : each.kind().key()}</a></p>
+<p><a href="${each.all().toString()}">All ${Shown.count(each.total())} ${each.kind() == Kind.WORDS ? "files containing these words" : each.kind().key()}</a></p>
 @endif
 </section>
 @endif
@@ -62,9 +62,9 @@
 <p>${SearchFound.nothing(found)}</p>
 @endif
 @if(text.sha256() != null)
-<p class="muted">This SHA-256 is looked for in all versions that you may read, and as a word in default versions. That of a disk is known once <code>intarsia digest</code> has computed it.</p>
+<p class="muted">A SHA-256 search covers all versions that you can read, and the file contents of default versions. A disk is found only after <code>intarsia digest</code> has computed its hash.</p>
 @elseif(only != Kind.IMAGES)
-<p class="muted">This search covers the default versions of the images that you may read. <code>intarsia search</code> covers all versions.</p>
+<p class="muted">This search covers the default versions of the images that you can read. Use <code>intarsia search</code> to search all versions.</p>
 @endif
 @endif
 `)

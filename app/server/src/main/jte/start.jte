@@ -15,7 +15,7 @@
 @if(checkup.images() > 0)
 <span class="muted"><a href="${Address.of("images").toString()}">${Shown.count(checkup.images())} ${checkup.images() == 1 ? "image" : "images"}</a>
 @if(checkup.vms() > 0) · <a href="${Address.of("backups").toString()}">backups of ${Shown.count(checkup.vms())} ${checkup.vms() == 1 ? "VM" : "VMs"}</a>@endif
-@if(checkup.room() != null) · <a href="${Address.of("store").toString()}">${checkup.room().full() == null ? Shown.size(checkup.room().freeBytes()) + " free" : "room until " + checkup.room().full()}</a>@endif
+@if(checkup.room() != null) · <a href="${Address.of("store").toString()}">${checkup.room().full() == null ? Shown.size(checkup.room().freeBytes()) + " free" : "full by " + checkup.room().full()}</a>@endif
 </span>
 @endif
 </div>
@@ -31,10 +31,10 @@
 @endfor
 @if(!failures.isEmpty())
 <section class="attention">
-<h2>Notifications do not arrive</h2>
+<h2>Notifications are failing</h2>
 <ul class="plain concerns">
 @for(String failure : failures)
-<li><span><a href="${Address.of("notifications").toString()}">The last try</a> failed: ${Shown.name(failure)}</span> <code class="command">intarsia notify --test</code></li>
+<li><span><a href="${Address.of("notifications").toString()}">The last attempt</a> failed: ${Shown.name(failure)}</span> <code class="command">intarsia notify --test</code></li>
 @endfor
 </ul>
 </section>
@@ -43,7 +43,7 @@
 @template.first-image(frame = frame)
 @endif
 @if(!groups.isEmpty())
-<p class="muted">Name this library with <code>--store</code> in each command. A backup runs on the VM's host.
-@if(mayNotify)<a href="${Address.of("notifications").toString()}">Notifications</a> bring these lines by webhook or e-mail.@endif</p>
+<p class="muted">Add <code>--store</code> to each command to select this library. Run backups on the VM's host.
+@if(mayNotify)<a href="${Address.of("notifications").toString()}">Notifications</a> can deliver these alerts by webhook or e-mail.@endif</p>
 @endif
 `)

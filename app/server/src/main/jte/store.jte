@@ -16,43 +16,43 @@
 @if(!store.damaged().isEmpty() || store.damagedPacks() > 0)
 <div class="problem" role="alert">
 @if(store.damaged().isEmpty())
-<p>Damaged packs: ${store.damagedPacks()}. No version needs the damaged part.</p>
+<p>Damaged packs: ${store.damagedPacks()}. No version is affected.</p>
 @else
 <p><a href="${Address.of().with("kind", "damage").toString()}">Damaged versions</a>: ${store.damaged().size()}.</p>
 @endif
-<p><code>intarsia verify</code> says what, and <code>intarsia repair</code> gets back what can be had.</p>
+<p>Run <code>intarsia verify</code> for details, and <code>intarsia repair</code> to recover the data where possible.</p>
 </div>
 @endif
 <div class="tiles">
 <div class="panel"><b>${SizeText.of(store.stats().storedBytes())}</b> stored for ${store.stats().images()} ${store.stats().images() == 1 ? "image" : "images"} with ${store.stats().versions()} ${store.stats().versions() == 1 ? "version" : "versions"}</div>
-<div class="panel"><b>${store.savedPercent()} %</b> saved of ${SizeText.of(store.stats().virtualBytes())} of disks</div>
+<div class="panel"><b>${store.savedPercent()} %</b> saved on ${SizeText.of(store.stats().virtualBytes())} of virtual disks</div>
 @if(store.room() != null)
 <div class="panel"><b>${SizeText.of(store.room().freeBytes())}</b> free of ${SizeText.of(store.room().totalBytes())}</div>
 @endif
 <div class="panel">
 @if(store.room() == null || store.room().full() == null)
-<b>${SizeText.of(store.growth().bytesPerDay())}</b> more each day${store.room() == null ? "" : ": room for years"}
+<b>${SizeText.of(store.growth().bytesPerDay())}</b> growth per day${store.room() == null ? "" : ": enough space for years"}
 @else
-<b>${store.room().full().toString()}</b> the disk is full if ${SizeText.of(store.growth().bytesPerDay())} more come each day
+<b>${store.room().full().toString()}</b> estimated full, at ${SizeText.of(store.growth().bytesPerDay())} per day
 @endif
 </div>
 </div>
-<h2>What was saved</h2>
+<h2>Space savings</h2>
 @template.bars(bars = store.saved(), label = "Sizes of disks, data and store")
-<h2>Added each week</h2>
+<h2>Added per week</h2>
 @template.weeks(growth = store.growth())
 <h2>Largest images</h2>
-@template.bars(bars = store.largest(), label = "What images take in the store")
-<h2>Care</h2>
+@template.bars(bars = store.largest(), label = "Space used by each image")
+<h2>Maintenance</h2>
 <table class="cards">
-<thead><tr><th>Work</th><th>Last done</th><th><span class="hidden">Do it now</span></th></tr></thead>
+<thead><tr><th>Task</th><th>Last run</th><th><span class="hidden">Actions</span></th></tr></thead>
 <tbody>
 @for(Care each : care)
 <tr>
 <td><code>${each.kind()}</code> <span class="muted">${each.what()}</span></td>
 <td>
 @if(each.last() == null)
-<span class="muted">not yet by this server</span>
+<span class="muted">never on this server</span>
 @else
 <a href="${each.last().address().toString()}">${each.last().begun()}</a>
 @endif
@@ -70,5 +70,5 @@
 <h2>Failed jobs</h2>
 @template.job-table(jobs = failed)
 @endif
-<p><a href="${Address.of("jobs").toString()}">All jobs</a> · <a href="${Address.of("findings").toString()}">Findings of scans</a> · <a href="${Address.of("notifications").toString()}">Notifications</a></p>
+<p><a href="${Address.of("jobs").toString()}">All jobs</a> · <a href="${Address.of("findings").toString()}">Scan findings</a> · <a href="${Address.of("notifications").toString()}">Notifications</a></p>
 `)

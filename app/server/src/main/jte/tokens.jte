@@ -4,16 +4,16 @@
 @import java.util.List
 @param List<AccessToken> tokens
 @if(tokens.isEmpty())
-<p class="muted">There are none.</p>
+<p class="muted">No tokens.</p>
 @else
 <table class="cards">
-<thead><tr><th>For</th><th>Allows</th><th>Ends</th><th>Last used</th><th><span class="hidden">Revoke</span></th></tr></thead>
+<thead><tr><th>Purpose</th><th>Permissions</th><th>Expires</th><th>Last used</th><th><span class="hidden">Revoke</span></th></tr></thead>
 <tbody>
 @for(AccessToken token : tokens)
 <tr>
 <td class="name">${token.purpose().isEmpty() ? token.id() : token.purpose()}</td>
 <td class="name">${TokenText.allows(token)}</td>
-<td class="nowrap" data-label="ends">${TokenText.day(token.expires(), "never")}</td>
+<td class="nowrap" data-label="expires">${TokenText.day(token.expires(), "never")}</td>
 <td class="nowrap" data-label="used">${TokenText.day(token.used(), "never")}</td>
 <td><form method="post" action="${Address.of("account", "tokens", token.id(), "revoke").toString()}"><button class="danger" aria-label="Revoke ${token.purpose().isEmpty() ? token.id() : token.purpose()}">Revoke</button></form></td>
 </tr>

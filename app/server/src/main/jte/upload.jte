@@ -15,14 +15,14 @@
 <option value="${name}"></option>
 @endfor
 </datalist>
-<span class="muted">A name that exists gets a new version; a new name makes a new image.</span>
-<label>What is new in this version
+<span class="muted">Enter an existing name to add a version, or a new name to create an image.</span>
+<label>Message
 <input name="message" maxlength="1000" autocomplete="off"></label>
-<label>Made from, if it is another image
+<label>Derived from (optional)
 <input name="derived-from" maxlength="220" list="images" placeholder="debian@2" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
 <label>Disk image
 <input type="file" name="file" required></label>
-<span class="muted">raw, qcow2, VMDK, VDI, VHD, VHDX or OVA, also compressed</span>
+<span class="muted">raw, qcow2, VMDK, VDI, VHD, VHDX or OVA, optionally compressed</span>
 <button>Upload</button>
 <progress max="100" value="0" aria-label="Upload" hidden></progress>
 <span role="status"></span>

@@ -1,5 +1,5 @@
 @param String groups
 @param boolean administrator
-<label>Groups, with commas between them
+<label>Groups (comma-separated)
 <input name="groups" value="${groups}" maxlength="2000" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
-<label class="check"><input type="checkbox" name="administrator" value="yes" checked="${administrator}"> Administrator: all rights to all images</label>
+<label class="check"><input type="checkbox" name="administrator" value="yes" checked="${administrator}"> Administrator: full access to all images</label>

@@ -10,7 +10,7 @@
 @template.layout(frame = frame, content = @`
 <form class="fields" method="post" action="${address}">
 @template.user-rights(groups = String.join(", ", account.groups().stream().sorted().toList()), administrator = account.administrator())
-<label class="check"><input type="checkbox" name="disabled" value="yes" checked="${account.disabled()}"> Disabled: may not log in, nor use tokens</label>
+<label class="check"><input type="checkbox" name="disabled" value="yes" checked="${account.disabled()}"> Disabled: cannot sign in or use tokens</label>
 <button>Save</button>
 </form>
 @if(account.subject() == null)
@@ -27,7 +27,7 @@
 <h2>Remove</h2>
 <details>
 <summary>Remove this account</summary>
-<p>Its tokens end. Images of ${account.name()} stay, and administrators can give them to others.</p>
+<p>The account's tokens are revoked. Images owned by ${account.name()} are kept, and administrators can transfer them to other users.</p>
 <form method="post" action="${address + "/remove"}"><button class="danger">Remove ${account.name()}</button></form>
 </details>
 <p><a href="${Address.of("users").toString()}">All users</a></p>

@@ -6,7 +6,7 @@
 @param Part<Account> accounts
 @template.layout(frame = frame, content = @`
 @if(accounts.items().isEmpty())
-<p>Nobody has an account yet. Users of the server's machine need none.</p>
+<p>There are no accounts yet. Local users of the server's host do not need one.</p>
 @else
 <table class="cards">
 <thead><tr><th>Name</th><th>Groups</th><th></th></tr></thead>
@@ -39,7 +39,7 @@
 <input name="name" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
 <label>Password
 <input type="password" name="password" minlength="8" maxlength="1000" autocomplete="new-password" aria-describedby="password-note"></label>
-<span class="muted" id="password-note">At least 8 characters. Without one nobody can log in until it is set.</span>
+<span class="muted" id="password-note">At least 8 characters. If left blank, the user cannot sign in until a password is set.</span>
 @template.user-rights(groups = "", administrator = false)
 <button>Add user</button>
 </form>

@@ -21,7 +21,7 @@
 <span class="muted"><time datetime="${details.summary().created()}">${Shown.time(details.summary().created())}</time>@if(details.summary().author() != null) by ${details.summary().author()}@endif</span>
 </div>
 @if(details.summary().lost() > 0)
-<p class="problem">Parts of this version are lost: ${details.summary().lost()} chunks. An administrator can look for them elsewhere with <kbd>intarsia repair</kbd>.</p>
+<p class="problem">This version is damaged: ${details.summary().lost()} chunks are lost. An administrator can try to recover them with <kbd>intarsia repair</kbd>.</p>
 @endif
 @if(details.summary().message() != null)
 <p class="said">${details.summary().message()}</p>
@@ -30,14 +30,14 @@
 <a class="button" href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", 0).toString()}" download="${details.summary().image() + "-" + details.summary().version() + ".raw"}">Download disk</a>
 <a class="button quiet" href="${head.of("files").toString()}">Browse files</a>
 @if(head.mayClone())
-<a class="button quiet" href="${Address.of("clone").with("from", reference).toString()}">Start a live image…</a>
+<a class="button quiet" href="${Address.of("clone").with("from", reference).toString()}">Create a live image…</a>
 @endif
 @if(before != null)
 <a class="button quiet" href="${Address.of("compare", before.substring(0, before.indexOf('@')), before.substring(before.indexOf('@') + 1), details.summary().image(), details.summary().version()).toString()}">Changes since ${before}</a>
 @endif
 <a class="button quiet" href="${Address.of("provenance", details.summary().image(), details.summary().version()).toString()}">Provenance</a>
 @if(head.mayWrite() && !details.summary().isDefault())
-<form method="post" action="${head.of("default").toString()}"><button class="quiet">Make it the default</button></form>
+<form method="post" action="${head.of("default").toString()}"><button class="quiet">Set as default</button></form>
 @endif
 @if(head.mayAdminister() && !head.image().locked())
 <a class="button danger" href="${head.of("remove").toString()}">Remove…</a>
@@ -45,29 +45,29 @@
 </div>
 <dl class="facts">
 @if(system != null)
-<dt>System</dt><dd>${Shown.name(system.name())}@if(system.architecture() != null), ${Shown.name(system.architecture())}@endif</dd>
-@if(system.boot() != null)<dt>Boots by</dt><dd>${system.boot().replace("bios", "BIOS").replace("uefi", "UEFI").replace("+", " and ")}</dd>@endif
+<dt>Operating system</dt><dd>${Shown.name(system.name())}@if(system.architecture() != null), ${Shown.name(system.architecture())}@endif</dd>
+@if(system.boot() != null)<dt>Boot mode</dt><dd>${system.boot().replace("bios", "BIOS").replace("uefi", "UEFI").replace("+", " and ")}</dd>@endif
 @if(!system.kernels().isEmpty())<dt>Kernel</dt><dd>${Shown.name(String.join(", ", system.kernels()))}</dd>@endif
 @if(system.hostname() != null)<dt>Host name</dt><dd>${Shown.name(system.hostname())}</dd>@endif
 @endif
-<dt>Packages</dt><dd>@if(software == null)being counted@else<a href="${head.of("packages").toString()}">${Shown.count(software.packages().size())}</a>@endif</dd>
-<dt>Size</dt><dd>${Shown.size(details.summary().virtualBytes())}, of which ${Shown.size(details.summary().dataBytes())} are data</dd>
-<dt>New in the store</dt><dd>${Shown.size(details.summary().newBytes())}, stored as ${Shown.size(details.summary().storedBytes())}</dd>
+<dt>Packages</dt><dd>@if(software == null)counting…@else<a href="${head.of("packages").toString()}">${Shown.count(software.packages().size())}</a>@endif</dd>
+<dt>Size</dt><dd>${Shown.size(details.summary().virtualBytes())}, of which ${Shown.size(details.summary().dataBytes())} is data</dd>
+<dt>New data</dt><dd>${Shown.size(details.summary().newBytes())}, stored as ${Shown.size(details.summary().storedBytes())}</dd>
 @if(details.summary().derivedFrom() != null)
-<dt>Made from</dt><dd><a href="${Address.version(details.summary().derivedFrom()).toString()}">${details.summary().derivedFrom()}</a></dd>
+<dt>Derived from</dt><dd><a href="${Address.version(details.summary().derivedFrom()).toString()}">${details.summary().derivedFrom()}</a></dd>
 @endif
-<dt>Checked in as</dt><dd>${details.format()}</dd>
-@if(details.droppedBytes() > 0)<dt>Stored as zeros</dt><dd>${Shown.size(details.droppedBytes())}, as was asked for</dd>@endif
+<dt>Source format</dt><dd>${details.format()}</dd>
+@if(details.droppedBytes() > 0)<dt>Stored as zeros</dt><dd>${Shown.size(details.droppedBytes())}, as requested at check-in</dd>@endif
 </dl>
 @for(String note : details.notes())<p class="notice">${Shown.name(note)}</p>@endfor
-@for(String part : details.leftOut())<p class="notice">Not kept: ${Shown.name(part)}</p>@endfor
+@for(String part : details.leftOut())<p class="notice">Not stored: ${Shown.name(part)}</p>@endfor
 
 <h2>Disks</h2>
 @for(VersionDetails.DiskDetails disk : details.disks())
 <div class="scroll">
 <table>
-<caption>${disk.name()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))without partitions@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif@if(details.disks().size() > 1) · <a href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", disk.name().substring(1)).toString()}" download="${details.summary().image() + "-" + details.summary().version() + "-" + disk.name() + ".raw"}">download</a>@endif</caption>
-<thead><tr><th scope="col">Part</th><th scope="col">File system</th><th scope="col">Label</th><th scope="col" class="number">Size</th><th scope="col" class="number">Files</th></tr></thead>
+<caption>${disk.name()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))no partition table@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif@if(details.disks().size() > 1) · <a href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", disk.name().substring(1)).toString()}" download="${details.summary().image() + "-" + details.summary().version() + "-" + disk.name() + ".raw"}">download</a>@endif</caption>
+<thead><tr><th scope="col">Partition</th><th scope="col">File system</th><th scope="col">Label</th><th scope="col" class="number">Size</th><th scope="col" class="number">Files</th></tr></thead>
 <tbody>
 @for(VersionDetails.PartitionDetails part : disk.partitions())
 <tr>
@@ -84,14 +84,14 @@
 @for(String problem : disk.problems())<p class="notice">${Shown.name(problem)}</p>@endfor
 @endfor
 
-<h2>Get it with the command line</h2>
-<p class="muted">A click selects a line. Other machines need <kbd>intarsia login ${frame.server()}</kbd> first, with a <a href="${Address.of("account").toString()}">token</a>.</p>
-<p>As a file:</p>
+<h2>Command line</h2>
+<p class="muted">Click a command to select it. On other hosts, run <kbd>intarsia login ${frame.server()}</kbd> first, with a <a href="${Address.of("account").toString()}">token</a>.</p>
+<p>Check out to a file:</p>
 <pre class="command">intarsia --store ${frame.server()} checkout ${reference} ${details.summary().image()}.qcow2 --format qcow2</pre>
-<p>As a writable disk of your own, which is there at once:</p>
+<p>Create an instant, writable clone:</p>
 <pre class="command">intarsia --store ${frame.server()} clone ${reference} my-${details.summary().image()}</pre>
 @if(head.user().administrator())
-<p>As a network disk for QEMU, on the machine that has the store:</p>
+<p>Export to QEMU over NBD, on the store's host:</p>
 <pre class="command">intarsia nbd --listen unix:/tmp/nbd.sock</pre>
 <pre class="command">qemu-img info 'nbd+unix:///${reference}?socket=/tmp/nbd.sock'</pre>
 @endif

@@ -9,7 +9,7 @@
 @param Part<VersionSummary> versions
 @template.image(frame = frame, head = head, content = @`
 <table class="cards">
-<thead><tr><th scope="col">Version</th><th scope="col">Message</th><th scope="col">Checked in</th><th scope="col">By</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Made from</th></tr></thead>
+<thead><tr><th scope="col">Version</th><th scope="col">Message</th><th scope="col">Checked in</th><th scope="col">Author</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Derived from</th></tr></thead>
 <tbody>
 @for(VersionSummary version : versions.items())
 <tr>

@@ -7,5 +7,5 @@
 <input type="hidden" name="key" value="${key}">
 <input type="hidden" name="seen" value="${live.state().mark()}">
 <button class="danger">${label}</button>
-<a class="button quiet" href="${live.address().toString()}">Leave it as it is</a>
+<a class="button quiet" href="${live.address().toString()}">Cancel</a>
 </form>

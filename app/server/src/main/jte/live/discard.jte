@@ -9,22 +9,22 @@
 @template.live.facts(live = live)
 @if(live.offersDiscard())
 @if(!live.isHere())
-<p class="problem">All that was written on host ${host} since the last commit is lost for good, also if that host comes back. This server does not know how much that is.</p>
+<p class="problem">All data written on host ${host} since the last commit will be permanently lost, even if that host comes back. This server cannot tell how much data that is.</p>
 @elseif(live.image().writtenBytes() > 0)
-<p class="problem">The ${Shown.size(live.image().writtenBytes())} that were written and not committed are lost for good. To keep them, <a href="${live.address().toString()}">commit</a> first.</p>
+<p class="problem">${Shown.size(live.image().writtenBytes())} of uncommitted changes will be permanently lost. To keep them, <a href="${live.address().toString()}">commit</a> first.</p>
 @else
-<p>It holds no data of its own: only the live image goes.</p>
+<p>This live image has no uncommitted changes, so no data will be lost.</p>
 @endif
-<p>All versions stay.</p>
+<p>Existing versions are not affected.</p>
 @template.live.answer(live = live, action = "discard", label = "Discard", key = key)
-<p>With the command line:</p>
+<p>From the command line:</p>
 <pre class="command">intarsia --store ${frame.server()} discard ${live.name()}</pre>
 @else
 @if(live.isHere())
-<p class="notice">It cannot be discarded while it is open. Shut down its VM, then look again.</p>
+<p class="notice">A live image cannot be discarded while it is open. Shut down its VM, then reload this page.</p>
 <pre class="command">intarsia --store ${frame.server()} discard ${live.name()}</pre>
 @else
-<p class="notice">Only host ${host} can discard it, as long as that host answers.@if(live.isOpen()) Shut down its VM first.@endif Run this there:</p>
+<p class="notice">While host ${host} is online, the live image can only be discarded there.@if(live.isOpen()) Shut down its VM first.@endif On that host, run:</p>
 <pre class="command">intarsia discard ${live.name()}</pre>
 @endif
 <p><a href="${live.address().toString()}">Back to the live image</a></p>

@@ -2,14 +2,14 @@
 @import io.intarsia.server.page.Shown
 @param ShownLive live
 <dl class="facts">
-<dt>Stands on</dt><dd>@template.live.base(live = live)</dd>
-<dt>Written</dt><dd>@if(live.isHere())${Shown.size(live.image().writtenBytes())}, not committed@else<span class="muted">only its host knows</span>@endif</dd>
+<dt>Backing version</dt><dd>@template.live.base(live = live)</dd>
+<dt>Written</dt><dd>@if(live.isHere())${Shown.size(live.image().writtenBytes())}, not committed@else<span class="muted">known only to its host</span>@endif</dd>
 <dt>Size</dt><dd>${Shown.size(live.image().virtualBytes())}</dd>
 @if(live.neighbours() != null)
 <dt>Host</dt><dd><a href="${live.neighbours().toString()}">${Shown.name(live.image().host())}</a>@if(live.isHere()), the host of this server@endif</dd>
 @endif
 @if(live.isOpen())
-<dt>Open in</dt><dd>${Shown.name(live.image().usedBy())}</dd>
+<dt>Used by</dt><dd>${Shown.name(live.image().usedBy())}</dd>
 @endif
 <dt>Owner</dt><dd>${Shown.name(live.record().owner())}</dd>
 </dl>

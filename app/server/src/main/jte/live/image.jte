@@ -11,14 +11,14 @@
 <div class="title">
 <h1>${live.name()}</h1>
 @template.live.state(live = live)
-<span class="muted">a live image</span>
+<span class="muted">live image</span>
 </div>
 `, content = @`
 @if(live.image().gone())
-<p class="problem">Host ${host} has given no sign for 30 seconds or more: it is off, or it serves no live images. What was written since the last commit is only there.</p>
+<p class="problem">Host ${host} has sent no heartbeat for at least 30 seconds: it is down or is not serving live images. Data written since the last commit exists only on that host.</p>
 @endif
 @if(live.record().formerName() != null)
-<p class="notice">Another host has taken over ${live.record().formerName()}. This live image keeps what was written before that. Commit it to keep that as a version, or discard it.</p>
+<p class="notice">Another host has taken over ${live.record().formerName()}. This live image holds the data written before the takeover. Commit it to save that data as a version, or discard it.</p>
 @endif
 @template.live.facts(live = live)
 <div class="bar">
@@ -26,7 +26,7 @@
 <a class="${live.image().gone() ? "button" : "button quiet"}" href="${live.address().path("takeover").toString()}">Take over…</a>
 @endif
 @if(live.readableBase() != null)
-<a class="button quiet" href="${Address.of("clone").with("from", live.baseName()).toString()}">Clone its version…</a>
+<a class="button quiet" href="${Address.of("clone").with("from", live.baseName()).toString()}">Clone backing version…</a>
 @endif
 <a class="button danger" href="${live.address().path("discard").toString()}">Discard…</a>
 </div>
@@ -34,29 +34,29 @@
 <h2>Commit</h2>
 @if(live.isHere())
 <form class="fields" method="post" action="${live.address().path("commit").toString()}">
-<p>A commit makes a version of the disk as it is.@if(live.isOpen()) The VM goes on meanwhile. The version is like the disk after a power failure; for a clean one, run <kbd>fsfreeze</kbd> in the guest first.@endif</p>
+<p>A commit saves the current state of the disk as a new version.@if(live.isOpen()) The VM keeps running, so the version is crash-consistent. For a clean file system, run <kbd>fsfreeze</kbd> in the guest first.@endif</p>
 <input type="hidden" name="key" value="${key}">
 <input type="hidden" name="seen" value="${live.state().mark()}">
-<label>Image that gets the version <input name="image" placeholder="${usualImage.isEmpty() ? "a new image, or one of yours" : usualImage}" required="${usualImage.isEmpty()}" maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"></label>
+<label>Target image <input name="image" placeholder="${usualImage.isEmpty() ? "a new image, or one of yours" : usualImage}" required="${usualImage.isEmpty()}" maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"></label>
 <label>Message <input name="message" maxlength="400"></label>
-<label class="check"><input type="checkbox" name="keep-default" value="1"> Keep the default version of the image</label>
+<label class="check"><input type="checkbox" name="keep-default" value="1"> Keep the current default version</label>
 <button>Commit</button>
 </form>
-<p>With the command line:</p>
+<p>From the command line:</p>
 <pre class="command">intarsia --store ${frame.server()} commit ${live.name()}${usualImage.isEmpty() ? " IMAGE" : ""}</pre>
 @else
-<p>Only host ${host} has what was written, so this server cannot commit it. Run this there@if(live.image().gone()) when the host is back@else, also while the VM runs@endif:</p>
+<p>The written data is on host ${host}, so this server cannot commit it. Run this command on that host@if(live.image().gone()) when it is back@else (the VM can keep running)@endif:</p>
 <pre class="command">intarsia commit ${live.name()}${live.record().base() == null ? " IMAGE" : ""}</pre>
 @endif
 
 @if(!live.isOpen() && !live.image().gone())
-<h2>Run a VM on it</h2>
+<h2>Run a VM</h2>
 @if(frame.user().administrator())
-<p>@if(host.isEmpty())On the machine that has the store@else A node on host ${host} serves it as <kbd>live/${live.name()}</kbd>. Without a node, on that host@endif:</p>
+<p>@if(host.isEmpty())On the store's host, run@else A node on host ${host} serves it as <kbd>live/${live.name()}</kbd>. If no node is running, run this on that host@endif:</p>
 <pre class="command">intarsia nbd live/${live.name()} --listen unix:vm.sock</pre>
 <pre class="command">qemu-system-x86_64 -m 1G -drive 'file=nbd+unix:///live/${live.name()}?socket=vm.sock,format=raw,if=virtio'</pre>
 @else
-<p>An administrator gives it to a VM with <kbd>intarsia nbd</kbd>, on @if(host.isEmpty())the machine that has the store@else host ${host}@endif.</p>
+<p>An administrator can attach it to a VM by running <kbd>intarsia nbd</kbd> on @if(host.isEmpty())the store's host@else host ${host}@endif.</p>
 @endif
 @endif
 `)

@@ -25,58 +25,58 @@
 `, content = @`
 @if(total == 0)
 <div class="panel">
-<h2>There is no live image for you</h2>
-<p>A live image is a writable disk for a VM. It begins as a version, is there at once, and takes room only for what is written.</p>
+<h2>No live images</h2>
+<p>A live image is a writable disk for a VM. It is an instant copy-on-write clone of a version, and uses space only for the data written to it.</p>
 @if(mayClone)
-<p><a href="${Address.of("clone").toString()}">Start a live image</a> here, or with the command line:</p>
+<p><a href="${Address.of("clone").toString()}">Create a live image</a> here, or from the command line:</p>
 <pre class="command">intarsia --store ${frame.server()} clone IMAGE vm1</pre>
 @else
-<p>Live images need a token with all rights.</p>
+<p>Live images need a token with all permissions.</p>
 @endif
 </div>
 @else
 <form class="bar live-filter" action="${Address.of("live").toString()}">
-<input type="search" name="filter" value="${filter.words()}" maxlength="200" aria-label="Filter the live images" placeholder="${hasHosts ? "Name, version, host, owner" : "Name, version, owner"}">
+<input type="search" name="filter" value="${filter.words()}" maxlength="200" aria-label="Filter live images" placeholder="${hasHosts ? "Name, version, host, owner" : "Name, version, owner"}">
 <select name="state" aria-label="State">
 <option value="">any state</option>
 <option value="open" selected="${filter.state().equals("open")}">open</option>
 <option value="closed" selected="${filter.state().equals("closed")}">closed</option>
 @if(hasHosts)
-<option value="gone" selected="${filter.state().equals("gone")}">host gone</option>
+<option value="gone" selected="${filter.state().equals("gone")}">host offline</option>
 @endif
 </select>
 @if(!filter.host().isEmpty())
 <input type="hidden" name="host" value="${filter.host()}">
 @endif
 <button class="quiet">Filter</button>
-<a class="button end" href="${Address.of("clone").toString()}">Start a live image…</a>
+<a class="button end" href="${Address.of("clone").toString()}">Create a live image…</a>
 </form>
 @if(rows.isEmpty())
 <p>No live image matches. <a href="${Address.of("live").toString()}">Show all</a></p>
 @else
 <table class="cards running">
-<thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Stands on</th>@if(hasHosts)<th scope="col">Host</th>@endif<th scope="col" class="number">Written</th><th scope="col" class="number">Size</th><th scope="col">Owner</th></tr></thead>
+<thead><tr><th scope="col">Name</th><th scope="col">State</th><th scope="col">Backing version</th>@if(hasHosts)<th scope="col">Host</th>@endif<th scope="col" class="number">Written</th><th scope="col" class="number">Size</th><th scope="col">Owner</th></tr></thead>
 <tbody>
 @for(ShownLive live : rows)
 <tr>
 <th scope="row" class="name"><a href="${live.address().toString()}">${live.name()}</a></th>
 <td class="nowrap">@template.live.state(live = live)</td>
-<td class="name" data-label="on">@template.live.base(live = live)</td>
+<td class="name" data-label="backed by">@template.live.base(live = live)</td>
 @if(live.neighbours() != null)
 <td class="name" data-label="host"><a href="${live.neighbours().toString()}">${Shown.name(live.image().host())}</a></td>
 @elseif(hasHosts)
 <td></td>
 @endif
-<td class="number" data-label="written">@if(live.isHere())${Shown.size(live.image().writtenBytes())}@else<span class="muted">not known here</span>@endif</td>
+<td class="number" data-label="written">@if(live.isHere())${Shown.size(live.image().writtenBytes())}@else<span class="muted">unknown</span>@endif</td>
 <td class="number" data-label="size">${Shown.size(live.image().virtualBytes())}</td>
-<td class="name" data-label="of">${Shown.name(live.record().owner())}</td>
+<td class="name" data-label="owner">${Shown.name(live.record().owner())}</td>
 </tr>
 @endfor
 </tbody>
 </table>
 @template.pager(part = part)
 @endif
-<h2>With the command line</h2>
+<h2>Command line</h2>
 <pre class="command">intarsia --store ${frame.server()} live</pre>
 @endif
 `)

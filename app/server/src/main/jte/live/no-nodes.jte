@@ -2,5 +2,5 @@
 @import io.intarsia.server.page.Frame
 @param Frame frame
 @template.layout(frame = frame, content = @`
-<p>This store lies in a directory of one host, so it needs no nodes. All <a href="${Address.of("live").toString()}">live images</a> are on that host.</p>
+<p>This store is a directory on a single host, so it has no nodes. All <a href="${Address.of("live").toString()}">live images</a> are on that host.</p>
 `)

@@ -13,13 +13,13 @@
 @param List<HostedImages> others
 @template.layout(frame = frame, content = @`
 @if(silent > 0)
-<p class="problem">${Shown.count(silent)} of ${Shown.count(nodes.total())} nodes and servers ${silent == 1 ? "does" : "do"} not answer. One that is gone has given no sign for 30 seconds; one that is unreachable gives other nodes no answer. <a href="${Address.of("live").with("state", "gone").toString()}">Live images on hosts that are gone</a> can be taken over.</p>
+<p class="problem">${Shown.count(silent)} of ${Shown.count(nodes.total())} nodes and servers ${silent == 1 ? "is" : "are"} not responding. “Gone” means no heartbeat for 30 seconds; “unreachable” means that other nodes get no response. <a href="${Address.of("live").with("state", "gone").toString()}">Live images on offline hosts</a> can be taken over.</p>
 @elseif(nodes.total() > 0)
-<p>All nodes and servers answer.</p>
+<p>All nodes and servers are responding.</p>
 @endif
 @if(nodes.total() > 0)
 <table class="cards running">
-<thead><tr><th scope="col">Address</th><th scope="col">State</th><th scope="col">Kind</th><th scope="col">Last seen</th><th scope="col" class="number">Cached</th><th scope="col">Live images</th></tr></thead>
+<thead><tr><th scope="col">Address</th><th scope="col">State</th><th scope="col">Type</th><th scope="col">Last seen</th><th scope="col" class="number">Cached</th><th scope="col">Live images</th></tr></thead>
 <tbody>
 @for(StoreNode node : nodes.items())
 <tr>
@@ -54,9 +54,9 @@
 </tbody>
 </table>
 @endif
-<h2>With the command line</h2>
-<p>On a host that has the file of the cluster, this lists the nodes:</p>
+<h2>Command line</h2>
+<p>To list the nodes, run this on a host that has the cluster configuration file:</p>
 <pre class="command">intarsia --store cluster.toml nodes</pre>
-<p>This starts one:</p>
+<p>To start a node:</p>
 <pre class="command">intarsia --store cluster.toml node --listen HOST:PORT</pre>
 `)

@@ -1,7 +1,7 @@
 @import io.intarsia.server.live.ShownLive
 @param ShownLive live
 @if(live.image().gone())
-<span class="badge problem">host gone</span>
+<span class="badge problem">host offline</span>
 @elseif(live.isOpen())
 <span class="badge strong">open</span>
 @else

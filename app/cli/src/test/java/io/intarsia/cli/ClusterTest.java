@@ -84,11 +84,11 @@ class ClusterTest {
       String form = visitor.form("/live/vm/takeover");
       assertThat(visitor.post("/live/vm/commit", form)).contains("intarsia commit vm");
       assertThat(visitor.post("/live/vm/takeover", form)).isEqualTo("/live/vm");
-      assertThat(visitor.text("/live")).containsPattern("vm closed web@1 .* vm-\\S+ host gone");
+      assertThat(visitor.text("/live")).containsPattern("vm closed web@1 .* vm-\\S+ host offline");
 
       database.setAutoCommit(false);
       sql.execute("lock table intarsia_node");
-      assertThat(visitor.get("/live").body()).contains("database of the cluster does not answer");
+      assertThat(visitor.get("/live").body()).contains("database of the cluster is not responding");
       database.rollback();
       visitor.page("/live");
     }

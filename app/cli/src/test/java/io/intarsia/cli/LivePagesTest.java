@@ -64,7 +64,7 @@ class LivePagesTest {
     assertThat(anna.text("/live/vm")).as("she may not add to base").contains("commit vm IMAGE");
     write();
     String job = anna.post("/live/vm/commit", form);
-    assertThat(anna.ended(job)).contains("stands on mine@1");
+    assertThat(anna.ended(job)).contains("is backed by mine@1");
     assertThat(anna.post("/live/vm/commit", form)).isEqualTo(job);
     assertThat(own.versions("mine")).extracting("message").containsExactly("--a note");
   }
@@ -74,7 +74,7 @@ class LivePagesTest {
     String before = anna.form("/live/vm/discard");
     write();
     assertThat(anna.post("/live/vm/discard", before)).contains("was written to or committed");
-    assertThat(anna.text("/live/vm/discard")).contains("are lost for good");
+    assertThat(anna.text("/live/vm/discard")).contains("will be permanently lost");
     String form = anna.form("/live/vm/discard");
     assertThat(List.of(anna.post("/live/vm/discard", form), anna.post("/live/vm/discard", form)))
         .containsOnly("/live");

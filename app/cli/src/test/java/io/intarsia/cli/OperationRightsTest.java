@@ -1174,7 +1174,8 @@ class OperationRightsTest {
     } catch (LibraryException e) {
       outcome =
           String.valueOf(e.getMessage())
-                  .matches("(there is no |the name .* belongs to|the store has no ).*")
+                  .matches(
+                      "(there is no |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
               ? "there is none"
               : e.toString();
     } catch (IOException | RuntimeException e) {

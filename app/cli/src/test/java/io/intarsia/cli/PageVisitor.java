@@ -83,7 +83,7 @@ final class PageVisitor implements AutoCloseable {
   /** What the page of a job says when the job has ended. */
   String ended(String job) throws Exception {
     String text = text(job);
-    while (text.contains("Cancel this job")) {
+    while (text.contains("Cancel job")) {
       Thread.sleep(50);
       text = text(job);
     }

@@ -124,7 +124,7 @@ class SearchPageTest {
   @Test
   void theFirstAnswerHasTheBestOfEachKindAndCounts() throws Exception {
     String page = search("SSL", "");
-    assertThat(text(page)).contains("Images 3 Packages 5 Files 6 Words in files 2", "All 6 files");
+    assertThat(text(page)).contains("Images 3 Packages 5 Files 6 File contents 2", "All 6 files");
     assertThat(rows(page))
         .isEqualTo(
             "ssl ssl-new a-ssl ssl-cert libssl3 openssl libssl3 openssl /etc/ssl/ /lib/ssl-ssl"
@@ -196,9 +196,9 @@ class SearchPageTest {
   @ParameterizedTest
   @CsvSource({
     "openssl<, invalid package condition",
-    "lib[ssl, This [ has no ]",
+    "lib[ssl, The [ has no closing ]",
     "sha256:edeaaff3, has 64 hexadecimal digits",
-    "nowhere, 'No image of that name, no package, no file and no file with these words'"
+    "nowhere, 'No image with that name, no package, no file and no file containing these words'"
   })
   void whatFindsNothingIsExplained(String text, String message) throws Exception {
     assertThat(search(text, "")).contains(message);

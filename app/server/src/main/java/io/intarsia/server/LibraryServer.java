@@ -188,9 +188,9 @@ public final class LibraryServer implements AutoCloseable {
     } catch (Exception e) {
       started.close();
       throw new LibraryException(
-          "'"
+          "cannot listen on '"
               + (socket == null ? address : socket)
-              + "' cannot be listened on: "
+              + "': "
               + (e.getCause() == null ? e : e.getCause()).getMessage(),
           e);
     }
@@ -279,7 +279,7 @@ public final class LibraryServer implements AutoCloseable {
       }
       server.stop();
     } catch (Exception e) {
-      throw new IOException("the server did not stop: " + e.getMessage(), e);
+      throw new IOException("failed to stop the server: " + e.getMessage(), e);
     } finally {
       if (socket != null) {
         Files.deleteIfExists(socket);

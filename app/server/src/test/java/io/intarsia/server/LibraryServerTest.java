@@ -118,7 +118,7 @@ class LibraryServerTest {
         .hasMessageContaining("there is no image 'nothing'");
     assertThatThrownBy(remote::rebuildCatalog)
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("needs the files of the store");
+        .hasMessageContaining("needs direct access to the store");
   }
 
   /** A client that ends in the middle leaves nothing, and the server serves the next one. */
@@ -315,20 +315,20 @@ class LibraryServerTest {
       delimiter = ';',
       value = {
         "GET /api/files?glob=--store=x&i; 200; []",
-        "GET /api/images/web/2?store=/etc; 400; there is no parameter 'store'",
+        "GET /api/images/web/2?store=/etc; 400; unknown parameter 'store'",
         "GET /api/images/-x/2; 400; invalid image name",
         "POST /api/live/%2Fsrv%2Fx?image=web; 400; invalid image name",
         "POST /api/live/%2Fsrv%2Fx/commit?image=web; 400; invalid image name",
         "GET /api/images/web/2/disks/0; 404; there is no image 'web'",
-        "PATCH /api/images; 404; there is nothing at PATCH /api/images",
-        "GET /api/images/../x; 400; has no parts",
-        "GET /images/web/1/files/%2e%2E/feed; 400; has no parts",
+        "PATCH /api/images; 404; no such endpoint: PATCH /api/images",
+        "GET /api/images/../x; 400; must not contain",
+        "GET /images/web/1/files/%2e%2E/feed; 400; must not contain",
         "GET /health; 200; ok",
         "HEAD /health; 200; text/plain",
         "GET /metrics; 200; intarsia_versions",
         "GET /%zz; 400; error",
-        "POST /library/repair; 404; there is nothing",
-        "POST /library/list; 400; begins with",
+        "POST /library/repair; 404; no such endpoint",
+        "POST /library/list; 400; must begin with",
       })
   void addressesThatMeanNothingAreRefused(String request, int status, String words)
       throws IOException {
@@ -341,7 +341,7 @@ class LibraryServerTest {
     LocalUsers users = new LocalUsers(Set.of());
     assertThatThrownBy(
             () -> LibraryServer.start(local, ServerSettings.ofSocket(socket), users, LOG::add))
-        .hasMessageContaining("a server listens on");
+        .hasMessageContaining("a server is already listening on");
     Path dead = directory.resolve("dead");
     ServerSocketChannel.open(StandardProtocolFamily.UNIX)
         .bind(UnixDomainSocketAddress.of(dead))
@@ -350,7 +350,7 @@ class LibraryServerTest {
     Files.writeString(dead, "precious");
     assertThatThrownBy(
             () -> LibraryServer.start(local, ServerSettings.ofSocket(dead), users, LOG::add))
-        .hasMessageContaining("is no socket");
+        .hasMessageContaining("is not a socket");
     assertThat(dead).hasContent("precious");
   }
 
@@ -365,7 +365,7 @@ class LibraryServerTest {
       assertThat(lines.poll(1, TimeUnit.MINUTES)).matches("\\S+Z - GET /health 200 \\d+ B \\d+ ms");
       send(own, "GET /api/nothing?token=secret HTTP/1.1\r\nHost: x\r\n\r\n");
       assertThat(lines.poll(1, TimeUnit.MINUTES))
-          .matches("\\S+Z \\S+ GET /api/nothing 404 \\d+ B \\d+ ms: there is nothing at .*")
+          .matches("\\S+Z \\S+ GET /api/nothing 404 \\d+ B \\d+ ms: no such endpoint: .*")
           .doesNotContain("secret");
     }
   }

@@ -182,15 +182,15 @@ class NetworkTest {
   void whoCannotBeTrustedIsNotTalkedTo() throws Exception {
     refuses(access(url(), "wrong", tls.certificate()), "is not valid");
     refuses(access(url(), null, tls.certificate()), "intarsia login " + url());
-    refuses(access(url(), token, null), "SSL_CERT_FILE names a file");
-    refuses(access(url().replace("https", "http"), token, null), "is it https://?");
+    refuses(access(url(), token, null), "set SSL_CERT_FILE to a file");
+    refuses(access(url().replace("https", "http"), token, null), "try https://");
     // another name of this machine, which is none of the loopback
-    refuses(access("http://0.0.0.0:" + server.port(), token, null), "in the clear");
+    refuses(access("http://0.0.0.0:" + server.port(), token, null), "unencrypted");
     TlsFiles other = TlsFiles.make(directory, "dns:elsewhere");
     try (LibraryServer elsewhere = start(other)) {
       refuses(
           access("https://127.0.0.1:" + elsewhere.port(), token, other.certificate()),
-          "is for another name");
+          "does not match the host name");
     }
   }
 
@@ -213,7 +213,7 @@ class NetworkTest {
             assertThat(remote.list()).isNotNull();
           }
         } else {
-          refuses(access, "does not lead to " + url() + " (HTTP 407)");
+          refuses(access, "did not open a tunnel to " + url() + " (HTTP 407)");
         }
       }
       assertThat(tunnel.asked()).containsOnly("CONNECT 127.0.0.1:" + server.port() + " HTTP/1.1");
@@ -228,9 +228,9 @@ class NetworkTest {
     assertThatThrownBy(() -> new OutwardConnections(Map.of()).open(health).getResponseCode())
         .isInstanceOfSatisfying(
             SSLException.class,
-            e -> assertThat(OutwardConnections.reason(health, e)).contains("SSL_CERT_FILE names"));
+            e -> assertThat(OutwardConnections.reason(health, e)).contains("set SSL_CERT_FILE"));
     Path missing = directory.resolve("missing.pem");
-    refuses(access(url(), token, missing), missing + ", which SSL_CERT_FILE names");
+    refuses(access(url(), token, missing), missing + " (set by SSL_CERT_FILE)");
   }
 
   private static void refuses(ServerAccess access, String words) throws IOException {
@@ -246,13 +246,13 @@ class NetworkTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "200 OK|Content-Type: text/html; is no server of Intarsia (HTTP 200)",
-        "302 Found|Location: https://new.example.org/; has moved to https://new.example.org/",
+        "200 OK|Content-Type: text/html; is not an Intarsia server (HTTP 200)",
+        "302 Found|Location: https://new.example.org/; redirects to https://new.example.org/",
         "413 Content Too Large|Content-Type: text/html; client_max_body_size",
-        "502 Bad Gateway|Content-Type: text/html; the server behind it does not",
-        "504 Gateway Timeout|Content-Type: text/html; such as proxy_read_timeout of nginx",
-        "408 Request Timeout|Content-Type: text/html; such as client_body_timeout of nginx",
-        "200 OK|Intarsia-Protocol: 99; is of another version (protocol 99",
+        "502 Bad Gateway|Content-Type: text/html; the server behind the proxy is not responding",
+        "504 Gateway Timeout|Content-Type: text/html; proxy_read_timeout in nginx",
+        "408 Request Timeout|Content-Type: text/html; client_body_timeout in nginx",
+        "200 OK|Intarsia-Protocol: 99; uses protocol version 99",
       })
   void whatElseAnswersIsNamed(String head, String words) throws Exception {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -286,7 +286,7 @@ class NetworkTest {
           });
       long begin = System.nanoTime();
       refuses(
-          access("http://127.0.0.1:" + busy.getLocalPort(), token, null), "is of another version");
+          access("http://127.0.0.1:" + busy.getLocalPort(), token, null), "uses protocol version");
       assertThat(System.nanoTime() - begin).isGreaterThan(1_000_000_000L);
       answering.join();
     }

@@ -322,7 +322,8 @@ class AddressRightsTest {
             || answer.headers().firstValue("Location").orElse("").startsWith("/login")
             || answer
                 .body()
-                .matches("(?s).*(there is no (live image|token)|belongs to another image).*");
+                .matches(
+                    "(?s).*(there is no live image|token \\S+ not found|belongs to another image).*");
     if (isRefused == may) {
       wrong.add(caller + ": " + address + ": " + answer.statusCode() + text(answer));
     }

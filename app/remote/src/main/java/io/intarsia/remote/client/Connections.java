@@ -119,13 +119,13 @@ final class Connections implements AutoCloseable {
     } catch (IOException e) {
       channel.close();
       throw new LibraryException(
-          "no server can be reached at '"
+          "cannot connect to the server at '"
               + socket
               + "': "
-              + (Files.exists(socket) ? e.getMessage() : "there is no such socket")
-              + "; 'intarsia serve --socket "
+              + (Files.exists(socket) ? e.getMessage() : "the socket does not exist")
+              + "; start a server with 'intarsia serve --socket "
               + socket
-              + "' starts one",
+              + "'",
           e);
     }
   }
@@ -139,10 +139,10 @@ final class Connections implements AutoCloseable {
       all = host.equalsIgnoreCase("localhost") ? LOCALHOST : InetAddress.getAllByName(host);
     } catch (UnknownHostException e) {
       throw new LibraryException(
-          "there is no machine '"
+          "cannot resolve the host name '"
               + host
               + "'"
-              + (proxy == null ? "" : ", which is to be the proxy on the way to " + address),
+              + (proxy == null ? "" : ", the proxy for " + address),
           e);
     }
     IOException failure = null;
@@ -164,7 +164,7 @@ final class Connections implements AutoCloseable {
       }
     }
     throw PassingException.unreachable(
-        address, (proxy == null ? "" : "at the proxy " + proxy + ": ") + reason(failure), failure);
+        address, (proxy == null ? "" : "proxy " + proxy + ": ") + reason(failure), failure);
   }
 
   /** A token that travels in the clear is everybody's. */
@@ -172,8 +172,8 @@ final class Connections implements AutoCloseable {
     if (!access.address().tls() && !isHere && !access.allowsPlain()) {
       throw new LibraryException(
           access
-              + " would send your token and disks in the clear: use https://, or set"
-              + " INTARSIA_INSECURE=1 in a network that you trust");
+              + " would send your token and disks unencrypted: use https://, or set"
+              + " INTARSIA_INSECURE=1 on a trusted network");
     }
   }
 
@@ -226,14 +226,15 @@ final class Connections implements AutoCloseable {
       throw new LibraryException(
           "the proxy "
               + proxy
-              + " does not lead to "
+              + " did not open a tunnel to "
               + address
               + " (HTTP "
               + status
-              + "): the variable "
+              + "): "
               + (status == HttpURLConnection.HTTP_PROXY_AUTH
-                  ? "https_proxy takes a name and a password, as in http://NAME:PASSWORD@" + proxy
-                  : "no_proxy names machines that are reached without it"));
+                  ? "put your user name and password in https_proxy, as in http://NAME:PASSWORD@"
+                      + proxy
+                  : "to bypass the proxy, add the host to no_proxy"));
     }
   }
 
@@ -248,9 +249,9 @@ final class Connections implements AutoCloseable {
 
   private static String reason(@Nullable IOException e) {
     return switch (e) {
-      case null -> "it has no address";
-      case SocketTimeoutException _ -> "it does not answer";
-      case ConnectException _ -> "nobody listens there";
+      case null -> "the host has no IP address";
+      case SocketTimeoutException _ -> "connection timed out";
+      case ConnectException _ -> "connection refused";
       case SocketException _ -> String.valueOf(e.getMessage());
       default -> String.valueOf(e.getMessage());
     };

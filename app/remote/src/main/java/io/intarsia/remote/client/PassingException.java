@@ -30,7 +30,7 @@ final class PassingException extends LibraryException {
   static PassingException unreachable(
       ServerAddress address, String reason, @Nullable Throwable cause) {
     return new PassingException(
-        "no server can be reached at " + address + ": " + reason, 0, false, cause);
+        "cannot connect to the server at " + address + ": " + reason, 0, false, cause);
   }
 
   /** It does not know the call that a request belongs to. */
@@ -38,8 +38,8 @@ final class PassingException extends LibraryException {
     return new PassingException(
         "the server at "
             + address
-            + " was started anew, or did not hear from here for minutes: see what it has done, and"
-            + " try again",
+            + " was restarted, or dropped the call after minutes without contact: check whether"
+            + " the operation completed, then try again",
         0,
         false,
         null);

@@ -170,12 +170,13 @@ final class RemoteCall {
         case Operation.END -> progress.end();
         default -> {
           if (held == null || !held.answer(kind)) {
-            throw new MalformedMessageException("the server sent '" + kind + "'");
+            throw new MalformedMessageException(
+                "unexpected message '" + kind + "' from the server");
           }
         }
       }
     }
-    throw new EOFException("the server ended before its answer");
+    throw new EOFException("the server closed the connection before sending a result");
   }
 
   /** Calls, and returns the data that the method hands out, as they come. */
@@ -248,9 +249,9 @@ final class RemoteCall {
         server
             + ": "
             + message
-            + "; 'intarsia login "
+            + "; save a token with 'intarsia login "
             + server
-            + "' keeps a token, $INTARSIA_TOKEN gives one");
+            + "', or set $INTARSIA_TOKEN");
   }
 
   private void item(Wire wire) throws IOException {

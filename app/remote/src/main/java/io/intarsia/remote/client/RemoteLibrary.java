@@ -126,7 +126,8 @@ public final class RemoteLibrary implements InvocationHandler {
     boolean[] isOpened = {false};
     return new LastingDisk(() -> {
       if (isOpened[0] && !proxy().show(exact).summary().id().equals(version.summary().id())) {
-        throw new LibraryException(exact + " is another version by now, of a new image");
+        throw new LibraryException(
+            exact + " now refers to a version of a different image with the same name");
       }
       isOpened[0] = true;
       return (ByteSource) Objects.requireNonNull(once(operation, again));
@@ -174,8 +175,7 @@ public final class RemoteLibrary implements InvocationHandler {
     }
     LibraryException refusal =
         new LibraryException(
-            "this needs the files of the store, which only its server has: run it there, with"
-                + " --store DIR");
+            "this operation needs direct access to the store: run it on the server, with --store DIR");
     if (Arrays.asList(method.getExceptionTypes()).contains(IOException.class)) {
       throw refusal;
     }

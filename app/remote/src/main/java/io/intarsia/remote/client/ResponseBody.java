@@ -61,7 +61,7 @@ final class ResponseBody extends InputStream {
     }
     int n = in.read(target, offset, (int) Math.min(length, left));
     if (n < 0 && (chunked || left < Long.MAX_VALUE / 2)) {
-      throw new EOFException("the server ended the connection in the middle of its answer");
+      throw new EOFException("the server closed the connection in the middle of its response");
     }
     left -= Math.max(0, n);
     return n;
@@ -74,7 +74,7 @@ final class ResponseBody extends InputStream {
     inChunks = true;
     String size = ResponseHead.line(in).split(";", 2)[0].strip();
     if (!size.matches("[0-9a-fA-F]{1,15}")) {
-      throw new IOException("the server's answer is no HTTP");
+      throw new IOException("the server's response is not valid HTTP");
     }
     left = Long.parseLong(size, 16);
     ended = left == 0;

@@ -33,7 +33,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     String[] status = firstLine(in, address).split(" ", 3);
     if (!status[0].startsWith("HTTP/1.") || status.length < 2 || !status[1].matches("\\d{3}")) {
       throw new LibraryException(
-          "what answers at " + address + " is no server of Intarsia" + otherScheme(address));
+          "the service at " + address + " is not an Intarsia server" + otherScheme(address));
     }
     Map<String, String> headers = new HashMap<>();
     for (String line = line(in); !line.isEmpty(); line = line(in)) {
@@ -51,19 +51,19 @@ record ResponseHead(int status, Map<String, String> headers) {
       return line(in);
     } catch (EOFException | SocketException e) {
       throw PassingException.unreachable(
-          address, "it ended the connection without an answer" + otherScheme(address), e);
+          address, "it closed the connection without a response" + otherScheme(address), e);
     }
   }
 
   private static String otherScheme(ServerAddress address) {
-    return address.tls() || address.socket() != null ? "" : "; is it https://?";
+    return address.tls() || address.socket() != null ? "" : "; try https://";
   }
 
   static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int b = in.read(); b != '\n'; b = in.read()) {
       if (b < 0 || line.length() > LONGEST_LINE) {
-        throw new EOFException("the server ended the connection in the middle of its answer");
+        throw new EOFException("the server closed the connection in the middle of its response");
       }
       line.append((char) b);
     }
@@ -81,11 +81,11 @@ record ResponseHead(int status, Map<String, String> headers) {
       throw new LibraryException(
           "the server at "
               + address
-              + " is of another version (protocol "
+              + " uses protocol version "
               + protocol
-              + ", here "
+              + ", but this client uses version "
               + Operation.PROTOCOL
-              + "): update the older one");
+              + ": upgrade the older one");
     }
     if (protocol != null || headers.getOrDefault("content-type", "").contains("json")) {
       return;
@@ -97,45 +97,44 @@ record ResponseHead(int status, Map<String, String> headers) {
           PassingException.busy("the server at " + address + " is busy" + code, retryAfter());
       case BAD_GATEWAY ->
           PassingException.unreachable(
-              address, "a proxy answers, and the server behind it does not" + code, null);
+              address, "the server behind the proxy is not responding" + code, null);
       case GATEWAY_TIMEOUT ->
           PassingException.unreachable(
               address,
-              "a proxy answers, and did not wait for the server behind it"
+              "the proxy timed out waiting for the server"
                   + code
-                  + "; its time limit may be too short, such as proxy_read_timeout of nginx",
+                  + "; its timeout may be too short (proxy_read_timeout in nginx)",
               null);
       case NOT_FOUND -> // a server answers a call that it lacks with a web page
           new LibraryException(
               "the server at "
                   + address
-                  + " does not know this call"
+                  + " does not support this call"
                   + code
-                  + ": update it if it is older than this program, else check the address");
+                  + ": upgrade the server if it is older than this client, otherwise check the URL");
       case TOO_LARGE ->
           new LibraryException(
               "a proxy at "
                   + address
-                  + " refuses requests of this size"
+                  + " rejected the request as too large"
                   + code
-                  + ": raise its limit, such as client_max_body_size of nginx, to 8 MB");
+                  + ": raise its limit to 8 MB (client_max_body_size in nginx)");
       case TOO_SLOW ->
           new LibraryException(
               "a proxy at "
                   + address
-                  + " did not wait for the whole request"
+                  + " timed out reading the request"
                   + code
-                  + ": raise its time limit, such as client_body_timeout of nginx or"
-                  + " RequestReadTimeout of Apache");
+                  + ": raise its timeout (client_body_timeout in nginx, RequestReadTimeout in Apache)");
       default ->
           new LibraryException(
               location == null
-                  ? "what answers at "
+                  ? "the service at "
                       + address
-                      + " is no server of Intarsia"
+                      + " is not an Intarsia server"
                       + code
-                      + ": is it the right address, and does a proxy there refuse you?"
-                  : "the server at " + address + " says that it has moved to " + location);
+                      + ": check the URL, and whether a proxy is denying access"
+                  : "the server at " + address + " redirects to " + location);
     };
   }
 
@@ -171,7 +170,7 @@ record ResponseHead(int status, Map<String, String> headers) {
       return null;
     }
     if (!length.matches("\\d{1,18}")) {
-      throw new IOException("the server says that its answer has '" + length + "' bytes");
+      throw new IOException("invalid Content-Length '" + length + "' in the server's response");
     }
     return Long.parseLong(length);
   }

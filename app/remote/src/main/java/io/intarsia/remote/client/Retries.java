@@ -49,7 +49,7 @@ public final class Retries {
       throw new LibraryException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw isBroken(e)
-          ? new LibraryException("the connection to " + server + " broke: " + e.getMessage(), e)
+          ? new LibraryException("lost the connection to " + server + ": " + e.getMessage(), e)
           : e;
     }
   }

@@ -65,7 +65,11 @@ public record ServerAddress(
   }
 
   private static String notAnAddress(String scheme, String text) {
-    return "'" + text + "' is no address such as " + scheme + "://images.example.org:8470";
+    return "invalid server URL '"
+        + text
+        + "': expected a URL such as "
+        + scheme
+        + "://images.example.org:8470";
   }
 
   /** What a request names as its host. */

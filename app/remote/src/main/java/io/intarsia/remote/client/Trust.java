@@ -45,15 +45,15 @@ record Trust(SSLContext context) {
     return switch (deepest) {
       case CertificateExpiredException _ -> "the certificate of " + address + " has expired";
       case SSLException _ when String.valueOf(e.getMessage()).contains("SSL message") ->
-          "the server at " + address + " does not speak TLS: is it http://?";
+          "the server at " + address + " does not use TLS: try http://";
       case CertificateException _
           when said.contains("subject alternative") || said.contains("matching") ->
-          "the certificate of " + address + " is for another name: " + said;
+          "the certificate of " + address + " does not match the host name: " + said;
       case GeneralSecurityException _ ->
-          "nobody that this machine trusts vouches for the certificate of "
+          "the certificate of "
               + address
-              + ": SSL_CERT_FILE names a file with the authority's certificate";
-      default -> "no encrypted connection to " + address + ": " + said;
+              + " is not signed by a trusted CA: set SSL_CERT_FILE to a file with the CA certificate";
+      default -> "cannot establish a TLS connection to " + address + ": " + said;
     };
   }
 }

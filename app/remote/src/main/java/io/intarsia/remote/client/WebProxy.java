@@ -65,7 +65,9 @@ public record WebProxy(String host, int port, @Nullable String login) {
       // said below, without the password that the text may hold
     }
     throw new LibraryException(
-        "the variable " + variable + " names no proxy such as http://proxy.example.org:3128");
+        "invalid proxy URL in "
+            + variable
+            + ": expected a URL such as http://proxy.example.org:3128");
   }
 
   private static boolean isHere(String host) {

@@ -86,7 +86,7 @@ public record Failure(Kind kind, String message) {
                       : file.getReason()));
       case IOException _ -> new Failure(Kind.REFUSED, text(e));
       case OutOfMemoryError _ -> new Failure(Kind.BUSY, "the server is out of memory: try again");
-      default -> new Failure(Kind.INTERNAL, "internal error of the server: " + e);
+      default -> new Failure(Kind.INTERNAL, "internal server error: " + e);
     };
   }
 

@@ -49,7 +49,7 @@ record FlatProvenance(
           new ProvenanceNode(
               flat.image, flat.version, flat.created, flat.removed, flat.asked, below);
       if (flat.parent >= made.size() || (flat.parent < 0) != made.isEmpty()) {
-        throw new MalformedMessageException("a tree of versions has a node without its parent");
+        throw new MalformedMessageException("a node of the provenance tree has no parent");
       }
       if (flat.parent >= 0) {
         derived.get(flat.parent).add(node);
@@ -58,7 +58,7 @@ record FlatProvenance(
       derived.add(below);
     }
     if (made.isEmpty()) {
-      throw new MalformedMessageException("a tree of versions has no root");
+      throw new MalformedMessageException("the provenance tree has no root");
     }
     return made.getFirst();
   }

@@ -142,7 +142,7 @@ public final class HeldFiles implements AutoCloseable {
   private BackingFiles.Backing file(@Nullable Object id) throws MalformedMessageException {
     BackingFiles.Backing file = files.get((Integer) id);
     if (file == null) {
-      throw new MalformedMessageException("there is no file " + id);
+      throw new MalformedMessageException("invalid file number " + id);
     }
     return file;
   }

@@ -84,7 +84,8 @@ public final class HeldMachine {
       into.add(pos, same);
       if (into.count() > changedLeft - machine.disks().size()) {
         throw new LibraryException(
-            disk.description() + " has changed in too many places for a server: check it in whole");
+            disk.description()
+                + " has too many changed ranges to send to a server: check in the whole disk");
       }
       pos = changes.nextChanged(same);
     }

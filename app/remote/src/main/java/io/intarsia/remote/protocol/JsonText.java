@@ -37,7 +37,7 @@ public final class JsonText {
     Wire wire =
         new Wire(new ByteArrayInputStream(bytes), OutputStream.nullOutputStream(), bytes.length);
     if (!KIND.equals(wire.next())) {
-      throw new MalformedMessageException("this is no record");
+      throw new MalformedMessageException("the JSON text is not a record");
     }
     return type.cast(Objects.requireNonNull(wire.value(type)));
   }

@@ -52,7 +52,7 @@ final class LineInput extends InputStream {
       return -1;
     }
     if (position == end && !fill()) {
-      throw new EOFException("the connection ended in the middle of a message");
+      throw new EOFException("the connection closed in the middle of a message");
     }
     int most = Math.min(length, end - position);
     int n = 0;
@@ -63,7 +63,7 @@ final class LineInput extends InputStream {
     position += n;
     lineBytes += n;
     if (lineBytes > longestLine) {
-      throw new MalformedMessageException("a message has more than " + longestLine + " bytes");
+      throw new MalformedMessageException("a message is longer than " + longestLine + " bytes");
     }
     if (n < most) {
       position++;
@@ -78,7 +78,7 @@ final class LineInput extends InputStream {
     System.arraycopy(buffer, position, target, offset, buffered);
     position += buffered;
     if (in.readNBytes(target, offset + buffered, length - buffered) < length - buffered) {
-      throw new EOFException("the connection ended in the middle of data");
+      throw new EOFException("the connection closed in the middle of a data block");
     }
   }
 }

@@ -53,13 +53,14 @@ public final class ReadFiles {
   private void expect(String kind) throws IOException {
     String next = wire.next();
     if (next == null) {
-      throw new EOFException("the connection ended before an answer");
+      throw new EOFException("the connection closed before a reply arrived");
     }
     if (next.equals(Failure.MESSAGE)) {
       throw ((Failure) Objects.requireNonNull(wire.value(Failure.class))).toException();
     }
     if (!next.equals(kind)) {
-      throw new MalformedMessageException("'" + next + "' answers no request for " + kind);
+      throw new MalformedMessageException(
+          "unexpected reply '" + next + "' to a request for " + kind);
     }
   }
 
@@ -83,7 +84,8 @@ public final class ReadFiles {
     expect(Wire.DATA);
     int sent = wire.dataLength();
     if (sent > length) {
-      throw new MalformedMessageException(sent + " bytes answer a request for " + length);
+      throw new MalformedMessageException(
+          sent + " bytes were sent in reply to a request for " + length);
     }
     wire.data(target, offset, sent);
     return sent;
@@ -154,7 +156,7 @@ public final class ReadFiles {
                 targetOffset + at,
                 part);
         if (sent < part) {
-          throw new MalformedMessageException("data is missing at " + (offset + at + sent));
+          throw new MalformedMessageException("data is missing at offset " + (offset + at + sent));
         }
       }
     }
@@ -174,7 +176,8 @@ public final class ReadFiles {
       if (!known.covers(offset)) {
         known = extents(file.id(), offset);
         if (!known.covers(offset)) {
-          throw new MalformedMessageException("what is at " + offset + " was not answered");
+          throw new MalformedMessageException(
+              "no valid reply to the request for extents at offset " + offset);
         }
         last = known;
       }

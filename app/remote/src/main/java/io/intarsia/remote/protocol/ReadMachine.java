@@ -31,7 +31,7 @@ public final class ReadMachine {
   public static GivenMachine of(Wire wire) throws IOException {
     if (!SentMachine.MESSAGE.equals(wire.next())
         || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
-      throw new MalformedMessageException("a machine must follow the arguments");
+      throw new MalformedMessageException("expected a machine description after the arguments");
     }
     sent.requireBounds();
     return new ReadMachine(new ReadFiles(wire).disk(() -> {})).machine(sent);
@@ -79,7 +79,8 @@ public final class ReadMachine {
       long from = table.getLong();
       long to = table.getLong();
       if (from < end || to <= from || to > diskBytes) {
-        throw new MalformedMessageException("ranges of a disk are out of order, or outside of it");
+        throw new MalformedMessageException(
+            "the ranges of a disk are out of order or out of bounds");
       }
       ranges.add(from, to);
       end = to;
@@ -97,7 +98,7 @@ public final class ReadMachine {
   /** Goes over the next part of the file, and returns where it begins. */
   private long skip(long length) throws MalformedMessageException {
     if (position + length > file.size()) {
-      throw new MalformedMessageException("the file of a machine is too short");
+      throw new MalformedMessageException("a file of the machine is truncated");
     }
     position += length;
     return position - length;

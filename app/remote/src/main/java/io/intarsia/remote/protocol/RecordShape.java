@@ -95,7 +95,7 @@ final class RecordShape {
       return constructor.newInstance(values);
     } catch (InvocationTargetException e) {
       throw new MalformedMessageException(
-          "no " + constructor.getDeclaringClass().getSimpleName() + ": " + e.getCause(), e);
+          "invalid " + constructor.getDeclaringClass().getSimpleName() + ": " + e.getCause(), e);
     } catch (InstantiationException | IllegalAccessException e) {
       throw new IllegalStateException(constructor.toString(), e);
     }

@@ -39,7 +39,7 @@ public final class SentData extends InputStream {
   public int read(byte[] target, int offset, int length) throws IOException {
     if (left == 0 && !ended) {
       if (!Wire.DATA.equals(wire.next())) {
-        throw new MalformedMessageException("the bytes behind a call have no end");
+        throw new MalformedMessageException("the data after the call has no end marker");
       }
       left = wire.dataLength();
       ended = left == 0;

@@ -62,7 +62,7 @@ public record Turn(String call, int number, Next next, long heardBytes, boolean 
     }
     Matcher parts = FORM.matcher(header);
     if (!parts.matches()) {
-      throw new MalformedMessageException("the header " + HEADER + " is malformed");
+      throw new MalformedMessageException("malformed " + HEADER + " header");
     }
     return new Turn(
         parts.group(1),

@@ -55,7 +55,8 @@ final class Values {
       }
       case ProvenanceNode root -> writeArray(out, FlatProvenance.of(root));
       case Record composed -> RecordShape.of(composed.getClass()).write(out, composed);
-      default -> throw new LibraryException("a " + value.getClass() + " stays on its machine");
+      default ->
+          throw new LibraryException("a " + value.getClass() + " cannot be sent to another host");
     }
   }
 
@@ -86,7 +87,7 @@ final class Values {
       return readGeneric(in, generic);
     }
     if (!(type instanceof Class<?> plain)) {
-      throw new IllegalArgumentException("no type of a message: " + type);
+      throw new IllegalArgumentException("unsupported message type: " + type);
     }
     if (plain == ProvenanceNode.class) {
       return readProvenance(in);
@@ -153,7 +154,7 @@ final class Values {
         return Instant.parse(text);
       }
     } catch (DateTimeException e) {
-      throw new MalformedMessageException("'" + text + "' is no time", e);
+      throw new MalformedMessageException("invalid timestamp '" + text + "'", e);
     }
     for (Object constant : type.isEnum() ? type.getEnumConstants() : new Object[0]) {
       if (((Enum<?>) constant).name().equals(text)) {
@@ -161,7 +162,8 @@ final class Values {
       }
     }
     // Among these are paths: nobody names files of another machine.
-    throw new MalformedMessageException("no " + type.getSimpleName() + " may be sent");
+    throw new MalformedMessageException(
+        "values of type " + type.getSimpleName() + " cannot be sent");
   }
 
   private static Object readGeneric(JsonParser in, ParameterizedType type) throws IOException {

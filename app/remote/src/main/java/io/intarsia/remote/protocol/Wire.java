@@ -108,7 +108,7 @@ public final class Wire {
       message = line;
       if (line.nextToken() != JsonToken.START_OBJECT
           || line.nextToken() != JsonToken.PROPERTY_NAME) {
-        throw new MalformedMessageException("a message is no object");
+        throw new MalformedMessageException("a message is not a JSON object");
       }
       return line.currentName();
     } catch (JacksonException e) {
@@ -137,7 +137,7 @@ public final class Wire {
     }
     try {
       if (line.nextToken() != JsonToken.START_ARRAY) {
-        throw new MalformedMessageException("the value of a message is no array");
+        throw new MalformedMessageException("the value of a message is not an array");
       }
       @Nullable Object[] values = new @Nullable Object[types.length];
       for (int i = 0; i < types.length; i++) {
@@ -156,7 +156,7 @@ public final class Wire {
   public int dataLength() throws IOException {
     Object length = value(int.class);
     if (!(length instanceof Integer number) || number < 0 || number > MAX_DATA) {
-      throw new MalformedMessageException("data of " + length + " bytes");
+      throw new MalformedMessageException("invalid data length " + length);
     }
     while (in.skip(Long.MAX_VALUE) > 0) {
       // to the end of the line
@@ -186,6 +186,7 @@ public final class Wire {
   private static IOException failure(JacksonException e) {
     return e.getCause() instanceof IOException io
         ? io
-        : new MalformedMessageException("a message is no JSON: " + e.getOriginalMessage(), e);
+        : new MalformedMessageException(
+            "a message is not valid JSON: " + e.getOriginalMessage(), e);
   }
 }

@@ -81,10 +81,10 @@ public final class Accounts implements AccountService {
     Account added = account.withTakesOver(false);
     book.accounts.change(before -> {
       if (before.find(account.name()) != null) {
-        throw new LibraryException("there is an account '" + account.name() + "' already");
+        throw new LibraryException("account '" + account.name() + "' already exists");
       }
       if (before.all().size() >= MOST_ACCOUNTS) {
-        throw new LibraryException("there are " + MOST_ACCOUNTS + " accounts already");
+        throw new LibraryException("the limit of " + MOST_ACCOUNTS + " accounts has been reached");
       }
       return before.with(account.name(), new StoredAccounts.Entry(added, hash));
     });
@@ -113,21 +113,19 @@ public final class Accounts implements AccountService {
   private void require(Account account) throws IOException {
     if (!Account.isName(account.name())) {
       throw new LibraryException(
-          "'"
-              + account.name()
-              + "' cannot be the name of an account: it has letters, digits and . _ @ + -");
+          "invalid account name '" + account.name() + "': use only letters, digits and . _ @ + -");
     }
     for (String group : account.groups()) {
       if (!Account.isGroup(group) || account.groups().size() > Account.MOST_GROUPS) {
-        throw new LibraryException("'" + group + "' cannot be a group of this user");
+        throw new LibraryException("invalid group '" + group + "' for this user");
       }
     }
     if (!account.administrator() && ownsTheServer(account.name())) {
       throw new LibraryException(
           "'"
               + account.name()
-              + "' is an administrator of the server's machine, whose images this user would have:"
-              + " choose another name, or make the user an administrator");
+              + "' is an administrator on the server's host, and the new user would own that"
+              + " administrator's images: choose another name, or make the user an administrator");
     }
   }
 
@@ -139,7 +137,8 @@ public final class Accounts implements AccountService {
 
   private static String hash(String password) throws IOException {
     if (password.length() < LEAST_PASSWORD || password.length() > MOST_PASSWORD) {
-      throw new LibraryException("a password has at least " + LEAST_PASSWORD + " characters");
+      throw new LibraryException(
+          "the password must have at least " + LEAST_PASSWORD + " characters");
     }
     return PasswordHash.of(password);
   }
@@ -165,7 +164,9 @@ public final class Accounts implements AccountService {
     StoredAccounts.Entry entry = accounts.find(name);
     if (entry == null) {
       throw new NotFoundException(
-          "there is no account '" + name + "'; 'intarsia user' lists them, 'user add' adds one");
+          "account '"
+              + name
+              + "' not found; list accounts with 'intarsia user', or add one with 'intarsia user add'");
     }
     return entry;
   }
@@ -184,12 +185,13 @@ public final class Accounts implements AccountService {
     StoredAccounts.Entry before = known(book.accounts.get(), name);
     if (!user.administrator()) {
       if (current == null) {
-        throw new LibraryException("say the current password, too; administrators need not");
+        throw new LibraryException(
+            "the current password is required unless you are an administrator");
       }
       WRONG_PASSWORDS.require(name);
       if (!PasswordHash.matches(before.password(), current)) {
         WRONG_PASSWORDS.add(name);
-        throw new LibraryException("the current password is another one");
+        throw new LibraryException("the current password is incorrect");
       }
     }
     String hash = hash(password);
@@ -221,11 +223,13 @@ public final class Accounts implements AccountService {
     Instant expires =
         life == null ? request.expires() : now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(life);
     if (expires != null && !expires.isAfter(now)) {
-      throw new LibraryException("a token cannot end before it begins");
+      throw new LibraryException("the lifetime of a token must be positive");
     }
     if (request.images().size() > MOST_IMAGES || request.purpose().length() > MOST_PURPOSE) {
       throw new LibraryException(
-          "a token is for at most " + MOST_IMAGES + " images, or for all, and says why in a line");
+          "a token can be limited to at most "
+              + MOST_IMAGES
+              + " images, and its purpose must be one short line");
     }
     String secret = TOKEN_PREFIX + Secrets.next();
     byte[] hash = Secrets.hash(secret);
@@ -244,7 +248,7 @@ public final class Accounts implements AccountService {
       if (valid.all().stream().filter(each -> each.token().user().equals(name)).count()
           >= MOST_TOKENS_OF_ONE) {
         throw new LibraryException(
-            name + " has " + MOST_TOKENS_OF_ONE + " tokens: revoke one of them first");
+            name + " already has " + MOST_TOKENS_OF_ONE + " tokens: revoke one first");
       }
       return valid.with(new StoredTokens.Entry(token, hash));
     });
@@ -264,7 +268,8 @@ public final class Accounts implements AccountService {
           before.without(token ->
               token.id().equals(id) && (user.administrator() || token.user().equals(user.name())));
       if (after.all().size() == before.all().size()) {
-        throw new NotFoundException("there is no token '" + id + "'; 'intarsia token' lists them");
+        throw new NotFoundException(
+            "token '" + id + "' not found; list tokens with 'intarsia token'");
       }
       return after;
     });

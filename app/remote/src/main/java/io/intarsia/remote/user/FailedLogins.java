@@ -44,7 +44,7 @@ public final class FailedLogins {
     long wait = waitNanos(who);
     if (wait > 0) {
       throw new TryLaterException(
-          "too many wrong passwords: try again in "
+          "too many failed sign-in attempts: try again in "
               + (TimeUnit.NANOSECONDS.toSeconds(wait) + 1)
               + " s");
     }

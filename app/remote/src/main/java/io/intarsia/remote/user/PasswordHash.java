@@ -73,7 +73,7 @@ public final class PasswordHash {
       throws TryLaterException {
     try {
       if (!PLACES.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        throw new TryLaterException("too many log in at once: try again later");
+        throw new TryLaterException("too many concurrent sign-ins: try again later");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

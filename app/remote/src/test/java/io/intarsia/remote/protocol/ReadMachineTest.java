@@ -51,14 +51,14 @@ class ReadMachineTest {
             List.of(disk(512, -1, 0)),
             Collections.nCopies(2, disk(512, Integer.MAX_VALUE, 0)),
             Collections.nCopies(2, disk(512, 0, SentMachine.MAX_RANGES)))) {
-      assertRefused("too many or too large", disks, List.of());
+      assertRefused("exceeds the limits", disks, List.of());
     }
     for (List<File> files :
         List.of(
             Collections.nCopies(17, new File("file", 0)),
             List.of(new File("file", -1)),
             List.of(new File("file", 2 << 20)))) {
-      assertRefused("too many or too large", List.of(fine), files);
+      assertRefused("exceeds the limits", List.of(fine), files);
     }
   }
 
@@ -68,6 +68,6 @@ class ReadMachineTest {
     assertRefused("out of order", disk, List.of(), 0, 513, 0, 1);
     assertRefused("out of order", disk, List.of(), -1, 1, 0, 1);
     assertRefused("out of order", List.of(disk(512, 2, 0)), List.of(), 0, 9, 8, 10);
-    assertRefused("too short", disk, List.of(), 0, 512, 0, 512);
+    assertRefused("is truncated", disk, List.of(), 0, 512, 0, 512);
   }
 }

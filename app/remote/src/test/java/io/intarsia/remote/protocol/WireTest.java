@@ -62,14 +62,14 @@ class WireTest {
   @Test
   void pathsStayOnTheirMachine() throws IOException {
     CheckInRequest request = CheckInRequest.of(Path.of("/etc/shadow"), "web");
-    assertThatThrownBy(() -> sent(request, CheckInRequest.class)).hasMessageContaining("stays");
+    assertThatThrownBy(() -> sent(request, CheckInRequest.class)).hasMessageContaining("cannot be sent");
     assertThat(sent(request.withoutPaths(), CheckInRequest.class))
         .isEqualTo(request.withoutPaths());
     assertThatThrownBy(() ->
             received("{\"call\":{\"file\":\"/etc/shadow\",\"name\":\"web\"}}\n")
                 .value(CheckInRequest.class))
         .isInstanceOf(MalformedMessageException.class)
-        .hasMessage("no Path may be sent");
+        .hasMessage("values of type Path cannot be sent");
   }
 
   private static Wire received(String text) throws IOException {
@@ -122,6 +122,6 @@ class WireTest {
   void longMessagesAreRefusedWhileTheyCome() {
     String text = "{\"call\":[\"" + "a".repeat(LONGEST) + "\"]}\n";
     assertThatThrownBy(() -> received(text).values(String.class))
-        .hasMessageContaining("more than " + LONGEST + " bytes");
+        .hasMessageContaining("longer than " + LONGEST + " bytes");
   }
 }

@@ -72,7 +72,7 @@ public final class ApiHandler extends Handler.Abstract {
         query.put(field.getName(), field.getValues());
       }
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("the address is damaged: " + e.getMessage());
+      throw new MalformedMessageException("malformed URL: " + e.getMessage());
     }
     for (Map.Entry<String, List<String>> parameter : query.entrySet()) {
       for (String value : parameter.getValue()) {

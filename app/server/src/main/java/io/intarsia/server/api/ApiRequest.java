@@ -48,7 +48,7 @@ record ApiRequest(
   static long number(@Nullable String text, String what) throws MalformedMessageException {
     if (text == null || !text.matches("\\d{1,18}")) {
       throw new MalformedMessageException(
-          text == null ? what + " is missing" : what + " is no number: '" + text + "'");
+          text == null ? what + " is missing" : what + " must be a number, not '" + text + "'");
     }
     return Long.parseLong(text);
   }

@@ -17,7 +17,9 @@ import java.io.IOException;
 final class ByteEndpoints {
   static final Endpoint DISK =
       new ByteEndpoint(
-          Description.of("Sends a raw disk, counted from 0, or a range of it.", null)) {
+          Description.of(
+              "Downloads a disk in raw format, or a byte range of it. Disks are numbered from 0.",
+              null)) {
         @Override
         void run(ApiRequest request, Library library) throws IOException {
           int number = (int) Math.min(ApiRequest.number(request.part("disk"), "disk"), 1 << 20);
@@ -29,7 +31,8 @@ final class ByteEndpoints {
       };
 
   static final Endpoint CONTENT =
-      new ByteEndpoint(Description.of("Sends a file of a version, or a range of it.", null)) {
+      new ByteEndpoint(
+          Description.of("Downloads a file from a version, or a byte range of it.", null)) {
         @Override
         void run(ApiRequest request, Library library) throws IOException {
           VersionSummary version = version(request, library);
@@ -47,9 +50,10 @@ final class ByteEndpoints {
   static final Endpoint PICTURE =
       new ByteEndpoint(
           Description.of(
-                  "Rebuilds a picture from samples without seeing it, as 'picture solve' does.",
+                  "Reconstructs a picture from samples without access to the original, like 'picture"
+                      + " solve'.",
                   null)
-              .taking("What 'picture sense' wrote.")) {
+              .taking("The output of 'picture sense'.")) {
         @Override
         public void answer(ApiRequest request) throws IOException {
           request.answer().type("application/octet-stream");

@@ -116,7 +116,9 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
     if (isCheckIn) {
       parameters.add(
           new CommandHelp.Option(
-              UPLOAD, "The id of an upload, which is checked in by a job; then no body.", false));
+              UPLOAD,
+              "The ID of an upload to check in as a job. The request then has no body.",
+              false));
     }
     boolean isJob = JOBS.contains(command.name());
     return new Description(

@@ -71,10 +71,10 @@ record CommandWords(List<String> template, Set<String> options) {
         possible.addAll(names());
         possible.removeAll(parts.keySet());
         throw new MalformedMessageException(
-            "there is no parameter '"
+            "unknown parameter '"
                 + name
-                + "' here"
-                + (possible.isEmpty() ? "" : ", only " + String.join(", ", possible)));
+                + "'"
+                + (possible.isEmpty() ? "" : "; valid parameters: " + String.join(", ", possible)));
       }
     }
     words.add("--");

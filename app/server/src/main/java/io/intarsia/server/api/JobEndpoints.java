@@ -9,12 +9,12 @@ final class JobEndpoints {
   static final Endpoint LIST =
       of(
           Description.of(
-              "Lists your jobs, the newest first; administrators see all.", "answer.jobs"),
+              "Lists your jobs, newest first. Administrators see all jobs.", "answer.jobs"),
           (jobs, user, request) -> JobDocument.send(request, 200, JobDocument.of(jobs.list(user))));
 
   static final Endpoint SHOW =
       of(
-          Description.of("Shows a job, with its result once it has one.", "answer.job"),
+          Description.of("Shows a job, including its result once it has finished.", "answer.job"),
           (jobs, user, request) -> {
             String id = request.part("job");
             JobDocument.send(
@@ -24,7 +24,7 @@ final class JobEndpoints {
   static final Endpoint LOG =
       of(
           Description.of("Shows the log of a job.", "answer.job-log")
-              .with("from", "The number of the first line that you want."),
+              .with("from", "The number of the first line to return."),
           (jobs, user, request) -> {
             String from = request.query("from");
             long first = from == null ? 0 : ApiRequest.number(from, "from");
@@ -34,7 +34,7 @@ final class JobEndpoints {
 
   static final Endpoint CANCEL =
       of(
-          Description.of("Ends a job soon, if it is under way.", "answer.job"),
+          Description.of("Requests cancellation of a running job.", "answer.job"),
           (jobs, user, request) -> {
             String id = request.part("job");
             jobs.cancel(user, id);

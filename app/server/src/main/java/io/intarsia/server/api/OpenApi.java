@@ -40,7 +40,7 @@ final class OpenApi {
     json.writeObjectPropertyStart("info");
     json.writeStringProperty("title", "Intarsia");
     json.writeStringProperty("version", "1");
-    json.writeStringProperty("description", "A library for virtual-machine images.");
+    json.writeStringProperty("description", "A deduplicating library for virtual machine images.");
     json.writeEndObject();
     json.writeArrayPropertyStart("servers");
     json.writeStartObject();
@@ -106,14 +106,15 @@ final class OpenApi {
       json.writeEndObject();
     }
     json.writeObjectPropertyStart("responses");
-    response(Integer.toString(description.status()), "The answer.", description);
+    response(Integer.toString(description.status()), "The result.", description);
     if (description.mayBeJob()) {
       response(
           "202",
-          "A job that makes the answer, if the request says 'Prefer: respond-async'.",
+          "The job that will produce the result, if the request has the header 'Prefer:"
+              + " respond-async'.",
           Description.of("", "answer.job"));
     }
-    response("default", "What went wrong.", Description.of("", ERROR));
+    response("default", "The error.", Description.of("", ERROR));
     json.writeEndObject();
     json.writeEndObject();
   }

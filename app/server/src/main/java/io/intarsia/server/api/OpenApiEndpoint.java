@@ -12,6 +12,6 @@ final class OpenApiEndpoint implements Endpoint {
 
   @Override
   public Description describe() {
-    return Description.of("Describes this API as OpenAPI 3.1.", null);
+    return Description.of("Describes this API in OpenAPI 3.1 format.", null);
   }
 }

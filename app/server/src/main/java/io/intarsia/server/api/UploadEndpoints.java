@@ -23,7 +23,8 @@ final class UploadEndpoints {
 
   static final Endpoint OPTIONS =
       new UploadEndpoint(
-          Description.of("Says what the server can of the tus protocol.", null).answering(204)) {
+          Description.of("Reports the supported tus protocol version and extensions.", null)
+              .answering(204)) {
         @Override
         public void answer(ApiRequest request) {
           request.response().setStatus(204);
@@ -38,13 +39,13 @@ final class UploadEndpoints {
 
   static final Endpoint CREATE =
       new UploadEndpoint(
-          Description.of("Begins an upload, whose length " + LENGTH + " says.", null)
+          Description.of("Creates an upload of the size given in the " + LENGTH + " header.", null)
               .answering(201)) {
         @Override
         void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
           String metadata = request.header(METADATA);
           if (metadata != null && metadata.length() > Uploads.MOST_METADATA) {
-            throw new MalformedMessageException(METADATA + " is too long");
+            throw new MalformedMessageException(METADATA + " is too large");
           }
           long length = ApiRequest.number(request.header(LENGTH), LENGTH);
           Upload made = uploads.create(user, length, metadata == null ? "" : metadata);
@@ -54,7 +55,8 @@ final class UploadEndpoints {
 
   static final Endpoint FIND =
       new UploadEndpoint(
-          Description.of("Says in " + OFFSET + " how much of an upload has come.", null)) {
+          Description.of(
+              "Returns the number of bytes received so far in the " + OFFSET + " header.", null)) {
         @Override
         void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
           Upload found = uploads.find(user, request.part("upload"));
@@ -68,13 +70,13 @@ final class UploadEndpoints {
 
   static final Endpoint APPEND =
       new UploadEndpoint(
-          Description.of("Adds the next bytes, from " + OFFSET + " on.", null)
-              .taking("A piece of the file, as " + PIECE + ".")
+          Description.of("Appends data at the position given in the " + OFFSET + " header.", null)
+              .taking("A part of the file, with content type " + PIECE + ".")
               .answering(204)) {
         @Override
         void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
           if (!PIECE.equals(request.header("Content-Type"))) {
-            throw new MalformedMessageException("a piece has the content type " + PIECE);
+            throw new MalformedMessageException("the content type must be " + PIECE);
           }
           long offset = ApiRequest.number(request.header(OFFSET), OFFSET);
           tell(request, uploads.append(user, request.part("upload"), offset, request.body()), 204);

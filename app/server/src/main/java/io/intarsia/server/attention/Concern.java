@@ -20,14 +20,14 @@ public record Concern(
 
   /** The kinds of concerns, the worst first. */
   public enum Kind {
-    UNREADABLE("A part of the library cannot be read", "Parts of the library cannot be read"),
+    UNREADABLE("Part of the library cannot be read", "Parts of the library cannot be read"),
     DAMAGE("Damage was found", "Damage was found"),
     BACKUP("1 VM has no good backup", "%s VMs have no good backup"),
-    DISK("The disk is running out of room", "The disk is running out of room"),
-    NODE("1 node or server does not answer", "%s nodes or servers do not answer"),
+    DISK("The disk is running out of space", "The disk is running out of space"),
+    NODE("1 node or server is not responding", "%s nodes or servers are not responding"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
     SCAN("A scan has findings", "%s scans have findings"),
-    OUTDATED("1 image is behind its base", "%s images are behind their base");
+    OUTDATED("1 image has an outdated parent", "%s images have an outdated parent");
 
     private final String one;
     private final String several;

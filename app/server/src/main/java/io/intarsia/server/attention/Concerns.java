@@ -60,9 +60,7 @@ public final class Concerns {
               Kind.DAMAGE,
               "packs",
               "The store",
-              "has damage in "
-                  + use.damagedPacks()
-                  + " of its packs. No version needs the damaged part.",
+              "has damage in " + use.damagedPacks() + " of its packs. No version is affected.",
               List.of("store"),
               "intarsia repair"));
     }
@@ -81,7 +79,8 @@ public final class Concerns {
             good == null
                 ? "has no good backup."
                 : "was last backed up on " + MINUTE.format(good.time()) + ".";
-        String why = vm.failed() && error != null ? " The latest try failed: " + error.text() : "";
+        String why =
+            vm.failed() && error != null ? " The last attempt failed: " + error.text() : "";
         concerns.add(
             new Concern(
                 Kind.BACKUP,
@@ -106,7 +105,7 @@ public final class Concerns {
       text +=
           " At "
               + SizeText.of(room.growth().bytesPerDay())
-              + " a day it is full on "
+              + " per day, it will be full on "
               + room.full()
               + ".";
     }
@@ -129,8 +128,8 @@ public final class Concerns {
                 node.id(),
                 node.address(),
                 node.state().equals("gone")
-                    ? "is a " + node.kind() + " that has stopped, or cannot reach the database."
-                    : "is a node that no other node can reach.",
+                    ? "is a " + node.kind() + " that has stopped or cannot reach the database."
+                    : "is a node that other nodes cannot reach.",
                 List.of("nodes"),
                 "intarsia nodes"))
         .toList();
@@ -174,7 +173,7 @@ public final class Concerns {
     String what =
         found.scanner().isEmpty()
             ? (isOne ? " known vulnerability" : " known vulnerabilities")
-            : (isOne ? " finding of " : " findings of ") + found.scanner();
+            : (isOne ? " finding from " : " findings from ") + found.scanner();
     return new Concern(
         Kind.SCAN,
         found.key(),
@@ -203,7 +202,7 @@ public final class Concerns {
               Kind.OUTDATED,
               id(overview, each.image()) + " " + id(overview, base[0]) + "@" + base[1],
               each.image(),
-              "was made from " + each.base() + ", and " + each.newest() + " is newer.",
+              "is derived from " + each.base() + ", but " + each.newest() + " is newer.",
               List.of("compare", base[0], base[1], newest[0], newest[1]),
               "intarsia rebase " + each.image() + " --onto " + each.newest()));
     }

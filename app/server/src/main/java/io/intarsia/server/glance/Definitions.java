@@ -66,7 +66,7 @@ final class Definitions {
           change.apply(namespaces);
           String changed = Json.write(namespaces);
           if (changed.length() > LONGEST) {
-            throw new GlanceException(413, "there are too many definitions");
+            throw new GlanceException(413, "too many definitions");
           }
           return changed;
         });
@@ -108,7 +108,7 @@ final class Definitions {
         call,
         all -> {
           if (all.putIfAbsent(name, namespace) != null) {
-            throw GlanceException.conflict("there is a namespace '" + name + "' already");
+            throw GlanceException.conflict("namespace '" + name + "' already exists");
           }
         });
     call.answer(201, document(namespace, KINDS));
@@ -150,7 +150,7 @@ final class Definitions {
           changed.put("updated_at", GlanceImage.now());
           all.remove(call.part("namespace"));
           if (all.putIfAbsent(name, changed) != null) {
-            throw GlanceException.conflict("there is a namespace '" + name + "' already");
+            throw GlanceException.conflict("namespace '" + name + "' already exists");
           }
         });
     call.answer(200, document(changed, List.of()));
@@ -187,7 +187,7 @@ final class Definitions {
               elements.put(name(Json.asObject(tag), "name"), tag);
             }
           } else if (elements.putIfAbsent(name(wanted, "name"), wanted) != null) {
-            throw GlanceException.conflict("there is such a definition already");
+            throw GlanceException.conflict("the definition already exists");
           }
         });
     call.answer(201, wanted);
@@ -244,7 +244,8 @@ final class Definitions {
       GlanceCall call, Map<String, @Nullable Object> all) throws GlanceException {
     Object namespace = all.get(call.part("namespace"));
     if (namespace == null || !maySee(call, Json.asObject(namespace))) {
-      throw GlanceException.missing("there is no namespace '" + call.part("namespace") + "'");
+      throw GlanceException.missing(
+          "no namespace found with name '" + call.part("namespace") + "'");
     }
     return Json.asObject(namespace);
   }
@@ -253,7 +254,8 @@ final class Definitions {
       GlanceCall call, Map<String, @Nullable Object> all) throws GlanceException {
     String kind = call.part("kind");
     if (!KINDS.contains(kind)) {
-      throw GlanceException.missing("a namespace has " + KINDS + ", not '" + kind + "'");
+      throw GlanceException.missing(
+          "invalid element type '" + kind + "': expected one of " + KINDS);
     }
     return Json.asObject(namespace(call, all).get(kind));
   }
@@ -262,7 +264,7 @@ final class Definitions {
       throws GlanceException {
     Object element = elements.get(call.part("element"));
     if (element == null) {
-      throw GlanceException.missing("there is no definition of '" + call.part("element") + "'");
+      throw GlanceException.missing("no definition found with name '" + call.part("element") + "'");
     }
     return element;
   }
@@ -274,7 +276,7 @@ final class Definitions {
         && ImageProperty.characters(name) <= 80) {
       return name;
     }
-    throw GlanceException.malformed("'" + key + "' is a name of 1 to 80 characters");
+    throw GlanceException.malformed("'" + key + "' must be a name of 1 to 80 characters");
   }
 
   /**

@@ -88,7 +88,7 @@ public final class GlanceHandler extends Handler.Abstract {
     }
     if (!methods.isEmpty()) {
       response.getHeaders().put(HttpHeader.ALLOW, String.join(", ", methods));
-      throw new GlanceException(405, "this address takes " + String.join(", ", methods));
+      throw new GlanceException(405, "method not allowed; use " + String.join(", ", methods));
     }
     throw Entrance.nothingAt(request);
   }

@@ -72,7 +72,7 @@ record GlanceRoute(String method, PathPattern path, boolean isLong, GlanceCall.A
     Map<String, Object> methods =
         Map.of(
             "description",
-            "How data is imported",
+            "Available import methods",
             "type",
             "array",
             "value",

@@ -53,9 +53,9 @@ final class ImageContent {
       throw GlanceException.malformed(
           "the data is "
               + (found.equals(RAW)
-                  ? "no " + named + " image"
-                  : "a " + found + " image, not " + named)
-              + ": name its true format as disk_format");
+                  ? "not in " + named + " format"
+                  : "in " + found + " format, not " + named)
+              + ": set disk_format to the actual format");
     }
     if (!found.equals(RAW)) {
       ByteSource unclosed = data.slice(found, 0, data.size());

@@ -43,7 +43,7 @@ final class ImageDownload {
           version
               + " has "
               + disks
-              + " disks, which are no single file: 'intarsia checkout' writes them");
+              + " disks and cannot be downloaded as one file: use 'intarsia checkout'");
     }
     return call.library().openDisk(version, 0);
   }

@@ -37,7 +37,7 @@ final class ImageFilter {
     }
     if (key.equals("protected") || key.equals("os_hidden")) {
       if (!value.toLowerCase(Locale.ROOT).matches("true|false")) {
-        throw GlanceException.malformed("'" + key + "' is true or false");
+        throw GlanceException.malformed("'" + key + "' must be true or false");
       }
       return image -> image.is(key) == Boolean.parseBoolean(value);
     }
@@ -67,7 +67,7 @@ final class ImageFilter {
     try {
       bound = Long.parseLong(value);
     } catch (NumberFormatException e) {
-      throw GlanceException.malformed("'" + key + "' is a number, not '" + value + "'");
+      throw GlanceException.malformed("'" + key + "' must be a number, not '" + value + "'");
     }
     boolean isMinimum = key.endsWith("_min");
     return image ->
@@ -84,7 +84,8 @@ final class ImageFilter {
     try {
       wanted = Instant.parse(time.endsWith("Z") || time.contains("+") ? time : time + "Z");
     } catch (DateTimeException e) {
-      throw GlanceException.malformed("'" + value + "' is no time as in 2026-12-01T00:00:00Z");
+      throw GlanceException.malformed(
+          "invalid timestamp '" + value + "': expected a value such as 2026-12-01T00:00:00Z");
     }
     return image -> {
       int order = Instant.parse(image.text(key)).compareTo(wanted);

@@ -96,7 +96,7 @@ final class ImageList {
   private String value(String name, String otherwise, Set<String> allowed) throws GlanceException {
     String value = query.getValue(name);
     if (value != null && !allowed.contains(value)) {
-      throw GlanceException.malformed("'" + name + "' cannot be '" + value + "'");
+      throw GlanceException.malformed("invalid value '" + value + "' for '" + name + "'");
     }
     return value == null ? otherwise : value;
   }
@@ -106,7 +106,7 @@ final class ImageList {
     try {
       return limit == null ? LONGEST : Math.min(LONGEST, Integer.parseUnsignedInt(limit));
     } catch (NumberFormatException e) {
-      throw GlanceException.malformed("'limit' is a number, not '" + limit + "'");
+      throw GlanceException.malformed("'limit' must be a number, not '" + limit + "'");
     }
   }
 
@@ -121,7 +121,7 @@ final class ImageList {
         return i + 1;
       }
     }
-    throw GlanceException.malformed("there is no image '" + marker + "' to go on behind");
+    throw GlanceException.malformed("marker image '" + marker + "' not found");
   }
 
   private String address(String marker) {

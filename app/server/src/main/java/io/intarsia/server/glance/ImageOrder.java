@@ -33,7 +33,7 @@ final class ImageOrder {
     List<String> all = new ArrayList<>();
     if (!sort.isEmpty()) {
       if (!keys.isEmpty() || !directions.isEmpty()) {
-        throw GlanceException.malformed("'sort' goes without 'sort_key' and 'sort_dir'");
+        throw GlanceException.malformed("'sort' cannot be combined with 'sort_key' or 'sort_dir'");
       }
       all.addAll(List.of(sort.getFirst().split(",")));
     } else {
@@ -61,7 +61,10 @@ final class ImageOrder {
     String direction = colon < 0 ? "desc" : sort.substring(colon + 1).strip();
     if (!KEYS.contains(key) || (!direction.equals("asc") && !direction.equals("desc"))) {
       throw GlanceException.malformed(
-          "images cannot be sorted by '" + sort + "', only by KEY:asc or KEY:desc of " + KEYS);
+          "invalid sort order '"
+              + sort
+              + "': expected KEY:asc or KEY:desc, where KEY is one of "
+              + KEYS);
     }
     Comparator<FoundImage> order =
         (a, b) -> compare(a.image().properties().get(key), b.image().properties().get(key));

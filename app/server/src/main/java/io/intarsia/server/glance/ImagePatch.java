@@ -29,10 +29,10 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
     String type = String.valueOf(call.request().getHeaders().get(HttpHeader.CONTENT_TYPE));
     if (!type.startsWith(TYPE) && !type.startsWith(OLDER_TYPE)) {
       call.response().getHeaders().put("Accept-Patch", OLDER_TYPE + ", " + TYPE);
-      throw new GlanceException(415, "changes are sent as " + TYPE);
+      throw new GlanceException(415, "the content type must be " + TYPE);
     }
     if (!(call.body() instanceof List<?> changes)) {
-      throw GlanceException.malformed("a JSON array of changes was expected");
+      throw GlanceException.malformed("expected a JSON array of patch operations");
     }
     List<ImagePatch> patches = new ArrayList<>();
     for (Object change : changes) {
@@ -70,7 +70,7 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
         before.visibility().equals(after.visibility())
             && before.is("protected") == after.is("protected");
     if (!isSame && !image.allows(call.user(), AccessRight.ADMIN)) {
-      throw GlanceException.forbidden("only the owner may change who uses the image");
+      throw GlanceException.forbidden("only the owner can change who has access to the image");
     }
     boolean isPublished =
         !before.visibility().equals(after.visibility()) && after.visibility().equals("public");
@@ -94,7 +94,7 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   static void requireFew(Map<String, @Nullable Object> properties) throws GlanceException {
     if (properties.size() > ImageProperty.ALL.size() + MOST_PROPERTIES) {
       throw new GlanceException(
-          413, "an image has at most " + MOST_PROPERTIES + " properties of its own");
+          413, "an image can have at most " + MOST_PROPERTIES + " custom properties");
     }
   }
 
@@ -114,12 +114,12 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
       operation = named;
     }
     if (operation == null) {
-      throw GlanceException.malformed("a change is one of add, replace and remove");
+      throw GlanceException.malformed("the patch operation must be add, replace or remove");
     }
     if (!(change.get(isOlder ? operation : "path") instanceof String path)
         || !path.startsWith("/")
         || path.indexOf('/', 1) >= 0) {
-      throw GlanceException.malformed("a change names a property, as in /name");
+      throw GlanceException.malformed("the patch path must name a property, such as /name");
     }
     String property = path.substring(1).replace("~1", "/").replace("~0", "~");
     if (operation.equals("remove")) {
@@ -127,11 +127,11 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
       return new ImagePatch(operation, property, null);
     }
     if (!change.containsKey("value")) {
-      throw GlanceException.malformed("the change of '" + property + "' has no value");
+      throw GlanceException.malformed("the patch operation for '" + property + "' has no value");
     }
     ImageProperty.check(property, change.get("value"));
     if (property.equals("id") || (property.equals("owner") && change.get("value") == null)) {
-      throw GlanceException.forbidden("attribute '" + property + "' cannot be that");
+      throw GlanceException.forbidden("invalid value for attribute '" + property + "'");
     }
     return new ImagePatch(operation, property, change.get("value"));
   }

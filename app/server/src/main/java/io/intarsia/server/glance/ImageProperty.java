@@ -38,14 +38,14 @@ record ImageProperty(
   static final Map<String, ImageProperty> ALL = new LinkedHashMap<>();
 
   static {
-    add("id", "string", false, false, "Identifies the image: a UUID");
-    add("name", "string", true, false, "What people call the image");
+    add("id", "string", false, false, "UUID of the image");
+    add("name", "string", true, false, "Descriptive name of the image");
     add(
         "status",
         "string",
         false,
         true,
-        "How far the image is",
+        "Status of the image",
         "queued",
         "saving",
         "uploading",
@@ -56,25 +56,25 @@ record ImageProperty(
         "string",
         false,
         false,
-        "Who may use the image",
+        "Who can use the image",
         "community",
         "public",
         "private",
         "shared");
-    add("protected", "boolean", false, false, "Whether the image cannot be deleted");
-    add("os_hidden", "boolean", false, false, "Whether lists leave the image out");
-    add("checksum", "string", true, true, "MD5 of the data");
-    add("os_hash_algo", "string", true, true, "Algorithm of os_hash_value");
-    add("os_hash_value", "string", true, true, "Hash of the data");
-    add("owner", "string", true, false, "Project that the image belongs to");
-    add("size", "integer", true, true, "Bytes of data");
-    add("virtual_size", "integer", true, true, "Bytes of the disk that a guest sees");
+    add("protected", "boolean", false, false, "Whether the image is protected from deletion");
+    add("os_hidden", "boolean", false, false, "Whether the image is omitted from default listings");
+    add("checksum", "string", true, true, "MD5 checksum of the image data");
+    add("os_hash_algo", "string", true, true, "Algorithm used for os_hash_value");
+    add("os_hash_value", "string", true, true, "Hash of the image data");
+    add("owner", "string", true, false, "Project that owns the image");
+    add("size", "integer", true, true, "Size of the image data in bytes");
+    add("virtual_size", "integer", true, true, "Virtual size of the disk in bytes");
     add(
         "container_format",
         "string",
         true,
         false,
-        "What is around the disk",
+        "Container format",
         "ami",
         "ari",
         "aki",
@@ -88,7 +88,7 @@ record ImageProperty(
         "string",
         true,
         false,
-        "Format of the disk",
+        "Disk format",
         "ami",
         "ari",
         "aki",
@@ -101,13 +101,13 @@ record ImageProperty(
         "iso",
         "ploop");
     add("created_at", "string", false, true, "When the image was created");
-    add("updated_at", "string", false, true, "When the image was changed last");
-    add("tags", "array", false, false, "Words to find the image by");
-    add("min_ram", "integer", false, false, "MB of memory that a machine needs");
-    add("min_disk", "integer", false, false, "GB of disk that a machine needs");
-    add("self", "string", false, true, "Address of the image");
-    add("file", "string", false, true, "Address of the data");
-    add("schema", "string", false, true, "Address of this schema");
+    add("updated_at", "string", false, true, "When the image was last modified");
+    add("tags", "array", false, false, "Tags of the image");
+    add("min_ram", "integer", false, false, "Minimum memory required, in MB");
+    add("min_disk", "integer", false, false, "Minimum disk size required, in GB");
+    add("self", "string", false, true, "URL of the image");
+    add("file", "string", false, true, "URL of the image data");
+    add("schema", "string", false, true, "URL of this schema");
   }
 
   private static void add(
@@ -135,7 +135,11 @@ record ImageProperty(
       property.check(value);
     } else if (!(value instanceof String text) || characters(text) > LONGEST_VALUE) {
       throw GlanceException.malformed(
-          "the value of '" + name + "' is no text of up to " + LONGEST_VALUE + " characters");
+          "the value of '"
+              + name
+              + "' must be a string of at most "
+              + LONGEST_VALUE
+              + " characters");
     }
   }
 
@@ -154,7 +158,7 @@ record ImageProperty(
     }
     if (name.isEmpty() || characters(name) > LONGEST_TEXT) {
       throw GlanceException.malformed(
-          "the name of a property has 1 to " + LONGEST_TEXT + " characters");
+          "a property name must have 1 to " + LONGEST_TEXT + " characters");
     }
   }
 
@@ -182,13 +186,13 @@ record ImageProperty(
               + name
               + "' cannot be "
               + Json.write(value)
-              + (values.isEmpty() ? "" : "; it is one of " + String.join(", ", values)));
+              + (values.isEmpty() ? "" : "; expected one of " + String.join(", ", values)));
     }
   }
 
   private static boolean areTags(Collection<?> elements) throws GlanceException {
     if (elements.size() > MOST_TAGS) {
-      throw new GlanceException(413, "an image has at most " + MOST_TAGS + " tags");
+      throw new GlanceException(413, "an image can have at most " + MOST_TAGS + " tags");
     }
     return elements.stream().allMatch(tag -> tag instanceof String text && isTag(text));
   }

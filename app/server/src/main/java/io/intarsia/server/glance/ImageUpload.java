@@ -44,14 +44,14 @@ final class ImageUpload {
   private void receive(GlanceCall call, String status) throws IOException {
     String type = call.request().getHeaders().get(HttpHeader.CONTENT_TYPE);
     if (type == null || !type.startsWith("application/octet-stream")) {
-      throw new GlanceException(415, "the data of an image is sent as application/octet-stream");
+      throw new GlanceException(415, "image data must be sent as application/octet-stream");
     }
     FoundImage image = call.imageForData();
     String id = image.image().id();
     requireQueued(image.image());
     requireFormats(image.image());
     if (!underWay.add(id)) {
-      throw GlanceException.conflict("data of image " + id + " is on its way already");
+      throw GlanceException.conflict("an upload to image " + id + " is already in progress");
     }
     try {
       receive(call, image, status);
@@ -65,7 +65,7 @@ final class ImageUpload {
     for (String format : List.of("disk_format", "container_format")) {
       if (image.properties().get(format) == null) {
         throw GlanceException.malformed(
-            "image " + image.id() + " takes data once its " + format + " is set");
+            "set the " + format + " of image " + image.id() + " before uploading data");
       }
     }
   }
@@ -73,7 +73,7 @@ final class ImageUpload {
   private static GlanceImage requireQueued(GlanceImage image) throws GlanceException {
     if (!image.status().equals(GlanceImage.QUEUED)) {
       throw GlanceException.conflict(
-          "image " + image.id() + " is " + image.status() + ", and takes no data");
+          "image " + image.id() + " is " + image.status() + " and does not accept data");
     }
     return image;
   }
@@ -132,8 +132,7 @@ final class ImageUpload {
       return call.library().checkIn(data, request(call, image), Progress.none());
     } catch (BackingNotAllowedException e) {
       throw GlanceException.malformed(
-          "the image holds only a part of its disk, and names a file that has the rest:"
-              + " 'qemu-img convert' makes a whole one");
+          "the image depends on a backing file: make it self-contained with 'qemu-img convert'");
     }
   }
 
@@ -175,7 +174,7 @@ final class ImageUpload {
     Object method = Json.asObject(body.getOrDefault("method", Collections.emptyMap())).get("name");
     if (!"glance-direct".equals(method)) {
       throw GlanceException.malformed(
-          "images are imported by the method glance-direct, not " + Json.write(method));
+          "the import method must be glance-direct, not " + Json.write(method));
     }
     FoundImage image = call.imageForData();
     call.change(
@@ -183,7 +182,7 @@ final class ImageUpload {
         before -> {
           if (!before.status().equals(GlanceImage.STAGED)) {
             throw GlanceException.conflict(
-                "image " + before.id() + " is " + before.status() + ", and has no staged data");
+                "image " + before.id() + " is " + before.status() + " and has no staged data");
           }
           return before.with("status", GlanceImage.ACTIVE);
         });

@@ -54,7 +54,7 @@ final class Json {
     if (value instanceof Map<?, ?> map) {
       return (Map<String, @Nullable Object>) map;
     }
-    throw GlanceException.malformed("a JSON object was expected");
+    throw GlanceException.malformed("expected a JSON object");
   }
 
   private static @Nullable Object parse(JsonParser in) throws IOException {
@@ -66,7 +66,7 @@ final class Json {
       }
       return value;
     } catch (JacksonException e) {
-      throw GlanceException.malformed("the request is no JSON: " + e.getOriginalMessage());
+      throw GlanceException.malformed("the request is not valid JSON: " + e.getOriginalMessage());
     }
   }
 
@@ -94,7 +94,7 @@ final class Json {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      case null, default -> throw GlanceException.malformed("a JSON document was expected");
+      case null, default -> throw GlanceException.malformed("expected a JSON document");
     };
   }
 

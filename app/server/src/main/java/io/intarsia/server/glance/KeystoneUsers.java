@@ -80,7 +80,8 @@ public final class KeystoneUsers implements Users {
     if (!isForUser && !user.rules.allow(request)) {
       throw new RefusedException(
           new Failure(
-              Failure.Kind.UNKNOWN_USER, "the access rules of your credential do not allow that"));
+              Failure.Kind.UNKNOWN_USER,
+              "the access rules of your application credential do not permit this request"));
     }
     return user.user;
   }
@@ -126,7 +127,7 @@ public final class KeystoneUsers implements Users {
         throw unknown();
       }
       if (status != 200) {
-        throw new IOException("it answered with status " + status);
+        throw new IOException("it returned status " + status);
       }
       try (InputStream answer = connection.getInputStream()) {
         return read(Json.asObject(Json.asObject(Json.read(answer, LONGEST_ANSWER)).get("token")));
@@ -139,7 +140,7 @@ public final class KeystoneUsers implements Users {
               Failure.Kind.BUSY,
               "the identity service at "
                   + tokens.getAuthority()
-                  + " cannot say who you are now: "
+                  + " could not validate your token: "
                   + OutwardConnections.reason(address, e)));
     }
   }
@@ -150,7 +151,8 @@ public final class KeystoneUsers implements Users {
         || !(project.get("id") instanceof String id)) {
       throw new RefusedException(
           new Failure(
-              Failure.Kind.UNKNOWN_USER, "this token is for no project: ask for one that is"));
+              Failure.Kind.UNKNOWN_USER,
+              "the token is not scoped to a project: request a project-scoped token"));
     }
     Set<String> roles = new HashSet<>();
     if (token.get("roles") instanceof List<?> all) {
@@ -164,7 +166,7 @@ public final class KeystoneUsers implements Users {
       Instant end = Instant.parse(String.valueOf(token.get("expires_at")));
       until = end.isBefore(until) ? end : until;
     } catch (DateTimeException e) {
-      throw new IOException("the end of the token cannot be read", e);
+      throw new IOException("the token's expiry time cannot be parsed", e);
     }
     AtMost atMost = administrator || roles.contains(MEMBER) ? AtMost.ALL : READING;
     return new Known(
@@ -176,6 +178,6 @@ public final class KeystoneUsers implements Users {
 
   private static RefusedException unknown() {
     return new RefusedException(
-        new Failure(Failure.Kind.UNKNOWN_USER, "the identity service does not know this token"));
+        new Failure(Failure.Kind.UNKNOWN_USER, "the identity service rejected the token"));
   }
 }

@@ -36,11 +36,11 @@ final class Members {
   static void add(GlanceCall call) throws IOException {
     FoundImage image = call.image(AccessRight.ADMIN);
     if (!(Json.asObject(call.body()).get("member") instanceof String project)) {
-      throw GlanceException.malformed("the request names no member");
+      throw GlanceException.malformed("the request does not specify a member");
     }
     Projects.user(project);
     if (!image.image().visibility().equals("shared")) {
-      throw GlanceException.forbidden("only images with the visibility 'shared' have members");
+      throw GlanceException.forbidden("only images with visibility 'shared' can have members");
     }
     FoundImage now =
         call.change(
@@ -48,11 +48,11 @@ final class Members {
             before -> {
               Map<String, Member> members = new LinkedHashMap<>(before.members());
               if (members.size() >= MOST) {
-                throw new GlanceException(413, "an image has at most " + MOST + " members");
+                throw new GlanceException(413, "an image can have at most " + MOST + " members");
               }
               String time = GlanceImage.now();
               if (members.putIfAbsent(project, new Member("pending", time, time)) != null) {
-                throw GlanceException.conflict(project + " is a member already");
+                throw GlanceException.conflict(project + " is already a member");
               }
               return before.withMembers(members);
             });
@@ -66,11 +66,11 @@ final class Members {
     call.rights().requireAllRights();
     String project = call.part("member");
     if (!project.equals(call.project()) && !call.rights().seesAll()) {
-      throw GlanceException.forbidden("only the member itself may say whether it wants the image");
+      throw GlanceException.forbidden("only the member can change its own status");
     }
     if (!(Json.asObject(call.body()).get("status") instanceof String status)
         || !STATUSES.contains(status)) {
-      throw GlanceException.malformed("the status of a member is pending, accepted or rejected");
+      throw GlanceException.malformed("the member status must be pending, accepted or rejected");
     }
     GlanceImage now =
         call.save(
@@ -100,7 +100,7 @@ final class Members {
   private static void require(GlanceCall call, FoundImage image) throws GlanceException {
     String project = call.part("member");
     if (!image.image().members().containsKey(project) || !maySee(call, image, project)) {
-      throw GlanceException.missing(project + " is no member of image " + image.image().id());
+      throw GlanceException.missing(project + " is not a member of image " + image.image().id());
     }
   }
 
@@ -114,7 +114,7 @@ final class Members {
       throws GlanceException {
     Member member = image.members().get(project);
     if (member == null) {
-      throw GlanceException.missing(project + " is no member of image " + image.id());
+      throw GlanceException.missing(project + " is not a member of image " + image.id());
     }
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("member_id", project);

@@ -24,7 +24,7 @@ final class Projects {
       return ofCloud(project);
     }
     if (other.startsWith("@") || isProject(other)) {
-      throw GlanceException.malformed("'" + other + "' is no user of the library");
+      throw GlanceException.malformed("'" + other + "' is not a user of the library");
     }
     return other;
   }
@@ -32,7 +32,7 @@ final class Projects {
   /** The same of a project that the identity service names: it never means another user. */
   static String ofCloud(String project) throws GlanceException {
     if (!ID.matcher(project).matches()) {
-      throw GlanceException.malformed("'" + project + "' is no id of a project");
+      throw GlanceException.malformed("invalid project ID '" + project + "'");
     }
     return PROJECT + project;
   }

@@ -27,7 +27,7 @@ final class Schemas {
     String asked = call.part("element");
     String name = DEFINITIONS.getOrDefault(asked, asked);
     if (!PLAIN.contains(name) && !DEFINITIONS.containsKey(asked)) {
-      throw GlanceException.missing("there is no schema '" + asked + "'");
+      throw GlanceException.missing("schema '" + asked + "' not found");
     }
     call.answer(200, Map.of("name", name, "properties", Map.of("name", text())));
   }
@@ -95,7 +95,7 @@ final class Schemas {
                   "schema",
                   text()));
       case "task" -> schema.put("properties", Map.of("id", text(), "type", text()));
-      default -> throw GlanceException.missing("there is no schema '" + name + "'");
+      default -> throw GlanceException.missing("schema '" + name + "' not found");
     }
     return schema;
   }

@@ -55,11 +55,11 @@ public final class Admission {
   synchronized Place enter(Principal user) throws RefusedException {
     if (!rate.take(user.name(), System.nanoTime())) {
       throw new RefusedException(
-          new Failure(Failure.Kind.TOO_MANY, "you ask too often: try again in a moment"));
+          new Failure(Failure.Kind.TOO_MANY, "too many requests: try again in a moment"));
     }
     int before = requests.getOrDefault(user.name(), 0);
     if (before >= MOST_OF_ONE_USER) {
-      throw busy("you have " + before + " requests under way");
+      throw busy("you already have " + before + " requests in progress");
     }
     requests.put(user.name(), before + 1);
     return () -> leave(user);
@@ -85,9 +85,9 @@ public final class Admission {
 
   private Place work(Principal user, long minutes) throws RefusedException {
     Semaphore own = workOfUsers.computeIfAbsent(user.name(), _ -> new Semaphore(places - 1, true));
-    take(own, minutes, "your other work");
+    take(own, minutes, "your other operations");
     try {
-      take(work, minutes, "other users' work");
+      take(work, minutes, "other users' operations");
     } catch (RefusedException e) {
       own.release();
       throw e;
@@ -101,7 +101,7 @@ public final class Admission {
   private static void take(Semaphore places, long minutes, String whose) throws RefusedException {
     try {
       if (!places.tryAcquire(minutes, TimeUnit.MINUTES)) {
-        throw busy(whose + " takes all of the server's memory");
+        throw busy(whose + " are using all of the server's memory");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -59,7 +59,8 @@ public final class Entrance {
     Principal user = users.of(request);
     if (user == null) {
       throw new RefusedException(
-          new Failure(Failure.Kind.UNKNOWN_USER, "say who you are, with a token or a password"));
+          new Failure(
+              Failure.Kind.UNKNOWN_USER, "authentication required: provide a token or a password"));
     }
     RequestLines.isOf(request, user);
     return user;
@@ -91,7 +92,7 @@ public final class Entrance {
     return new RefusedException(
         new Failure(
             Failure.Kind.MISSING,
-            "there is nothing at "
+            "no such endpoint: "
                 + RequestMethod.of(request)
                 + " "
                 + request.getHttpURI().getPath()));

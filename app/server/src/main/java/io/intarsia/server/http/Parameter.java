@@ -29,14 +29,15 @@ public enum Parameter {
   VERSION {
     @Override
     void require(String value) throws LibraryException {
-      requireForm(value, VERSIONS, "no version: that is a number, latest, default or a day");
+      requireForm(
+          value, VERSIONS, "not a valid version: expected a number, latest, default or a date");
     }
   },
   /** An id, a number or a user. */
   WORD {
     @Override
     void require(String value) throws LibraryException {
-      requireForm(value, WORDS, "no word without slashes");
+      requireForm(value, WORDS, "not a single word without slashes");
     }
   },
   /** A path in an image, or what is compared with other texts and never opened. */
@@ -91,7 +92,7 @@ public enum Parameter {
   static Parameter ofPath(String name) {
     Parameter parameter = OF_PATHS.get(name);
     if (parameter == null) {
-      throw new IllegalArgumentException("say in Parameter what {" + name + "} may be");
+      throw new IllegalArgumentException("Parameter defines no validation for {" + name + "}");
     }
     return parameter;
   }

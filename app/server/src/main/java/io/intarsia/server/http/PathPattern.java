@@ -47,12 +47,12 @@ public record PathPattern(List<String> parts) {
         String decoded = NameBytes.decode(bytes(part));
         if (decoded.equals(".") || decoded.equals("..")) {
           // others take them for steps, and would check another address than is answered
-          throw new MalformedMessageException("an address has no parts '.' and '..'");
+          throw new MalformedMessageException("the URL path must not contain '.' or '..' segments");
         }
         parts.add(decoded);
       }
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("the address is damaged: " + e.getMessage());
+      throw new MalformedMessageException("malformed URL: " + e.getMessage());
     }
     return parts;
   }

@@ -24,14 +24,14 @@ public final class SocketFile {
   public static void claim(Path socket) throws IOException {
     if (socket.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MOST_BYTES) {
       throw new LibraryException(
-          "'" + socket + "' is too long for a socket: up to " + MOST_BYTES + " bytes are possible");
+          "the socket path '" + socket + "' is too long: the limit is " + MOST_BYTES + " bytes");
     }
     if (Files.notExists(socket, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
     Object type = Files.getAttribute(socket, "unix:mode", LinkOption.NOFOLLOW_LINKS);
     if (!(type instanceof Integer mode) || (mode & 0170000) != 0140000) {
-      throw new LibraryException("'" + socket + "' exists already and is no socket");
+      throw new LibraryException("'" + socket + "' already exists and is not a socket");
     }
     try (SocketChannel other = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       other.connect(UnixDomainSocketAddress.of(socket));
@@ -39,6 +39,6 @@ public final class SocketFile {
       Files.delete(socket);
       return;
     }
-    throw new LibraryException("a server listens on '" + socket + "' already");
+    throw new LibraryException("a server is already listening on '" + socket + "'");
   }
 }

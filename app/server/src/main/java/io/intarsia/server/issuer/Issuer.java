@@ -76,7 +76,8 @@ public final class Issuer {
       String name = text(document, "issuer");
       if (!url.equals(plain(name))) {
         throw new LibraryException(
-            "the issuer of OpenID Connect calls itself " + document.get("issuer"));
+            "issuer mismatch: the OpenID Connect provider identifies itself as "
+                + document.get("issuer"));
       }
       boolean hasGroups =
           document.get("scopes_supported") instanceof List<?> scopes && scopes.contains("groups");
@@ -107,7 +108,7 @@ public final class Issuer {
     if (document.get(key) instanceof String text) {
       return text;
     }
-    throw new LibraryException("the issuer of OpenID Connect does not say its " + key);
+    throw new LibraryException("the OpenID Connect provider's configuration is missing " + key);
   }
 
   /** Where to send a browser. */
@@ -162,7 +163,7 @@ public final class Issuer {
       JWTClaimsSet claims = claims(there, attempt, text(answer, "id_token"));
       return user(claims, asked(there, claims, answer.get("access_token")));
     } catch (ParseException | BadJOSEException | JOSEException e) {
-      throw new UnknownUserException("the issuer's token is not valid: " + e.getMessage());
+      throw new UnknownUserException("the identity provider's token is invalid: " + e.getMessage());
     }
   }
 
@@ -187,7 +188,8 @@ public final class Issuer {
     }
     JWTClaimsSet more = JWTClaimsSet.parse(connection.get(there.userInfo, access));
     if (!claims.getSubject().equals(more.getSubject())) {
-      throw new UnknownUserException("the issuer speaks of another user than its token");
+      throw new UnknownUserException(
+          "the identity provider's user info does not match the subject of its token");
     }
     return more;
   }

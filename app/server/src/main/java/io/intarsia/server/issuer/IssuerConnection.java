@@ -52,7 +52,7 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
     try {
       return JSONObjectUtils.parse(json);
     } catch (ParseException e) {
-      throw new LibraryException("the issuer of OpenID Connect answers with no JSON object", e);
+      throw new LibraryException("the OpenID Connect provider's response is not a JSON object", e);
     }
   }
 
@@ -74,12 +74,12 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
       int status = connection.getResponseCode();
       if (status != HttpURLConnection.HTTP_OK) {
         throw new LibraryException(
-            "the issuer of OpenID Connect refuses " + url.getPath() + " with status " + status);
+            "the OpenID Connect provider rejected " + url.getPath() + " with status " + status);
       }
       try (InputStream in = connection.getInputStream()) {
         byte[] body = in.readNBytes(MOST_BYTES + 1);
         if (body.length > MOST_BYTES) {
-          throw new LibraryException("the issuer of OpenID Connect answers with too much");
+          throw new LibraryException("the OpenID Connect provider's response is too large");
         }
         return new String(body, StandardCharsets.UTF_8);
       }
@@ -87,8 +87,7 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
       throw e;
     } catch (IOException e) {
       throw new LibraryException(
-          "the issuer of OpenID Connect cannot be reached: " + OutwardConnections.reason(url, e),
-          e);
+          "cannot connect to the OpenID Connect provider: " + OutwardConnections.reason(url, e), e);
     } finally {
       connection.disconnect();
     }

@@ -31,6 +31,6 @@ public record IssuerSettings(String url, String client, String secret, OutwardCo
     } catch (IllegalArgumentException e) {
       // said below
     }
-    throw new LibraryException("'" + address + "' is no address of an issuer: it needs https://");
+    throw new LibraryException("invalid issuer URL '" + address + "': it must start with https://");
   }
 }

@@ -45,7 +45,7 @@ public final class BackgroundText implements AutoCloseable {
         }
       } catch (IOException | RuntimeException e) {
         // Lucene throws unchecked exceptions, too, when the disk is full
-        String message = "the text of new versions is not read: " + e.getMessage();
+        String message = "cannot index the text of new versions: " + e.getMessage();
         if (!message.equals(reported)) {
           log.accept(message);
           reported = message;

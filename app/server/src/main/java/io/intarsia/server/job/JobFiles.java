@@ -59,7 +59,7 @@ final class JobFiles {
       finished.put(FOLDER + id, read.job());
       return read;
     }
-    Failure lost = new Failure(Failure.Kind.INTERNAL, "the server ended before the job did");
+    Failure lost = new Failure(Failure.Kind.INTERNAL, "the server stopped before the job finished");
     return new JobRecord(read.job().ended(null, lost), read.lines(), null);
   }
 
@@ -72,7 +72,7 @@ final class JobFiles {
         forget();
       }
     } catch (IOException e) {
-      log.accept("the job " + job.job().id() + " cannot be kept: " + e.getMessage());
+      log.accept("cannot save job " + job.job().id() + ": " + e.getMessage());
     }
   }
 

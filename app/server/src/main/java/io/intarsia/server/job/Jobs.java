@@ -135,14 +135,15 @@ public final class Jobs implements AutoCloseable {
                 Failure.Kind.REFUSED,
                 "'"
                     + (job.kind() + " " + job.object()).strip()
-                    + "' is under way already; wait until it has ended"));
+                    + "' is already running; wait until it finishes"));
       }
       own += isOwn ? 1 : 0;
     }
     if (own >= MOST_OF_ONE_USER) {
       throw new RefusedException(
           new Failure(
-              Failure.Kind.BUSY, "you have " + own + " jobs under way: wait until one has ended"));
+              Failure.Kind.BUSY,
+              "you already have " + own + " active jobs: wait until one finishes"));
     }
   }
 
@@ -162,7 +163,7 @@ public final class Jobs implements AutoCloseable {
   public void cancel(Principal user, String id) throws IOException {
     Job wanted = find(user, id);
     if (!new ImageRights(user).mayFollow(AccessRight.WRITE, wanted.owner(), wanted.object())) {
-      throw new NotAllowedException("your token does not allow that: it may only read");
+      throw new NotAllowedException("your token does not allow that: it is read-only");
     }
     for (RunningJob job : running()) {
       if (job.id().equals(id)) {
@@ -186,8 +187,7 @@ public final class Jobs implements AutoCloseable {
     JobRecord ended = files.read(id);
     if (ended == null || !maySee(user, ended.job())) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.MISSING, "there is no job '" + id + "'; it may have been long ago"));
+          new Failure(Failure.Kind.MISSING, "job '" + id + "' not found; it may have expired"));
     }
     return ended;
   }

@@ -112,7 +112,7 @@ final class RunningJob implements Progress {
 
   private synchronized void keep(@Nullable String document) {
     if (document != null && document.length() > MOST_CHARACTERS) {
-      say("the result is too long to be kept");
+      say("the result is too large to store");
     } else {
       result = document;
     }

@@ -52,9 +52,9 @@ public record Schedule(
       }
     }
     throw new IllegalArgumentException(
-        "'"
+        "invalid schedule '"
             + text
-            + "' is no schedule: gc, verify or optimize, and then 'daily 03:00', 'weekly sunday"
+            + "': expected gc, verify or optimize, followed by 'daily 03:00', 'weekly sunday"
             + " 03:00' or 'every 6h'");
   }
 

@@ -69,7 +69,7 @@ public final class Scheduler implements AutoCloseable {
       try {
         jobs.start(owner, schedule.kind(), "", mark + due.toInstant(), work.apply(schedule.kind()));
       } catch (IOException e) {
-        log.accept("'" + schedule.text() + "' does not start now: " + e.getMessage());
+        log.accept("cannot start '" + schedule.text() + "': " + e.getMessage());
       }
       last = now;
     }
@@ -93,7 +93,7 @@ public final class Scheduler implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      log.accept("the last jobs cannot be read: " + e.getMessage());
+      log.accept("cannot read the job history: " + e.getMessage());
     }
     return now;
   }

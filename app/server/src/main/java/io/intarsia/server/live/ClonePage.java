@@ -30,7 +30,7 @@ final class ClonePage {
     values.put("version", version);
     values.put("here", Libraries.hosts(visit.library()).here());
     values.put("key", FormKey.random());
-    visit.show("Start a live image", "live/clone.jte", values);
+    visit.show("Create a live image", "live/clone.jte", values);
   }
 
   static void clone(Visit visit) throws IOException {
@@ -54,7 +54,7 @@ final class ClonePage {
     }
     String from = visit.form("from");
     if (from.isEmpty() && visit.form("size").isEmpty()) {
-      throw new MalformedMessageException("name a version, or the size of an empty disk");
+      throw new MalformedMessageException("specify a version, or a size for an empty disk");
     }
     words.addAll(from.isEmpty() ? List.of("--empty", "--", name) : List.of("--", from, name));
     return words;

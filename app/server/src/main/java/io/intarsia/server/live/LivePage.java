@@ -76,7 +76,7 @@ final class LivePage {
     for (LiveRecord live : library.liveRecords().list()) {
       LiveRecord.Base base = live.base();
       if (live.name().equals(name) && base != null) {
-        progress.note("'" + name + "' stands on " + base.name());
+        progress.note("'" + name + "' is backed by " + base.name());
       }
     }
   }
@@ -90,7 +90,7 @@ final class LivePage {
     }
     if (!now.record().isHere()) {
       throw new LibraryException(
-          "host %s has what was written to '%s': run 'intarsia commit %s' there"
+          "host %s holds the data written to '%s': run 'intarsia commit %s' there"
               .formatted(now.image().host(), name, name));
     }
   }

@@ -42,7 +42,7 @@ public record ShownLive(LiveState state) {
   /** The same in a sentence, for one that stands on a version. */
   public String baseName() {
     LiveRecord.Base base = readableBase();
-    return base == null ? "a version that you may not read" : base.name();
+    return base == null ? "a version that you cannot access" : base.name();
   }
 
   /** Whether the host of this server has what was written to it. */

@@ -22,18 +22,18 @@ public final class Metrics extends EventsHandler {
   private final Counter requests =
       Counter.builder()
           .name("intarsia_http_requests_total")
-          .help("Requests that ended, by part of the server and status")
+          .help("Completed requests, by server component and status")
           .labelNames("part", "status")
           .register(registry);
   private final Gauge running =
       Gauge.builder()
           .name("intarsia_http_requests_running")
-          .help("Requests under way")
+          .help("Requests in progress")
           .register(registry);
   private final Histogram seconds =
       Histogram.builder()
           .name("intarsia_http_request_seconds")
-          .help("Time from the head of a request to the end of its answer")
+          .help("Time from receiving the request headers to completing the response")
           .classicOnly()
           .classicUpperBounds(0.01, 0.1, 1, 10, 100, 1000)
           .labelNames("part")
@@ -41,12 +41,12 @@ public final class Metrics extends EventsHandler {
   private final Counter received =
       Counter.builder()
           .name("intarsia_http_received_bytes_total")
-          .help("Bytes in bodies of requests")
+          .help("Bytes received in request bodies")
           .register(registry);
   private final Counter sent =
       Counter.builder()
           .name("intarsia_http_sent_bytes_total")
-          .help("Bytes in bodies of answers")
+          .help("Bytes sent in response bodies")
           .register(registry);
 
   /** Where other parts of the server register what they measure. */

@@ -28,14 +28,21 @@ final class StoreMetrics {
   static void register(PrometheusRegistry registry, Library library) {
     StoreMetrics store = new StoreMetrics(library);
     store.gauge(registry, "intarsia_images", "Images", LibraryStats::images);
-    store.gauge(registry, "intarsia_versions", "Versions of all images", LibraryStats::versions);
     store.gauge(
-        registry, "intarsia_data_bytes", "Data of all versions' disks", LibraryStats::dataBytes);
+        registry, "intarsia_versions", "Number of versions in all images", LibraryStats::versions);
     store.gauge(
-        registry, "intarsia_stored_bytes", "Bytes of the store's files", LibraryStats::storedBytes);
+        registry,
+        "intarsia_data_bytes",
+        "Bytes of data on the disks of all versions",
+        LibraryStats::dataBytes);
+    store.gauge(
+        registry,
+        "intarsia_stored_bytes",
+        "Size of the store's files in bytes",
+        LibraryStats::storedBytes);
     GaugeWithCallback.builder()
         .name("intarsia_free_bytes")
-        .help("Free space where the store lies")
+        .help("Free space on the store's file system")
         .callback(gauge -> gauge.call(store.free()))
         .register(registry);
   }

@@ -24,7 +24,7 @@ public record Message(List<Concern> concerns, @Nullable String link) {
   String title() {
     return "Intarsia: "
         + (isTest()
-            ? "This is a test"
+            ? "Test notification"
             : Concern.byKind(concerns).entrySet().stream()
                 .map(kind -> kind.getKey().headline(kind.getValue().size()))
                 .collect(Collectors.joining(". ")));
@@ -33,7 +33,8 @@ public record Message(List<Concern> concerns, @Nullable String link) {
   /** Lines for people. */
   String text() {
     StringBuilder text =
-        new StringBuilder(isTest() ? "Notifications of this library arrive here.\n\n" : "");
+        new StringBuilder(
+            isTest() ? "Notifications from this library will be delivered here.\n\n" : "");
     Concern.byKind(concerns)
         .forEach((kind, all) -> {
           text.append(kind.headline(all.size())).append(":\n");

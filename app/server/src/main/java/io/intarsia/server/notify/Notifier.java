@@ -37,7 +37,7 @@ public final class Notifier implements AutoCloseable {
         List<String> failures = round(notifications, jobs);
         for (String failure : failures) {
           if (!logged.contains(failure)) {
-            log.accept("a notification waits for the next try: " + failure);
+            log.accept("a notification could not be sent and will be retried: " + failure);
           }
         }
         logged = failures;

@@ -42,6 +42,7 @@ public record NotifySettings(
     } catch (URISyntaxException e) {
       // said below
     }
-    throw new LibraryException("'" + Passwords.hidden(text) + "' is no address as in " + example);
+    throw new LibraryException(
+        "invalid URL '" + Passwords.hidden(text) + "': expected a URL such as " + example);
   }
 }

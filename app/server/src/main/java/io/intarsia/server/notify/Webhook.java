@@ -76,17 +76,14 @@ public record Webhook(String url) implements Channel {
       status = connection.getResponseCode();
     } catch (IOException e) {
       String why =
-          e instanceof UnknownHostException
-              ? "its host is unknown"
-              : OutwardConnections.reason(to, e);
+          e instanceof UnknownHostException ? "unknown host" : OutwardConnections.reason(to, e);
       throw new LibraryException(
-          "the webhook does not answer: " + why.replace(to.toString(), target()), e);
+          "the webhook is not responding: " + why.replace(to.toString(), target()), e);
     } finally {
       connection.disconnect();
     }
     if (status / 100 != 2) {
-      throw new LibraryException(
-          "the webhook answers with status " + status + ": check its address");
+      throw new LibraryException("the webhook returned status " + status + ": check its URL");
     }
   }
 

@@ -69,7 +69,7 @@ final class AccountPages {
     try {
       return TokenRights.valueOf(visit.form("rights").toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("say what the token allows");
+      throw new MalformedMessageException("select the token's permissions");
     }
   }
 
@@ -78,7 +78,7 @@ final class AccountPages {
     try {
       return days.isEmpty() ? null : Instant.now().plus(Duration.ofDays(Integer.parseInt(days)));
     } catch (NumberFormatException e) {
-      throw new MalformedMessageException("'" + days + "' is no number of days");
+      throw new MalformedMessageException("invalid number of days '" + days + "'");
     }
   }
 

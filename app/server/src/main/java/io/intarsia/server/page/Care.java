@@ -12,9 +12,9 @@ public record Care(String kind, @Nullable ShownJob last) {
   /** What it does. */
   public String what() {
     return switch (kind) {
-      case "gc" -> "frees what no version needs";
-      case "verify" -> "reads all, and finds damage";
-      default -> "brings together what versions need";
+      case "gc" -> "frees the space of unreferenced data";
+      case "verify" -> "reads all data and checks it for damage";
+      default -> "repacks data for faster reads";
     };
   }
 }

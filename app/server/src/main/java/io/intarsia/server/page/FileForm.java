@@ -42,7 +42,7 @@ final class FileForm {
     String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
     String boundary = type == null ? null : MultiPart.extractBoundary(type);
     if (boundary == null || request.getLength() < 0) {
-      throw new MalformedMessageException("this is no form with a file");
+      throw new MalformedMessageException("the request is not a multipart form");
     }
     return open(Content.Source.asInputStream(request), boundary, request.getLength());
   }
@@ -100,7 +100,7 @@ final class FileForm {
 
   private void requireLine(String expected) throws IOException {
     if (!readLine().equals(expected)) {
-      throw new MalformedMessageException("the form is damaged");
+      throw new MalformedMessageException("the form data is malformed");
     }
   }
 
@@ -108,7 +108,8 @@ final class FileForm {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.size() >= MOST_LINE_BYTES || lines >= MOST_LINES) {
-        throw new MalformedMessageException("the form has no file at its end, or is damaged");
+        throw new MalformedMessageException(
+            "the form data is malformed or does not end with a file");
       }
       line.write(next);
     }

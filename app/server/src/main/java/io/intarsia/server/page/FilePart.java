@@ -40,7 +40,7 @@ final class FilePart extends InputStream {
     }
     int read = in.read(target, offset, (int) Math.min(length, left));
     if (read < 0) {
-      throw new EOFException("the upload broke off");
+      throw new EOFException("the upload was interrupted");
     }
     left -= read;
     return read;

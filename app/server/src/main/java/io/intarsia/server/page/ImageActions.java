@@ -21,12 +21,12 @@ final class ImageActions {
 
   static void showSettings(Visit visit) throws IOException {
     ImageHead head = ImageHead.of(visit, ImageHead.SETTINGS);
-    visit.show("Settings of " + head.image().name(), "settings.jte", Map.of("head", head));
+    visit.show("Settings for " + head.image().name(), "settings.jte", Map.of("head", head));
   }
 
   static void showAccess(Visit visit) throws IOException {
     ImageHead head = ImageHead.of(visit, ImageHead.ACCESS);
-    visit.show("Access to " + head.image().name(), "access.jte", Map.of("head", head));
+    visit.show("Permissions for " + head.image().name(), "access.jte", Map.of("head", head));
   }
 
   static void describe(Visit visit) throws IOException {
@@ -81,7 +81,7 @@ final class ImageActions {
     String who = visit.form("who");
     String right = visit.form("right");
     if (who.isEmpty()) {
-      throw new MalformedMessageException("say who gets the right: a user, or @ and a group");
+      throw new MalformedMessageException("specify a user or an @group");
     }
     visit.library().changeAccess(visit.part("image"), List.of(new AccessGrant(who, right(right))));
     visit.redirect(Address.of("images", visit.part("image"), "access"));
@@ -91,14 +91,14 @@ final class ImageActions {
     try {
       return name.equals("none") ? null : AccessRight.valueOf(name.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("'" + name + "' is no right", e);
+      throw new MalformedMessageException("invalid permission '" + name + "'", e);
     }
   }
 
   static void setOwner(Visit visit) throws IOException {
     String owner = visit.form("owner");
     if (owner.isEmpty()) {
-      throw new MalformedMessageException("say who gets the image");
+      throw new MalformedMessageException("specify the new owner");
     }
     visit.library().setOwner(visit.part("image"), owner);
     visit.redirect(Address.of("images"));

@@ -30,7 +30,7 @@ public record ImageHead(
   static final String FILES = "Files";
   static final String PACKAGES = "Packages";
   static final String DERIVED = "Derived";
-  static final String ACCESS = "Access";
+  static final String ACCESS = "Permissions";
   static final String SETTINGS = "Settings";
 
   /**

@@ -22,8 +22,8 @@ public record LoginForm(
 
   public String title() {
     return switch (kind) {
-      case LOG_IN -> "Log in";
-      case LOG_OUT -> "Log out";
+      case LOG_IN -> "Sign in";
+      case LOG_OUT -> "Sign out";
       case FIRST_ACCOUNT -> "Welcome";
     };
   }

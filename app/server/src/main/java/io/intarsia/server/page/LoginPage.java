@@ -100,7 +100,7 @@ public final class LoginPage extends Handler.Abstract {
     if (code == null) {
       String hint =
           logins.lacksAdministrator()
-              ? "No administrator has an account yet. Open the link that 'intarsia serve' printed."
+              ? "No administrator account exists yet. Open the link printed by 'intarsia serve'."
               : null;
       show(response, form(hint, "", own(query.getValue("to"))));
       return;
@@ -161,7 +161,7 @@ public final class LoginPage extends Handler.Abstract {
     try {
       return FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES);
     } catch (RuntimeException e) {
-      throw new MalformedMessageException("the form cannot be read: " + e.getMessage());
+      throw new MalformedMessageException("cannot read the form: " + e.getMessage());
     }
   }
 

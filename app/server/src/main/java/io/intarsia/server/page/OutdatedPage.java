@@ -39,16 +39,16 @@ public final class OutdatedPage {
     for (OutdatedImage each : own(visit).stream().limit(MOST).toList()) {
       feed.add(
           each.image() + "/" + each.base() + "/" + each.newest(),
-          each.image() + ": " + each.newest() + " is newer than its base " + each.base(),
+          each.image() + ": " + each.newest() + " is newer than its parent " + each.base(),
           "Image "
               + each.image()
-              + " was made from "
+              + " is derived from "
               + each.base()
-              + ". 'intarsia rebase "
+              + ". To update it, run 'intarsia rebase "
               + each.image()
               + " --onto "
               + each.newest()
-              + "' makes a version on the newer one.",
+              + "'.",
           changes(each),
           visit.library().show(ImageReference.parse(each.newest())).summary().created());
     }

@@ -136,7 +136,9 @@ final class Patience {
       }
     }
     throw new RefusedException(
-        new Failure(Failure.Kind.BUSY, "the server still works on what you asked before: wait"));
+        new Failure(
+            Failure.Kind.BUSY,
+            "the server is still processing your earlier requests: try again shortly"));
   }
 
   private static CompletableFuture<Object> start(Callable<?> piece) {

@@ -73,17 +73,17 @@ public record PlacedVersion(
   /** All that the picture says of it, in words. */
   public String title() {
     if (!node.isVisible()) {
-      return "a version that you may not read";
+      return "a version that you cannot access";
     }
     StringBuilder title = new StringBuilder(node.image() + "@" + node.version());
     PlacedVersion from = base;
     if (from != null) {
       title
-          .append(", made from ")
+          .append(", derived from ")
           .append(
               from.node.isVisible()
                   ? from.node.image() + "@" + from.node.version()
-                  : "a version that you may not read");
+                  : "a version that you cannot access");
     }
     if (!marks.isEmpty()) {
       title.append(", ").append(marks);

@@ -37,7 +37,7 @@ final class RawFile {
             case FILE -> sendFile(visit, path, headers);
             case DIRECTORY -> sendDirectory(visit, path, headers);
             case SYMLINK, CHARACTER_DEVICE, BLOCK_DEVICE, FIFO, SOCKET ->
-                throw new LibraryException("this is no regular file: it has no bytes");
+                throw new LibraryException("not a regular file, so there is nothing to download");
           }
         });
   }
@@ -83,7 +83,7 @@ final class RawFile {
     ExtractResult result = visit.library().extractTar(List.of(directory), out, Progress.none());
     if (!result.damaged().isEmpty()) {
       // the archive stays without its end, so that nobody takes it for a whole one
-      throw new LibraryException("files of it are damaged in the store");
+      throw new LibraryException("some files in this directory are damaged in the store");
     }
     out.close();
   }

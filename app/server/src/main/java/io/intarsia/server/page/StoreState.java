@@ -68,8 +68,8 @@ public record StoreState(
     long most = Math.max(stats.virtualBytes(), stats.storedBytes());
     return List.of(
         bar("Disks", stats.virtualBytes(), most),
-        bar("Data on them", stats.dataBytes(), most),
-        bar("Different data", stats.chunkBytes(), most),
+        bar("Data on disks", stats.dataBytes(), most),
+        bar("After deduplication", stats.chunkBytes(), most),
         bar("Stored", stats.storedBytes(), most));
   }
 

@@ -29,7 +29,7 @@ record StoredPath(FileTree tree, TreeEntry entry, List<String> names) {
     TreePath found = version.find(path);
     if (found == null) {
       throw new NotFoundException(
-          "'" + Shown.name(NameBytes.decode(path.path())) + "' leads nowhere in " + version.name());
+          "'" + Shown.name(NameBytes.decode(path.path())) + "' not found in " + version.name());
     }
     String canonical = NameBytes.decode(path.partition() == null ? found.shown() : found.path());
     List<String> names = Stream.of(canonical.split("/")).filter(name -> !name.isEmpty()).toList();

@@ -12,10 +12,10 @@ public final class TokenText {
   /** What a token is good for. */
   public static String allows(TokenRights rights) {
     return switch (rights) {
-      case FEED -> "read the feed of outdated images, nothing else";
+      case FEED -> "read the outdated images feed only";
       case READ -> "read images";
       case WRITE -> "read images and add versions";
-      case ALL -> "do all that you may do";
+      case ALL -> "all of your permissions";
     };
   }
 

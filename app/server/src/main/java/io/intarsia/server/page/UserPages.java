@@ -55,7 +55,7 @@ final class UserPages {
     return accounts.accounts().stream()
         .filter(account -> account.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> new NotFoundException("there is no account '" + name + "'"));
+        .orElseThrow(() -> new NotFoundException("account '" + name + "' not found"));
   }
 
   static void change(Visit visit) throws IOException {

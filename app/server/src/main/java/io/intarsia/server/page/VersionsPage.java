@@ -25,7 +25,7 @@ final class VersionsPage {
     ImageHead head = ImageHead.of(visit, ImageHead.DERIVED);
     List<VersionSummary> versions = visit.library().derived(head.image().name());
     visit.show(
-        "Images made from " + head.image().name(),
+        "Images derived from " + head.image().name(),
         "derived.jte",
         Map.of("head", head, "versions", Part.of(visit, versions, MOST)));
   }

@@ -101,7 +101,7 @@ public final class Visit {
     try {
       return Request.extractQueryParameters(request).getValue(name);
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("the address is damaged: " + e.getMessage());
+      throw new MalformedMessageException("malformed URL: " + e.getMessage());
     }
   }
 
@@ -139,7 +139,7 @@ public final class Visit {
       String value = FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES).getValue(name);
       return value == null ? "" : value.strip();
     } catch (RuntimeException e) {
-      throw new MalformedMessageException("the form cannot be read: " + e.getMessage());
+      throw new MalformedMessageException("cannot read the form: " + e.getMessage());
     }
   }
 

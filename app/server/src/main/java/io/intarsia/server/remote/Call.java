@@ -58,7 +58,7 @@ final class Call {
 
   private @Nullable Object[] arguments() throws IOException {
     if (!Operation.CALL.equals(wire.next())) {
-      throw new MalformedMessageException("a request begins with {\"call\":[...]}");
+      throw new MalformedMessageException("a request must begin with {\"call\":[...]}");
     }
     @Nullable Object[] sent = wire.values(operation.sentTypes());
     List<Operation.Parameter> parameters = operation.parameters();
@@ -81,7 +81,7 @@ final class Call {
       }
     }
     if (!operation.isConversation() && !operation.sendsBytes() && wire.next() != null) {
-      throw new MalformedMessageException("nothing may follow the arguments");
+      throw new MalformedMessageException("unexpected data after the arguments");
     }
     return arguments;
   }
@@ -116,7 +116,7 @@ final class Call {
     try (HeldFiles held = HeldFiles.offer(wire, disk)) {
       for (String kind = wire.next(); kind != null; kind = wire.next()) {
         if (!held.answer(kind)) {
-          throw new MalformedMessageException("'" + kind + "' is no question about a disk");
+          throw new MalformedMessageException("unknown disk request '" + kind + "'");
         }
       }
     }

@@ -145,7 +145,7 @@ final class TurnedCall {
 
   private void requireClient() throws EOFException {
     if (isForgotten) {
-      throw new EOFException("the client has gone");
+      throw new EOFException("the client has disconnected");
     }
   }
 
@@ -304,7 +304,7 @@ final class TurnedCall {
 
   private void requireLast(int mine) throws EOFException {
     if (attempt != mine) {
-      throw new EOFException("the client has asked again");
+      throw new EOFException("the client has repeated the request");
     }
   }
 
@@ -354,7 +354,7 @@ final class TurnedCall {
       requireLast(mine);
       ByteArrayOutputStream own = answer;
       if (own == null) {
-        throw new EOFException("the client has asked again");
+        throw new EOFException("the client has repeated the request");
       }
       if (answered != null) {
         return own;

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /** What a search finds. */
 public enum Kind {
   VERSIONS("Versions", "version"),
-  IMAGES("Images", "image of that name"),
+  IMAGES("Images", "image with that name"),
   PACKAGES("Packages", "package"),
   FILES("Files", "file"),
-  WORDS("Words in files", "file with these words");
+  WORDS("File contents", "file containing these words");
 
   private final String title;
   private final String one;

@@ -50,13 +50,13 @@ public record SearchText(String typed) {
   /** What seems to be mistyped, or "". */
   public String hint() {
     if (isTooLong()) {
-      return "This text is too long to search for: use at most 1,000 characters.";
+      return "The query is too long: use at most 1,000 characters.";
     }
     if (sha256() == null && BEGUN_SHA256.matcher(typed).matches()) {
-      return "A SHA-256 has 64 hexadecimal digits: paste all of them.";
+      return "A SHA-256 hash has 64 hexadecimal digits: paste all of them.";
     }
     return OPEN_SET.matcher(typed).find()
-        ? "This [ has no ], so it counts as a letter. A pattern looks like lib[cm].so*."
+        ? "The [ has no closing ], so it is matched literally. Example pattern: lib[cm].so*."
         : "";
   }
 

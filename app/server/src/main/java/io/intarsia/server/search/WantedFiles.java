@@ -81,7 +81,7 @@ final class WantedFiles {
     RankedPaths found = library.searchPaths(query, ranking, most);
     if (found.unread() > 0 && found.unread() == found.searched() && found.total() == 0) {
       return Answer.impossible(
-          "Words in files are not all indexed yet. The server is about to do that.");
+          "File contents are not fully indexed yet. The server will index them shortly.");
     }
     return new Answer(
         found.best().stream()
@@ -90,7 +90,7 @@ final class WantedFiles {
         found.total(),
         found.unread() == 0
             ? ""
-            : "The words of %d of %d images are not all indexed yet."
+            : "The file contents of %d of %d images are not fully indexed yet."
                 .formatted(found.unread(), found.searched()),
         true);
   }

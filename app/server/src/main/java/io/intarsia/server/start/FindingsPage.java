@@ -41,7 +41,7 @@ final class FindingsPage {
       }
     }
     visit.show(
-        name.isEmpty() ? "Findings of scans" : "Findings in " + name,
+        name.isEmpty() ? "Scan findings" : "Findings in " + name,
         "findings.jte",
         Map.of("findings", shown, "writable", writable, "isAll", name.isEmpty()));
   }

@@ -22,7 +22,8 @@ final class Room {
     if (directory.toFile().getUsableSpace() - reserve < bytes) {
       throw new RefusedException(
           new Failure(
-              Failure.Kind.BUSY, "the server has no room for this upload now: try again later"));
+              Failure.Kind.BUSY,
+              "the server does not have enough free space for this upload: try again later"));
     }
   }
 }

@@ -21,7 +21,7 @@ record UploadTurn(UploadTurns turns, long number) {
     synchronized (turns) {
       if (!turns.isLast(this)) {
         throw new RefusedException(
-            new Failure(Failure.Kind.REFUSED, "another request goes on with this upload"));
+            new Failure(Failure.Kind.REFUSED, "another request has resumed this upload"));
       }
       action.run();
     }

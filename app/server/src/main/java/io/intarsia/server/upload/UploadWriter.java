@@ -39,7 +39,9 @@ final class UploadWriter {
       for (int n = body.read(step); n >= 0; n = body.read(step)) {
         if (n > upload.length() - at) {
           throw new MalformedMessageException(
-              "more bytes came than the " + upload.length() + " of the upload's length");
+              "received more data than the declared upload length of "
+                  + upload.length()
+                  + " bytes");
         }
         unwatched += n;
         if (unwatched >= WATCH_BYTES) {

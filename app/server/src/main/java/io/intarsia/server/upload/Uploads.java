@@ -59,7 +59,7 @@ public final class Uploads {
     deleteExpired();
     long count = records.all().stream().filter(each -> each.owner().equals(user.name())).count();
     if (count >= MOST_OF_ONE_USER) {
-      throw busy("you have " + count + " uploads: check them in, or delete some");
+      throw busy("you already have " + count + " uploads: check them in or delete some");
     }
     DirectoryOwner.createDirectories(directory);
     long promised = 0;
@@ -104,7 +104,10 @@ public final class Uploads {
         throw new RefusedException(
             new Failure(
                 Failure.Kind.REFUSED,
-                "the upload has " + size(id) + " bytes: go on from there, not from " + offset));
+                "the upload has "
+                    + size(id)
+                    + " bytes: resume from that offset, not from "
+                    + offset));
       }
     });
     new UploadWriter(path(id), upload, turn).copy(offset, body);
@@ -133,7 +136,11 @@ public final class Uploads {
       throw new RefusedException(
           new Failure(
               Failure.Kind.REFUSED,
-              "of " + upload.length() + " bytes only " + size(id) + " have come yet"));
+              "the upload is incomplete: received "
+                  + size(id)
+                  + " of "
+                  + upload.length()
+                  + " bytes"));
     }
   }
 
@@ -164,11 +171,11 @@ public final class Uploads {
       throw new RefusedException(
           new Failure(
               Failure.Kind.MISSING,
-              "there is no upload '"
+              "upload '"
                   + id
-                  + "'; it is deleted after "
+                  + "' not found; uploads are deleted after "
                   + KEPT.toDays()
-                  + " days in which nothing comes"));
+                  + " days of inactivity"));
     }
     return upload;
   }

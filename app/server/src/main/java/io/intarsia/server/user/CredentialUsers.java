@@ -61,7 +61,7 @@ final class CredentialUsers implements Users {
     try {
       return new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new UnknownUserException("the header Authorization is damaged");
+      throw new UnknownUserException("malformed Authorization header");
     }
   }
 
@@ -77,7 +77,7 @@ final class CredentialUsers implements Users {
     }
     AccessToken token = book.tokens.get().find(Secrets.hash(secret));
     if (token != null && token.rights() != TokenRights.FEED) {
-      throw new NotAllowedException("a token in an address must be one for the feed only");
+      throw new NotAllowedException("only a feed token can be passed in a URL");
     }
     return byToken(request, secret);
   }
@@ -86,14 +86,14 @@ final class CredentialUsers implements Users {
     AccessToken token = book.tokens.get().find(Secrets.hash(secret));
     Instant now = Instant.now();
     if (token == null || Accounts.isOver(token, now)) {
-      throw new UnknownUserException("the token is not valid, or not any more");
+      throw new UnknownUserException("the token is not valid: it is unknown, expired or revoked");
     }
     if (token.rights() == TokenRights.FEED && !Request.getPathInContext(request).equals(FEED)) {
       throw new NotAllowedException("this token is for the feed only");
     }
     Principal user = book.user(token.user(), new AtMost(token.rights().most(), token.images()));
     if (user == null) {
-      throw new UnknownUserException("the token's user may not come in any more");
+      throw new UnknownUserException("the token's account is disabled or has been removed");
     }
     Instant used = token.used();
     if (used == null || used.plus(NOTED_EVERY).isBefore(now)) {

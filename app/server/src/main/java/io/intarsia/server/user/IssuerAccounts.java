@@ -52,7 +52,7 @@ final class IssuerAccounts {
                     new Account(name, groups(user, Set.of()), false, false, user.subject()), null));
       });
     } else if (known.account().disabled()) {
-      throw new UnknownUserException("your account here is disabled");
+      throw new UnknownUserException("your account is disabled");
     } else if (!groups(user, known.account().groups()).equals(known.account().groups())) {
       book.accounts.change(before -> {
         StoredAccounts.Entry now = find(before, user);
@@ -102,7 +102,7 @@ final class IssuerAccounts {
       free = longer + "-" + i;
     }
     if (!Account.isName(free)) {
-      throw new LibraryException("'" + preferred + "' cannot be the name of an account");
+      throw new LibraryException("invalid account name '" + preferred + "'");
     }
     return free;
   }

@@ -66,8 +66,8 @@ final class IssuerLogin {
     if (attempt == null || !isSame || code == null) {
       throw new UnknownUserException(
           query.getValue("error") == null
-              ? "this login has ended, or was begun in another browser: try again"
-              : "the issuer did not log you in: " + query.getValue("error"));
+              ? "this sign-in has expired or was started in another browser: try again"
+              : "the identity provider did not sign you in: " + query.getValue("error"));
     }
     send(request, response, "", Duration.ZERO);
     IssuerUser user = issuer.user(attempt, code);

@@ -78,12 +78,12 @@ public final class LocalUsers implements Users {
       id.getOutputStream().close();
       // what it says fits into the pipe: first comes the wait, which has an end
       if (!id.waitFor(LOOK_UP_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("the groups of " + name + " cannot be looked up now");
+        throw new IOException("cannot look up the groups of " + name);
       }
       return names(new String(out.readNBytes(MOST_BYTES), StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while the groups of " + name + " were looked up", e);
+      throw new IOException("interrupted while looking up the groups of " + name, e);
     } finally {
       id.destroyForcibly();
     }

@@ -86,7 +86,7 @@ public final class Logins implements Users {
 
   private IssuerLogin required() throws LibraryException {
     if (issuer == null) {
-      throw new LibraryException("this server knows no issuer of OpenID Connect");
+      throw new LibraryException("OpenID Connect is not configured on this server");
     }
     return issuer;
   }
@@ -121,7 +121,7 @@ public final class Logins implements Users {
         || !MessageDigest.isEqual(Secrets.hash(secret), Secrets.hash(made.secret))
         || !code.compareAndSet(made, null)) {
       throw new UnknownUserException(
-          "this link was used already, or is too old: start the server anew, or make an account"
+          "this link has expired or was already used: restart the server, or create an account"
               + " with 'intarsia user add NAME --administrator'");
     }
     sessions.begin(request, response, null);

@@ -61,7 +61,7 @@ final class PasswordLogin {
         if (!address.isEmpty()) {
           failures.add(address);
         }
-        throw new UnknownUserException("the name or the password is wrong");
+        throw new UnknownUserException("the user name or password is incorrect");
       }
       failures.forget(pair);
       return user;

@@ -25,15 +25,15 @@ public final class SameOrigin {
     if (!method.equals("GET") && !method.equals("HEAD") && !isOwn(request)) {
       String origin = request.getHeaders().get(HttpHeader.ORIGIN);
       throw new NotAllowedException(
-          "this request does not come from a page of this server"
+          "this request did not come from a page of this server"
               + (origin == null
                   ? ""
-                  : ": the browser is at "
+                  : ": its origin is "
                       + origin
-                      + ", and asked for "
+                      + ", but its host is "
                       + OwnAddress.host(request)
-                      + ". If that is this server behind a proxy, the proxy has to pass on the"
-                      + " header Host: nginx does with 'proxy_set_header Host $http_host;'"));
+                      + ". If the server is behind a proxy, the proxy must forward the Host header (in"
+                      + " nginx: 'proxy_set_header Host $http_host;')"));
     }
   }
 

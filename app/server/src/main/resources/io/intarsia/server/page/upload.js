@@ -1,5 +1,5 @@
-// Sends a disk image in pieces, shows how far it is, and goes on where it was broken off (https://tus.io).
-// Without this script the form sends the file by itself.
+// Uploads a disk image in parts, shows progress, and resumes after interruptions (https://tus.io).
+// Without this script the browser submits the file with the form.
 'use strict';
 
 const PIECE = 32 * 1024 * 1024;
@@ -10,12 +10,12 @@ const progress = form.querySelector('progress');
 const status = form.querySelector('[role=status]');
 const button = form.querySelector('button');
 
-/** Where the server is: a proxy may show it below a path. */
+/** The server's base path; a reverse proxy may add a prefix. */
 const home = new URL('.', form.action).pathname;
 
 const sleep = seconds => new Promise(done => setTimeout(done, seconds * 1000));
 
-/** A request whose way up can be watched, as fetch does not allow. */
+/** Uses XMLHttpRequest because fetch does not report upload progress. */
 function send(method, address, headers, body, watch) {
   return new Promise((done, fail) => {
     const request = new XMLHttpRequest();
@@ -36,14 +36,14 @@ function requireDone(request) {
   try {
     message = JSON.parse(request.responseText).error.message;
   } catch (e) {
-    // no document: the status says it
+    // not JSON: use the status text
   }
   const error = new Error(message);
   error.isFinal = request.status < 500 && request.status !== 429 && request.status !== 409;
   throw error;
 }
 
-/** The address of an upload of this file that was begun before and still is there, or of a new one. */
+/** Returns the URL of an unfinished upload of this file, or creates a new upload. */
 async function begin(file, memory) {
   const before = localStorage.getItem(memory);
   if (before) {
@@ -83,7 +83,7 @@ async function upload(file, address) {
       if (error.isFinal || ++failures > 20) {
         throw error;
       }
-      status.textContent = 'Interrupted: ' + error.message + '. Trying again…';
+      status.textContent = 'Interrupted: ' + error.message + '. Retrying…';
       await sleep(Math.min(30, 2 ** failures));
     }
   }
@@ -95,7 +95,7 @@ async function run() {
   const memory = ['upload', file.name, file.size, file.lastModified].join(':');
   const address = await begin(file, memory);
   await upload(file, address);
-  status.textContent = 'All is sent. The check-in begins…';
+  status.textContent = 'Upload complete. Starting the check-in…';
   const query = new URLSearchParams({ upload: address.split('/').pop() });
   for (const name of ['message', 'derived-from']) {
     if (fields.get(name)) {
@@ -112,7 +112,7 @@ form.addEventListener('submit', event => {
   button.disabled = true;
   progress.hidden = false;
   run().catch(error => {
-    status.textContent = 'This did not work: ' + error.message;
+    status.textContent = 'Upload failed: ' + error.message;
     button.disabled = false;
   });
 });

@@ -89,8 +89,8 @@ class JobsTest {
         .containsExactly("reading", "this is slow", "done");
     assertThat(jobs.list(ROOT)).extracting(Job::id).containsExactly(made.id());
     assertThat(jobs.list(BERT)).isEmpty();
-    assertThatThrownBy(() -> jobs.find(BERT, made.id())).hasMessageContaining("there is no job");
-    assertThatThrownBy(() -> jobs.cancel(BERT, made.id())).hasMessageContaining("there is no job");
+    assertThatThrownBy(() -> jobs.find(BERT, made.id())).hasMessageContaining("not found");
+    assertThatThrownBy(() -> jobs.cancel(BERT, made.id())).hasMessageContaining("not found");
   }
 
   /**
@@ -111,11 +111,11 @@ class JobsTest {
     Job first = jobs.start(ANNA, "checkin", "web", "form1", waiting);
     assertThat(jobs.start(ANNA, "checkin", "web", "form1", waiting).id()).isEqualTo(first.id());
     assertThatThrownBy(() -> jobs.start(ANNA, "checkin", "web", "form2", waiting))
-        .hasMessageContaining("'checkin web' is under way already");
+        .hasMessageContaining("'checkin web' is already running");
     assertThat(jobs.start(BERT, "checkin", "web", "form1", waiting).id()).isNotEqualTo(first.id());
     jobs.start(ROOT, "gc", "", null, waiting);
     assertThatThrownBy(() -> jobs.start(new Principal("other"), "gc", "", null, waiting))
-        .hasMessageContaining("'gc' is under way already");
+        .hasMessageContaining("'gc' is already running");
     // another server of the store, or the next one after a crash, has no part in it
     Job lost = server().find(ANNA, first.id());
     assertThat(lost.isFinished()).isTrue();
@@ -146,7 +146,7 @@ class JobsTest {
     await(jobs.start(ROOT, "checkin", "web", null, (_, _) -> null));
     Principal reader = with(new AtMost(AccessRight.READ, Set.of("web")));
     assertThat(jobs.list(reader)).extracting(Job::id).containsExactly(web.id());
-    assertThatThrownBy(() -> jobs.cancel(reader, web.id())).hasMessageContaining("only read");
+    assertThatThrownBy(() -> jobs.cancel(reader, web.id())).hasMessageContaining("read-only");
     jobs.cancel(with(new AtMost(AccessRight.WRITE, Set.of("web"))), web.id());
   }
 

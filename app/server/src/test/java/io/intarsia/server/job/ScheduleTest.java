@@ -35,6 +35,6 @@ class ScheduleTest {
         "gc every 6"
       })
   void saysWhatIsNone(String text) {
-    assertThatThrownBy(() -> Schedule.parse(text)).hasMessageContaining("is no schedule: gc,");
+    assertThatThrownBy(() -> Schedule.parse(text)).hasMessageContaining("': expected gc,");
   }
 }

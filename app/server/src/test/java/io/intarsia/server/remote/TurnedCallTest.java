@@ -104,7 +104,7 @@ class TurnedCallTest {
       assertThat(asking)
           .failsWithin(PATIENCE)
           .withThrowableThat()
-          .withMessageContaining("the client has gone");
+          .withMessageContaining("the client has disconnected");
     }
   }
 }

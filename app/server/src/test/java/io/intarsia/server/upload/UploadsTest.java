@@ -50,9 +50,9 @@ class UploadsTest {
     assertThatThrownBy(() -> uploads.create(anna(AccessRight.READ), 3, ""))
         .hasMessageContaining("read-only");
     assertThatThrownBy(() -> uploads.find(anna(AccessRight.READ), made.id()))
-        .hasMessageContaining("there is no upload");
+        .hasMessageContaining("' not found");
     assertThatThrownBy(() -> uploads.find(new Principal("bert", Set.of(), false), made.id()))
-        .hasMessageContaining("there is no upload");
+        .hasMessageContaining("' not found");
   }
 
   /** A large upload keeps its room while it comes, and not for days after it broke off. */
@@ -63,7 +63,8 @@ class UploadsTest {
     long half = most / 3 * 2;
     Principal anna = anna(AccessRight.ADMIN);
     Upload first = uploads.create(anna, half, "");
-    assertThatThrownBy(() -> uploads.create(anna, half, "")).hasMessageContaining("no room");
+    assertThatThrownBy(() -> uploads.create(anna, half, ""))
+        .hasMessageContaining("enough free space");
     Files.setLastModifiedTime(
         library.directory().resolve("tmp/uploads").resolve(first.id()),
         FileTime.from(Instant.now().minus(Duration.ofHours(2))));

@@ -163,7 +163,7 @@ class LoginsTest {
       HttpResponse<String> first = browser.open("/?q=disk");
       assertThat(first.headers().firstValue("Location")).hasValue("/login?to=%2F%3Fq%3Ddisk");
       assertThat(browser.post("/login", "name=anna.test&password=wrong").body())
-          .contains("the name or the password is wrong");
+          .contains("the user name or password is incorrect");
       HttpResponse<String> in =
           browser.post("/login", "name=anna.test&to=%2F%3Fq%3Ddisk&password=" + PASSWORD);
       assertThat(in.headers().firstValue("Location")).hasValue("/?q=disk");
@@ -227,7 +227,7 @@ class LoginsTest {
     String link = String.valueOf(server.firstLogin());
     try (Browser browser = new Browser(home);
         Browser late = new Browser(home)) {
-      assertThat(browser.follow(link).body()).contains("Create the account");
+      assertThat(browser.follow(link).body()).contains("Create account");
       assertThat(late.open(link).statusCode()).isEqualTo(401);
       browser.post("/login/account", "name=boss&password=" + PASSWORD);
       assertThat(browser.open("/").body()).contains("boss");
