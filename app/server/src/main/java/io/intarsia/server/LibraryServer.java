@@ -68,15 +68,15 @@ public final class LibraryServer implements AutoCloseable {
   private static final int MOST_CONNECTIONS = 500;
 
   /**
-   * A request that waits is a task, and so is the news that its bytes have come: with fewer, all
-   * could wait for each other.
+   * A waiting request occupies a task, and so does the notification that its data has arrived. With
+   * fewer tasks, they could deadlock.
    */
   private static final int MOST_TASKS = 4 * MOST_CONNECTIONS;
 
   private static final int MOST_HEADER_BYTES = 16 << 10;
   private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-  /** After such a silence the end of the server waits no longer for a client. */
+  /** During shutdown, the server waits this long for an idle client. */
   private static final long LAST_IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
   private final Server server = new Server(new VirtualThreadPool(MOST_TASKS));
@@ -94,11 +94,11 @@ public final class LibraryServer implements AutoCloseable {
   }
 
   /**
-   * Listens. Every user of this machine may open the Unix socket who may enter its directory.
+   * Starts listening. Any local user who can enter the socket's directory can open the socket.
    *
-   * @param library of an administrator; outlives the server
-   * @param log takes what the administrator should know
-   * @throws LibraryException if another server listens there, or that is not possible
+   * @param library with administrator permissions; must outlive the server
+   * @param log receives messages for the administrator
+   * @throws LibraryException if the address is in use or cannot be bound
    */
   public static LibraryServer start(
       Library library, ServerSettings settings, Users users, Consumer<String> log)
@@ -107,9 +107,9 @@ public final class LibraryServer implements AutoCloseable {
   }
 
   /**
-   * The same, with a line for each request.
+   * Starts listening, with a request log.
    *
-   * @param lines takes them, or null
+   * @param lines receives a line for each request; may be null
    */
   public static LibraryServer start(
       Library library,
@@ -146,7 +146,7 @@ public final class LibraryServer implements AutoCloseable {
     Metrics metrics = new Metrics();
     Logins logins = new Logins(library, settings.issuer());
     started.logins = logins;
-    // what a request says counts more than who runs the proxy that brought it
+    // a request's own credentials take precedence over the local user who runs the proxy
     Entrance entrance = new Entrance(library, Users.firstOf(List.of(logins, users)), log);
     Jobs jobs = new Jobs(entrance, Libraries.serviceFiles(library), log);
     started.jobs = jobs;
@@ -214,20 +214,20 @@ public final class LibraryServer implements AutoCloseable {
     server.addConnector(connector);
   }
 
-  /** The port of TCP that it listens on, or -1. */
+  /** The TCP port, or -1. */
   public int port() {
     return network == null ? -1 : network.getLocalPort();
   }
 
   /**
-   * The path of a link that logs in whoever runs the server, once and within an hour; null if an
-   * administrator has an account.
+   * The path of a one-time link, valid for an hour, that signs in as the user who runs the server;
+   * null if an administrator account exists.
    */
   public @Nullable String firstLogin() throws IOException {
     return logins != null && logins.lacksAdministrator() ? "/login?code=" + logins.newCode() : null;
   }
 
-  /** Answers what is no HTTP that the server takes. */
+  /** Responds to requests that Jetty rejects as invalid HTTP. */
   private static boolean refuse(Request request, Response response, Callback callback)
       throws IOException {
     Object reason = request.getAttribute(ErrorHandler.ERROR_MESSAGE);
@@ -244,14 +244,14 @@ public final class LibraryServer implements AutoCloseable {
   private static HttpConfiguration configuration() {
     HttpConfiguration configuration = new HttpConfiguration();
     configuration.setSendServerVersion(false);
-    // PathPattern alone decodes paths, each part by itself: names of files may hold any byte
+    // Only PathPattern decodes paths, segment by segment: file names may contain any byte
     configuration.setUriCompliance(UriCompliance.UNSAFE);
     configuration.setRequestHeaderSize(MOST_HEADER_BYTES);
     configuration.setResponseHeaderSize(MOST_HEADER_BYTES);
     return configuration;
   }
 
-  /** Takes no more requests, lets those under way end, and removes the socket. */
+  /** Stops accepting requests, waits for those in progress, and removes the socket. */
   @Override
   public void close() throws IOException {
     try {
@@ -261,12 +261,12 @@ public final class LibraryServer implements AutoCloseable {
       if (calls != null) {
         calls.close();
       }
-      // Jetty's own end gives clients a second to go on, which a busy machine needs for itself.
+      // Jetty's own shutdown gives clients only a second, which is too short on a busy host.
       CompletableFuture<Void> done = requests.shutdown();
       for (Connector connector : server.getConnectors()) {
         for (EndPoint client : connector.getConnectedEndPoints()) {
           if (client.getIdleTimeout() == 0) {
-            client.close(); // an open disk: its reader goes on with the next server
+            client.close(); // an open disk: its reader reconnects to the next server
           } else {
             client.setIdleTimeout(LAST_IDLE_MILLIS);
           }

@@ -9,13 +9,13 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server listens, and what it does by itself.
+ * Where a server listens, and which jobs it schedules.
  *
- * @param socket a Unix socket, or null for none
- * @param address of TCP, or null for none; port 0 stands for any free one
- * @param tls encrypts what comes over TCP, or null for plain HTTP
- * @param issuer of OpenID Connect, whose users may log in, or null for none
- * @param schedules of work on the whole store
+ * @param socket a Unix socket, or null
+ * @param address a TCP address, or null; port 0 selects a free port
+ * @param tls encrypts TCP connections; null for plain HTTP
+ * @param issuer the OpenID Connect provider, or null
+ * @param schedules for store maintenance
  */
 public record ServerSettings(
     @Nullable Path socket,
@@ -36,7 +36,7 @@ public record ServerSettings(
     this(socket, address, tls, issuer, List.of());
   }
 
-  /** Without an issuer. */
+  /** Without an identity provider. */
   public ServerSettings(
       @Nullable Path socket, @Nullable InetSocketAddress address, @Nullable SSLContext tls) {
     this(socket, address, tls, null);

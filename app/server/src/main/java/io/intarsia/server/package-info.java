@@ -1,4 +1,4 @@
-/** The library for several users: puts together what the packages below have. */
+/** The multi-user server, assembled from the subpackages. */
 @NullMarked
 package io.intarsia.server;
 

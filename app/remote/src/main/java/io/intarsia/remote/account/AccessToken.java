@@ -5,14 +5,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a token; not its secret.
+ * An access token's metadata, without its secret.
  *
- * @param id names it in lists and commands
- * @param user whose it is
- * @param purpose what the user said it is for; may be empty
- * @param images names of those that it is for; empty for all
- * @param expires null for never
- * @param used when it was last used, to the hour; null for never
+ * @param id identifies the token in lists and commands
+ * @param user the token's owner
+ * @param purpose the owner's description; may be empty
+ * @param images the images it is limited to; empty for all
+ * @param expires null if it never expires
+ * @param used time of last use, to the hour; null if never used
  */
 public record AccessToken(
     String id,
@@ -24,7 +24,6 @@ public record AccessToken(
     @Nullable Instant expires,
     @Nullable Instant used) {
 
-  /** The same, used now. */
   public AccessToken usedAt(Instant now) {
     return new AccessToken(id, user, purpose, rights, images, created, expires, now);
   }

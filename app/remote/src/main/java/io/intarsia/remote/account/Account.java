@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user who may come from elsewhere.
+ * A user who can sign in remotely.
  *
- * @param name the same as in access lists, and of a user of the server's machine
+ * @param name as in access lists; a local user of the server's host with this name is the same user
  * @param groups without {@code @}
- * @param administrator may do everything
- * @param disabled may not log in, nor use tokens
- * @param subject who it is for the OpenID Connect issuer; null for a user with a password
- * @param takesOver asks that the user gets what a removed one of the same name had; not kept
+ * @param administrator has all permissions
+ * @param disabled cannot sign in or use tokens
+ * @param subject the OpenID Connect subject; null for a user with a password
+ * @param takesOver whether to inherit what a removed account of the same name owned; not stored
  */
 public record Account(
     String name,
@@ -21,7 +21,6 @@ public record Account(
     boolean disabled,
     @Nullable String subject,
     boolean takesOver) {
-  /** Most groups of one user. */
   public static final int MOST_GROUPS = 200;
 
   private static final Pattern GROUP =
@@ -32,7 +31,7 @@ public record Account(
     groups = Set.copyOf(groups);
   }
 
-  /** A user who gets nothing of a removed one. */
+  /** An account that inherits nothing from a removed one. */
   public Account(
       String name,
       Set<String> groups,
@@ -48,43 +47,38 @@ public record Account(
   }
 
   /**
-   * The owner of what a removed user had, once somebody else has the name: no user is called so.
+   * The owner recorded for a removed user's property once the name is reused. It is not a valid
+   * account name.
    */
   public static String former(String name) {
     return name + " (removed)";
   }
 
-  /** The same user, who gets what a removed one of the same name had, or does not. */
   public Account withTakesOver(boolean isWanted) {
     return new Account(name, groups, administrator, disabled, subject, isWanted);
   }
 
-  /** Whether it can be the name of an account. */
   public static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
 
-  /** Whether it can be the name of a group, which access lists write with {@code @} before it. */
+  /** Whether this is a valid group name, without the {@code @} prefix of access lists. */
   public static boolean isGroup(String name) {
     return GROUP.matcher(name).matches();
   }
 
-  /** The same user, allowed in or not. */
   public Account withDisabled(boolean isDisabled) {
     return new Account(name, groups, administrator, isDisabled, subject);
   }
 
-  /** The same user in other groups. */
   public Account withGroups(Set<String> others) {
     return new Account(name, others, administrator, disabled, subject);
   }
 
-  /** The same user, as administrator or not. */
   public Account withAdministrator(boolean isAdministrator) {
     return new Account(name, groups, isAdministrator, disabled, subject);
   }
 
-  /** The same user, whom the issuer knows by this mark. */
   public Account withSubject(@Nullable String mark) {
     return new Account(name, groups, administrator, disabled, mark);
   }

@@ -7,58 +7,58 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts of a store's users, and their tokens. Administrators manage all of them, others
- * their own password and tokens. Who came with a limited token may do neither.
+ * The accounts and tokens of a store's users. Administrators manage all of them; other users manage
+ * their own password and tokens. A caller with a restricted token can do neither.
  */
 public interface AccountService extends AutoCloseable {
 
-  /** A library that has accounts of its own kind, such as that of a server. */
+  /** A library that supplies its own account service, such as a remote library. */
   interface Provider {
     AccountService accountService();
   }
 
-  /** All accounts by name, or the user's own. */
+  /** All accounts, sorted by name, for administrators; otherwise the caller's own. */
   List<Account> accounts() throws IOException;
 
   /**
    * Adds an account.
    *
-   * @param password null for none yet: nobody can log in with it then
-   * @throws LibraryException if the name is taken or none, or the password is too short
-   * @throws NotAllowedException if the user is no administrator
+   * @param password null to leave it unset, which prevents sign-in
+   * @throws LibraryException if the name is taken or invalid, or the password is too short
+   * @throws NotAllowedException if the caller is not an administrator
    */
   void addAccount(Account account, @Nullable String password) throws IOException;
 
   /**
-   * Gives the account of that name other groups, and whatever else the record says.
+   * Replaces the groups and other attributes of the account with this name.
    *
-   * @throws LibraryException if there is none
-   * @throws NotAllowedException if the user is no administrator
+   * @throws LibraryException if the account does not exist
+   * @throws NotAllowedException if the caller is not an administrator
    */
   void changeAccount(Account account) throws IOException;
 
   /**
-   * Removes an account and its tokens. The user's images stay.
+   * Removes an account and its tokens. The user's images are kept.
    *
-   * @throws LibraryException if there is none
-   * @throws NotAllowedException if the user is no administrator
+   * @throws LibraryException if the account does not exist
+   * @throws NotAllowedException if the caller is not an administrator
    */
   void removeAccount(String name) throws IOException;
 
   /**
-   * Changes a password. Sessions of browsers end with the old one, tokens stay.
+   * Changes a password. Browser sessions end; tokens remain valid.
    *
-   * @param current the one until now; administrators may leave it out
-   * @throws LibraryException if that is wrong, or the new one too short
-   * @throws NotAllowedException if it is the account of another user
+   * @param current the current password; optional for administrators
+   * @throws LibraryException if the current password is incorrect or the new one is too short
+   * @throws NotAllowedException if the account belongs to another user
    */
   void setPassword(String name, @Nullable String current, String password) throws IOException;
 
-  /** All tokens of all users, or the user's own; the newest first. */
+  /** All tokens for administrators, otherwise the caller's own; newest first. */
   List<AccessToken> tokens() throws IOException;
 
   /**
-   * Makes a token.
+   * Creates a token.
    *
    * @throws LibraryException if the user has no account, or too many tokens
    * @throws NotAllowedException if it is for another user
@@ -66,9 +66,9 @@ public interface AccountService extends AutoCloseable {
   NewToken createToken(TokenRequest request) throws IOException;
 
   /**
-   * Ends a token.
+   * Revokes a token.
    *
-   * @throws LibraryException if the user has none of that id
+   * @throws LibraryException if the user has no token with this ID
    */
   void revokeToken(String id) throws IOException;
 

@@ -1,8 +1,8 @@
 package io.intarsia.remote.account;
 
 /**
- * A token that was just made.
+ * A newly created token.
  *
- * @param secret what its user sends; nobody can show it again
+ * @param secret the value that clients send; it cannot be retrieved later
  */
 public record NewToken(String secret, AccessToken token) {}

@@ -5,14 +5,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token to make.
+ * A request to create a token.
  *
- * @param user whose it becomes; null for the caller's
- * @param purpose for people; may be empty
- * @param images names of those that it is for; empty for all
- * @param expires null for never
- * @param lifeSeconds how long it is valid by the clock of the store's side, which counts more than
- *     {@code expires}; null if only that is known
+ * @param user the token's owner; null for the caller
+ * @param purpose a description; may be empty
+ * @param images the images it is limited to; empty for all
+ * @param expires null if it never expires
+ * @param lifeSeconds its lifetime by the store's clock, which overrides {@code expires}; or null
  */
 public record TokenRequest(
     @Nullable String user,
@@ -21,7 +20,7 @@ public record TokenRequest(
     Set<String> images,
     @Nullable Instant expires,
     @Nullable Long lifeSeconds) {
-  /** A token whose end is known. */
+  /** A request with an absolute expiry time. */
   public TokenRequest(
       @Nullable String user,
       String purpose,

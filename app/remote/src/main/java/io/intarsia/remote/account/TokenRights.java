@@ -2,13 +2,13 @@ package io.intarsia.remote.account;
 
 import io.intarsia.catalog.AccessRight;
 
-/** What a token allows at most, of all that its user may do. */
+/** The upper limit that a token puts on its user's permissions. */
 public enum TokenRights {
-  /** Only the feed of outdated images, also with the token in the address. */
+  /** Only the feed of outdated images. This token may be passed in the URL. */
   FEED(AccessRight.READ),
   /** Read images. */
   READ(AccessRight.READ),
-  /** Add versions, too. */
+  /** Read images and add versions. */
   WRITE(AccessRight.WRITE),
   /** Everything. */
   ALL(AccessRight.ADMIN);
@@ -19,7 +19,7 @@ public enum TokenRights {
     this.most = most;
   }
 
-  /** The right to images that it goes up to. */
+  /** The highest image permission that the token allows. */
   public AccessRight most() {
     return most;
   }

@@ -2,7 +2,7 @@ package io.intarsia.remote.account;
 
 import io.intarsia.library.error.LibraryException;
 
-/** Something that is allowed again after a while. */
+/** The operation is rate-limited and can be retried later. */
 public final class TryLaterException extends LibraryException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package io.intarsia.remote.account;
 
 import io.intarsia.library.error.LibraryException;
 
-/** Who says who he is, and is not believed. */
+/** Authentication failed. */
 public final class UnknownUserException extends LibraryException {
   private static final long serialVersionUID = 1L;
 

@@ -1,4 +1,4 @@
-/** Accounts and tokens: who may come from elsewhere, and how that is changed. */
+/** The account and token management API. */
 @NullMarked
 package io.intarsia.remote.account;
 

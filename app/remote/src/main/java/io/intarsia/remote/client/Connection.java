@@ -20,7 +20,7 @@ final class Connection implements Closeable {
 
   private static final long SURELY_OPEN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Servers and proxies close what was idle for longer. */
+  /** Servers and proxies close connections that are idle for longer. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final InputStream in;
@@ -56,24 +56,23 @@ final class Connection implements Closeable {
     return out;
   }
 
-  /** Has reads fail after such a silence; 0 for never. Unix sockets know no silence. */
+  /** Sets the read timeout; 0 for none. It has no effect on Unix sockets. */
   void patience(int millis) throws IOException {
     if (socket != null) {
       socket.setSoTimeout(millis);
     }
   }
 
-  /** Whether another request may use it. */
   boolean isReusable() {
     return socket != null && !socket.isClosed();
   }
 
-  /** Says that nobody uses it from now on. */
+  /** Marks the connection as idle. */
   void rest() {
     idleSince = System.nanoTime();
   }
 
-  /** Whether the server has closed it meanwhile, or soon will. */
+  /** Whether the server has closed the idle connection, or soon will. */
   boolean isStale() throws IOException {
     long idle = System.nanoTime() - idleSince;
     if (idle < SURELY_OPEN_NANOS) {
@@ -85,7 +84,7 @@ final class Connection implements Closeable {
     try {
       patience(1);
       in.read();
-      return true; // its end, or an answer to nothing
+      return true; // end of stream, or unsolicited data
     } catch (SocketTimeoutException e) {
       patience(0);
       return false;
@@ -99,7 +98,7 @@ final class Connection implements Closeable {
     closing.close();
   }
 
-  /** Says of a broken connection that it is one; a channel only throws an IOException. */
+  /** Reports a broken connection as a SocketException; a channel throws a plain IOException. */
   private static final class SocketOutput extends FilterOutputStream {
     SocketOutput(OutputStream out) {
       super(out);

@@ -27,8 +27,8 @@ import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to one server. Those of HTTP are used again, since each costs a handshake. The kernel
- * notices when the other machine is gone: long work may be silent. Thread-safe.
+ * A connection pool for one server. TCP connections are reused to avoid handshakes. TCP keepalive
+ * detects a dead peer, because long operations may send nothing. Thread-safe.
  */
 final class Connections implements AutoCloseable {
   private static final int CONNECT_MILLIS = 10_000;
@@ -38,7 +38,10 @@ final class Connections implements AutoCloseable {
   private static final int MOST_IDLE = 8;
   private static final int OK = 200;
 
-  /** Both, whatever the system knows: the server may listen on either (RFC 6761, section 6.3). */
+  /**
+   * Both loopback addresses, whatever the resolver says: the server may listen on either (RFC 6761,
+   * section 6.3).
+   */
   private static final InetAddress[] LOCALHOST = {
     InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1")
   };
@@ -56,12 +59,12 @@ final class Connections implements AutoCloseable {
     return access;
   }
 
-  /** Whether the server knows {@link Turn}; null as long as it has not answered. */
+  /** Whether the server supports resumable calls ({@link Turn}); null until its first response. */
   @Nullable Boolean takesTurns() {
     return takesTurns;
   }
 
-  /** Takes note of what an answer says of the server. */
+  /** Records the server capabilities that a response reveals. */
   void answered(ResponseHead head) {
     if (head.turn() != null) {
       takesTurns = true;
@@ -71,9 +74,9 @@ final class Connections implements AutoCloseable {
   }
 
   /**
-   * A connection that no other request uses.
+   * Returns a connection for exclusive use.
    *
-   * @throws LibraryException if no server can be reached, or it is not to be trusted
+   * @throws LibraryException if the server is unreachable or not trusted
    */
   Connection take() throws IOException {
     Connection rested = rested();
@@ -93,7 +96,7 @@ final class Connections implements AutoCloseable {
     return next;
   }
 
-  /** Keeps a connection for the next request. */
+  /** Returns a connection to the pool. */
   synchronized void giveBack(Connection connection) throws IOException {
     if (!connection.isReusable() || idle.size() == MOST_IDLE) {
       connection.close();
@@ -103,7 +106,7 @@ final class Connections implements AutoCloseable {
     idle.addLast(connection);
   }
 
-  /** Closes those that nobody uses. */
+  /** Closes idle connections. */
   @Override
   public synchronized void close() throws IOException {
     for (Connection each = idle.pollFirst(); each != null; each = idle.pollFirst()) {
@@ -167,7 +170,7 @@ final class Connections implements AutoCloseable {
         address, (proxy == null ? "" : "proxy " + proxy + ": ") + reason(failure), failure);
   }
 
-  /** A token that travels in the clear is everybody's. */
+  /** Refuses to send a token unencrypted to another host. */
   private void requireSafe(boolean isHere) throws LibraryException {
     if (!access.address().tls() && !isHere && !access.allowsPlain()) {
       throw new LibraryException(
@@ -205,7 +208,7 @@ final class Connections implements AutoCloseable {
     return Connection.of(secured);
   }
 
-  /** Has a proxy pass on all bytes from then on (RFC 9110, section 9.3.6). */
+  /** Opens a tunnel through a proxy (RFC 9110, section 9.3.6). */
   private void tunnel(Socket socket, WebProxy proxy) throws IOException {
     ServerAddress address = access.address();
     String target = address.toString().contains("[") ? "[" + address.host() + "]" : address.host();

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Damage that calls met and did without, as their server told. */
+/** Store damage that the server reported working around during calls. */
 final class Damages {
   private final Set<String> met = new LinkedHashSet<>();
 

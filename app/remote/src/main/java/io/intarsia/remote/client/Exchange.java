@@ -4,13 +4,13 @@ import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Wire;
 import java.io.IOException;
 
-/** What is said for one call: messages to a server, and from it. */
+/** The transport for the messages of one call. */
 interface Exchange extends AutoCloseable {
   /**
-   * Begins to call an operation. Over a network, where proxies may stand, requests and answers take
-   * turns. Sockets, and servers that do not know turns, have one request that stays open.
+   * Starts a call. Over a network, where there may be proxies, the call is resumable. Unix sockets
+   * and servers without resumable calls use a single full-duplex request.
    *
-   * @throws io.intarsia.library.error.LibraryException if no server listens there
+   * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
   static Exchange begin(Connections connections, Operation operation) throws IOException {
     boolean isOneWay = !operation.isConversation() && !operation.sendsBytes();
@@ -20,19 +20,18 @@ interface Exchange extends AutoCloseable {
         : OpenExchange.begin(connections, operation);
   }
 
-  /** Messages to and from the server. */
   Wire wire();
 
   /** Waits for the head of the response. */
   ResponseHead head() throws IOException;
 
-  /** Says that nothing more will be sent. */
+  /** Signals that the client will send nothing more. */
   void endRequest() throws IOException;
 
-  /** Ends it well: its connection may be used again. */
+  /** Completes the call normally, so that its connection can be reused. */
   void done() throws IOException;
 
-  /** Ends it, wherever it is. */
+  /** Aborts the call unless it has completed. */
   @Override
   void close() throws IOException;
 }

@@ -7,8 +7,8 @@ import java.util.Deque;
 import java.util.concurrent.Semaphore;
 
 /**
- * A disk of a server that is opened again when its connection breaks: a check-out goes on where it
- * was, and a mount outlives a night without a network.
+ * A remote disk that is reopened when its connection breaks, so that a check-out resumes and a
+ * mount survives a network outage.
  */
 final class LastingDisk implements ByteSource {
   private static final int MOST_OPEN = 4;
@@ -23,7 +23,7 @@ final class LastingDisk implements ByteSource {
   private final long size;
   private final String description;
 
-  /** Each takes one question at a time, so that threads that read at once have one each. */
+  /** An open disk serves one request at a time, so concurrent readers each get their own. */
   private final Semaphore free = new Semaphore(MOST_OPEN);
 
   private final Deque<ByteSource> resting = new ArrayDeque<>();
@@ -57,7 +57,7 @@ final class LastingDisk implements ByteSource {
     }
   }
 
-  /** The next read opens it again. */
+  /** Closes the idle disks; the next read reconnects. */
   private synchronized void dropAll() {
     for (ByteSource each = resting.poll(); each != null; each = resting.poll()) {
       drop(each);
@@ -87,7 +87,7 @@ final class LastingDisk implements ByteSource {
           return answer;
         } catch (IOException | RuntimeException e) {
           drop(open);
-          dropAll(); // what broke one has mostly broken all
+          dropAll(); // the other connections are probably broken too
           throw e;
         }
       });

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** One HTTP request to a server that may be answered before it ends. */
+/** A call in a single full-duplex HTTP request: the response may start before the request ends. */
 final class OpenExchange implements Exchange {
   private final Connections connections;
   private final Connection connection;
@@ -25,9 +25,9 @@ final class OpenExchange implements Exchange {
   }
 
   /**
-   * Connects, and begins the request for an operation.
+   * Connects and starts the request.
    *
-   * @throws io.intarsia.library.error.LibraryException if no server listens there
+   * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
   static OpenExchange begin(Connections connections, Operation operation) throws IOException {
     Connection connection = connections.take();
@@ -76,7 +76,7 @@ final class OpenExchange implements Exchange {
     }
   }
 
-  /** A body whose length is not known (RFC 9112, section 7.1). */
+  /** Chunked transfer coding (RFC 9112, section 7.1). */
   private static final class ChunkedOutput extends OutputStream {
     private final OutputStream out;
 

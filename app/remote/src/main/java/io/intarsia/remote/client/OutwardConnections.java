@@ -15,14 +15,14 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections of a server to services that it asks. The environment names the proxy on the way, and
- * in SSL_CERT_FILE the authorities that count, as for connections of a client. Thread-safe.
+ * A server's outbound connections to other services. As for clients, the environment specifies the
+ * proxy and, in SSL_CERT_FILE, the trusted CAs. Thread-safe.
  */
 public final class OutwardConnections {
   private static final int PATIENCE_MILLIS = 10_000;
 
   static {
-    // by default, Java sends no password to a proxy on the way to HTTPS
+    // by default, Java disables Basic proxy authentication for HTTPS tunnels
     String refused = "jdk.http.auth.tunneling.disabledSchemes";
     System.setProperty(refused, System.getProperty(refused, ""));
   }
@@ -34,7 +34,7 @@ public final class OutwardConnections {
     this.environment = Map.copyOf(environment);
   }
 
-  /** Prepares a connection, which gives up after 10 s of silence. It follows no redirects. */
+  /** Prepares a connection with a 10 s timeout that does not follow redirects. */
   public HttpURLConnection open(URL url) throws IOException {
     boolean tls = url.getProtocol().equals("https");
     WebProxy proxy = WebProxy.of(environment, tls, url.getHost().replaceAll("[\\[\\]]", ""));
@@ -56,7 +56,7 @@ public final class OutwardConnections {
     return connection;
   }
 
-  /** Makes connections by TLS that trust those authorities, for other protocols than HTTP. */
+  /** A TLS socket factory with the same trusted CAs, for protocols other than HTTP. */
   public SSLSocketFactory tls() throws IOException {
     return trust().context().getSocketFactory();
   }
@@ -84,7 +84,7 @@ public final class OutwardConnections {
     return read;
   }
 
-  /** Why a service did not answer, and what to do. */
+  /** Explains a connection failure and how to fix it. */
   public static String reason(URL url, IOException e) {
     return e instanceof SSLException refused
         ? Trust.reason(url.getProtocol() + "://" + url.getAuthority(), refused)

@@ -35,8 +35,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a remote library does with files of this machine, under this user's rights. Each method has
- * the name and parameters of one of {@link io.intarsia.library.Library}. The server opens no path.
+ * The operations of a remote library that use local files, with the local user's permissions. Each
+ * method has the name and parameters of a method of {@link io.intarsia.library.Library}. The server
+ * never opens a client's path.
  */
 final class OwnFiles {
   private final RemoteLibrary library;
@@ -52,8 +53,8 @@ final class OwnFiles {
   }
 
   /**
-   * Over a network the image is taken apart here. Else its files are opened, and the server reads
-   * them through the connection; so it does where the new version depends on disks that it has.
+   * Over a network, the image is chunked locally. On a Unix socket, or if the new version depends
+   * on disks that the server has, the server reads the image's files through the connection.
    */
   CheckInResult checkIn(CheckInRequest request, Progress progress) throws IOException {
     if (request.backing() == null) {
@@ -70,7 +71,7 @@ final class OwnFiles {
                 operation("checkin"), GivenImage.of(request), request.withoutPaths(), progress));
   }
 
-  /** Reads the disks through connections, and writes the files here. */
+  /** Reads the disks from the server and writes local files. */
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
       throws IOException {
     VersionDetails version = show(request.image());
@@ -96,7 +97,7 @@ final class OwnFiles {
         new Server(library.proxy().contents(), show(request.image()), retries), request, progress);
   }
 
-  /** After a broken connection it goes on with what the cache has by then. */
+  /** After a broken connection, resumes with what is already cached. */
   CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
     Path directory = request.directory();
     if (directory == null) {
@@ -108,7 +109,7 @@ final class OwnFiles {
             .run());
   }
 
-  /** Writes the files here, as they come. */
+  /** Writes the files locally as they arrive. */
   ExtractResult extract(PathReference path, Path directory, Progress progress) throws IOException {
     try (InputStream tree = library.read(operation("tree"), path, progress)) {
       return ReceivedTree.extract(tree, directory, Progress.none());

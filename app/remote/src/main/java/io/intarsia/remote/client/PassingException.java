@@ -3,7 +3,7 @@ package io.intarsia.remote.client;
 import io.intarsia.library.error.LibraryException;
 import org.jspecify.annotations.Nullable;
 
-/** The server did not begin what was asked for, and may do it later. */
+/** A failure to reach the server or start a call that may succeed if retried. */
 final class PassingException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
@@ -18,22 +18,21 @@ final class PassingException extends LibraryException {
   }
 
   /**
-   * It has too much to do.
+   * The server is overloaded.
    *
-   * @param afterSeconds when to ask again, as it says; 0 if it does not
+   * @param afterSeconds its Retry-After value, or 0
    */
   static PassingException busy(String message, int afterSeconds) {
     return new PassingException(message, afterSeconds, true, null);
   }
 
-  /** There was no connection. */
   static PassingException unreachable(
       ServerAddress address, String reason, @Nullable Throwable cause) {
     return new PassingException(
         "cannot connect to the server at " + address + ": " + reason, 0, false, cause);
   }
 
-  /** It does not know the call that a request belongs to. */
+  /** The server no longer knows the call that a request belongs to. */
   static PassingException forgotten(ServerAddress address) {
     return new PassingException(
         "the server at "

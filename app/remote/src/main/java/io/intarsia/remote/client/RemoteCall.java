@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One call of an operation on a server. What the server sends meanwhile goes to the arguments. */
+/**
+ * One call of an operation on a server. Progress, data and items from the server are passed to the
+ * matching arguments.
+ */
 final class RemoteCall {
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -53,7 +56,7 @@ final class RemoteCall {
     this.damages = damages;
   }
 
-  /** Calls, and returns what the method returned there. */
+  /** Makes the call and returns its result. */
   @Nullable Object run() throws IOException {
     bind();
     Exchange exchange = Exchange.begin(connections, operation);
@@ -94,7 +97,7 @@ final class RemoteCall {
     }
   }
 
-  /** The one method of a visitor. */
+  /** The single abstract method of a visitor interface. */
   private static @Nullable Method visit(Class<?> type) {
     for (Method method : type.getMethods()) {
       if (Modifier.isAbstract(method.getModifiers())) {
@@ -104,7 +107,7 @@ final class RemoteCall {
     return null;
   }
 
-  /** A server that refuses may say so before it has read the request. */
+  /** Sends the request. A server may reject it before reading all of it; that error is reported. */
   private @Nullable HeldFiles askOrHear(Exchange exchange) throws IOException {
     try {
       return ask(exchange);
@@ -146,7 +149,7 @@ final class RemoteCall {
     return wire.value(operation.method().getGenericReturnType());
   }
 
-  /** Takes what comes up to the next data or the result, and says which of them it is. */
+  /** Handles messages up to the next data block or the result, and returns that message's kind. */
   private String next(Exchange exchange) throws IOException {
     Wire wire = exchange.wire();
     for (String kind = wire.next(); kind != null; kind = wire.next()) {
@@ -179,7 +182,7 @@ final class RemoteCall {
     throw new EOFException("the server closed the connection before sending a result");
   }
 
-  /** Calls, and returns the data that the method hands out, as they come. */
+  /** Makes the call and returns its output as a stream. */
   InputStream read() throws IOException {
     bind();
     Exchange exchange = Exchange.begin(connections, operation);
@@ -192,7 +195,7 @@ final class RemoteCall {
     }
   }
 
-  /** The data of a call; a failure there is one of reading. */
+  /** The output of a call. A server-side failure is thrown from read. */
   private final class Data extends InputStream {
     private final Exchange exchange;
     private int left;
@@ -242,7 +245,6 @@ final class RemoteCall {
         : failure.toException();
   }
 
-  /** The server does not know who sent this. */
   private IOException unknownUser(String message) {
     ServerAccess server = connections.access();
     return new LibraryException(

@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A check-in over the network: the image is cut and compressed here, and what the server lacks is
- * sent. One that was interrupted goes on with what is in its temporary store.
+ * A check-in over the network: the image is chunked and compressed locally, and only data missing
+ * from the server is sent. An interrupted check-in resumes from its temporary store.
  *
- * @param scratch where temporary stores lie
+ * @param scratch the directory for temporary stores
  */
 record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
 
@@ -49,7 +49,7 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
   /**
    * Sends the new version.
    *
-   * @param isFirst whether the image had none at the beginning
+   * @param isFirst whether the image had no versions when the check-in started
    */
   private CheckInResult send(
       CheckInElsewhere image, CheckInResult stored, boolean isFirst, Progress progress)
@@ -62,7 +62,7 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
       if (others.isEmpty()) {
         throw e;
       }
-      // another check-in of the user made the image meanwhile: this is its next version
+      // a concurrent check-in by the same user created the image: this becomes its next version
       know(image, reference(others.getLast()), false);
       return Retries.whileBroken(() -> image.send(stored, progress));
     }

@@ -29,8 +29,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library of a server. A method is called there if it is one of {@link Operations}; what works
- * with files of this machine is in {@link OwnFiles}. All else fails with one line that says so.
+ * A server's library. Methods listed in {@link Operations} are called remotely, and those that use
+ * local files are in {@link OwnFiles}. All other methods fail with an explanation.
  */
 public final class RemoteLibrary implements InvocationHandler {
   private final Connections connections;
@@ -47,7 +47,7 @@ public final class RemoteLibrary implements InvocationHandler {
     return open(ServerAccess.ofSocket(socket));
   }
 
-  /** The library of a server. Connects with the first call. */
+  /** The library of a server. Connects on the first call. */
   public static Library open(ServerAccess access) {
     return new RemoteLibrary(access).proxy();
   }
@@ -56,7 +56,6 @@ public final class RemoteLibrary implements InvocationHandler {
     return connections.access();
   }
 
-  /** This as a library. */
   Library proxy() {
     return (Library)
         Proxy.newProxyInstance(
@@ -114,7 +113,9 @@ public final class RemoteLibrary implements InvocationHandler {
     return operation.sendsFiles() || operation.sendsBytes() ? call.run() : Retries.whileBusy(call);
   }
 
-  /** A disk of one version, whatever its name means when it is opened again. */
+  /**
+   * Opens a disk pinned to one version, even if the reference resolves differently on reconnect.
+   */
   private LastingDisk lasting(Operation operation, @Nullable Object... arguments)
       throws IOException {
     ImageReference asked = (ImageReference) Objects.requireNonNull(arguments[0]);
@@ -140,8 +141,8 @@ public final class RemoteLibrary implements InvocationHandler {
   }
 
   /**
-   * Calls an operation that hands out bytes, to read them as they come. Of its arguments, the
-   * stream for them is left out.
+   * Calls an operation that writes bytes, and returns them as a stream. The arguments omit the
+   * output stream.
    */
   InputStream read(Operation operation, Object path, Progress progress) throws IOException {
     return new RemoteCall(
@@ -163,7 +164,7 @@ public final class RemoteLibrary implements InvocationHandler {
     return null;
   }
 
-  /** A method that is not listed may do its work by others that are. */
+  /** Runs an unlisted method, whose default implementation may use listed ones. */
   private static @Nullable Object otherwise(
       Object proxy, Method method, @Nullable Object[] arguments) throws Throwable {
     try {
@@ -171,7 +172,7 @@ public final class RemoteLibrary implements InvocationHandler {
         return InvocationHandler.invokeDefault(proxy, method, arguments);
       }
     } catch (UnsupportedOperationException e) {
-      // said below
+      // reported below
     }
     LibraryException refusal =
         new LibraryException(

@@ -8,9 +8,9 @@ final class RequestHead {
   private RequestHead() {}
 
   /**
-   * Its bytes.
+   * Encodes the request line and headers.
    *
-   * @param more headers, which say at least how long the body is
+   * @param more additional headers, which must specify the body's length or framing
    */
   static byte[] of(ServerAccess access, Operation operation, String... more) {
     ServerAddress address = access.address();

@@ -15,7 +15,7 @@ final class ResponseBody extends InputStream {
   private @Nullable ResponseHead head;
   private boolean chunked;
 
-  /** Of the chunk, or of the body; without end where the connection's end is that of the body. */
+  /** Bytes left in the chunk or body; unbounded if the body ends when the connection closes. */
   private long left = Long.MAX_VALUE;
 
   private boolean inChunks;
@@ -29,7 +29,7 @@ final class ResponseBody extends InputStream {
   /**
    * Waits for the head.
    *
-   * @throws io.intarsia.library.error.LibraryException if no server of Intarsia answers
+   * @throws io.intarsia.library.error.LibraryException if the peer is not an Intarsia server
    */
   ResponseHead head() throws IOException {
     ResponseHead known = head;
@@ -69,7 +69,7 @@ final class ResponseBody extends InputStream {
 
   private void nextChunk() throws IOException {
     if (inChunks) {
-      ResponseHead.line(in); // that ends the chunk before; some servers send it only now
+      ResponseHead.line(in); // the end of the previous chunk, which some servers send late
     }
     inChunks = true;
     String size = ResponseHead.line(in).split(";", 2)[0].strip();
@@ -79,11 +79,11 @@ final class ResponseBody extends InputStream {
     left = Long.parseLong(size, 16);
     ended = left == 0;
     if (ended) {
-      ResponseHead.line(in); // that ends the body; we ask for no trailers
+      ResponseHead.line(in); // the end of the body; no trailers are requested
     }
   }
 
-  /** Whether it was read to its end, and the connection takes another request. */
+  /** Whether the body was fully read and the connection can be reused. */
   boolean isDone() throws IOException {
     return head != null && head.staysOpen() && (chunked || left == 0) && read() < 0;
   }

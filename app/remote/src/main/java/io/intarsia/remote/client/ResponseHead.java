@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The head of an HTTP response (RFC 9112).
  *
- * @param headers by name in small letters
+ * @param headers by lower-case name
  */
 record ResponseHead(int status, Map<String, String> headers) {
   private static final int LONGEST_LINE = 1 << 14;
@@ -71,9 +71,9 @@ record ResponseHead(int status, Map<String, String> headers) {
   }
 
   /**
-   * Refuses what no server of Intarsia says, or one of another version.
+   * Checks that the response comes from an Intarsia server with the same protocol version.
    *
-   * @throws LibraryException that says what answers there
+   * @throws LibraryException describing what responded instead
    */
   void requireIntarsia(ServerAddress address) throws LibraryException {
     String protocol = headers.get(Operation.PROTOCOL_HEADER.toLowerCase(Locale.ROOT));
@@ -105,7 +105,7 @@ record ResponseHead(int status, Map<String, String> headers) {
                   + code
                   + "; its timeout may be too short (proxy_read_timeout in nginx)",
               null);
-      case NOT_FOUND -> // a server answers a call that it lacks with a web page
+      case NOT_FOUND -> // a server responds to an unknown operation with a web page
           new LibraryException(
               "the server at "
                   + address
@@ -138,7 +138,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     };
   }
 
-  /** How the call stands that the answer belongs to; null if the server does not say. */
+  /** The state of the resumable call; null if the header is absent. */
   Turn.@Nullable State turn() {
     String state = headers.get(Turn.HEADER.toLowerCase(Locale.ROOT));
     for (Turn.State each : Turn.State.values()) {
@@ -153,7 +153,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     return status == TOO_MANY || status == UNAVAILABLE;
   }
 
-  /** Seconds after which to ask again; 0 if the server does not say so in seconds. */
+  /** The Retry-After value in seconds; 0 if it is absent or not a number. */
   int retryAfter() {
     String after = headers.getOrDefault("retry-after", "");
     return after.matches("\\d{1,9}") ? Math.min(LONGEST_WAIT_SECONDS, Integer.parseInt(after)) : 0;
@@ -163,7 +163,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     return headers.getOrDefault("transfer-encoding", "").equalsIgnoreCase("chunked");
   }
 
-  /** Of the body; null if it ends with the connection. */
+  /** The body's length; null if it ends when the connection closes. */
   @Nullable Long length() throws IOException {
     String length = headers.get("content-length");
     if (length == null) {
@@ -175,7 +175,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     return Long.parseLong(length);
   }
 
-  /** Whether the connection takes another request. */
+  /** Whether the connection can be reused. */
   boolean staysOpen() {
     return !headers.getOrDefault("connection", "").equalsIgnoreCase("close");
   }

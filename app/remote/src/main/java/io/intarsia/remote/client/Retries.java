@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a server again that was busy, or whose connection broke, for a bounded time. */
+/** Retries with backoff, for a bounded time, when a server is busy or a connection breaks. */
 public final class Retries {
   private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(2);
   private static final long LONG_ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -21,26 +21,25 @@ public final class Retries {
 
   private Retries() {}
 
-  /** One attempt. */
   @FunctionalInterface
   public interface Attempt<T> {
     @Nullable T run() throws IOException;
   }
 
-  /** Repeats what the server refused because it was busy: it has begun nothing then. */
+  /** Retries while the server is busy. This is always safe: the server has not started the call. */
   static <T> @Nullable T whileBusy(Attempt<T> attempt) throws IOException {
     return run(attempt, false);
   }
 
-  /** Repeats what does no harm if it is done twice, also after a broken connection. */
+  /** Retries an idempotent attempt, also after a broken connection. */
   public static <T> T whileBroken(Attempt<T> attempt) throws IOException {
     return Objects.requireNonNull(run(attempt, true));
   }
 
   /**
-   * Repeats a request that the server answers once, however often it comes.
+   * Retries a request that the server deduplicates.
    *
-   * @throws LibraryException if that does not help; whoever called has no need to try again
+   * @throws LibraryException if all retries fail; the caller should not retry
    */
   static <T> T untilAnswered(ServerAddress server, Attempt<T> attempt) throws IOException {
     try {
@@ -76,7 +75,7 @@ public final class Retries {
         }
       }
       if (System.nanoTime() - begin > LONG_ENOUGH_NANOS) {
-        waited = 0; // it worked for a while
+        waited = 0; // the attempt made progress: reset the backoff
         wait = FIRST_WAIT_MILLIS;
       }
       waited += pause;
@@ -88,7 +87,7 @@ public final class Retries {
     }
   }
 
-  /** Whether the connection is at fault, and no file or disk of this machine. */
+  /** Whether the connection failed, as opposed to a local file or disk. */
   private static boolean isBroken(IOException e) {
     return e instanceof SocketException
         || e instanceof SocketTimeoutException
@@ -96,7 +95,7 @@ public final class Retries {
         || e instanceof EOFException;
   }
 
-  /** Not all at once, or the server is busy again. */
+  /** Adds jitter, so that clients do not all retry at once. */
   private static void pause(long millis) throws IOException {
     try {
       Thread.sleep(millis + ThreadLocalRandom.current().nextLong(millis / 2 + 1));

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory for work that may be interrupted: the same work finds it again. One process at a time
- * has it.
+ * A scratch directory that an interrupted task finds again when it is rerun. Only one process holds
+ * it at a time.
  */
 final class Scratch implements Closeable {
   private final Path directory;
@@ -32,9 +32,9 @@ final class Scratch implements Closeable {
   }
 
   /**
-   * Takes the directory of some work.
+   * Locks the directory of a task.
    *
-   * @param work names it
+   * @param work identifies the task
    */
   static Scratch of(Path parent, String work) throws IOException {
     Files.createDirectories(
@@ -42,7 +42,8 @@ final class Scratch implements Closeable {
     String name = UUID.nameUUIDFromBytes(work.getBytes(StandardCharsets.UTF_8)).toString();
     Scratch found = take(parent, name);
     while (found == null) {
-      found = take(parent, UUID.randomUUID().toString()); // another process does the same work
+      found =
+          take(parent, UUID.randomUUID().toString()); // another process is running the same task
     }
     return found;
   }
@@ -63,7 +64,7 @@ final class Scratch implements Closeable {
     return directory;
   }
 
-  /** Deletes what is in it: the work is done. */
+  /** Deletes the contents after the task has finished. */
   void clear() throws IOException {
     if (Files.exists(directory)) {
       try (Stream<Path> files = Files.walk(directory)) {

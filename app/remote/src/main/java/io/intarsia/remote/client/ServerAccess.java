@@ -6,15 +6,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server, and how to come in.
+ * A server address with credentials and connection settings.
  *
- * @param token says who one is; null on a Unix socket, where the kernel does
- * @param authorities a file with certificates (PEM) that vouch for servers; null for those of the
- *     system
- * @param allowsPlain whether HTTP without TLS may leave this machine
- * @param scratch a directory for images that are taken apart here, before the new parts are sent;
- *     null to have the server read them
- * @param proxy on the way to the server; null for none
+ * @param token the access token; null on a Unix socket, where the kernel identifies the user
+ * @param authorities a PEM file of trusted CA certificates; null for the system's
+ * @param allowsPlain whether HTTP without TLS is allowed to other hosts
+ * @param scratch a directory for chunking images locally before new data is sent; null to let the
+ *     server read the images
+ * @param proxy null for a direct connection
  */
 public record ServerAccess(
     ServerAddress address,
@@ -24,7 +23,7 @@ public record ServerAccess(
     @Nullable Path scratch,
     @Nullable WebProxy proxy) {
 
-  /** One without a proxy. */
+  /** Without a proxy. */
   public ServerAccess(
       ServerAddress address,
       @Nullable String token,
@@ -34,7 +33,7 @@ public record ServerAccess(
     this(address, token, authorities, allowsPlain, scratch, null);
   }
 
-  /** One that has the server read the images that are checked in. */
+  /** Without a scratch directory: the server reads the images that are checked in. */
   public ServerAccess(
       ServerAddress address,
       @Nullable String token,
@@ -43,15 +42,14 @@ public record ServerAccess(
     this(address, token, authorities, allowsPlain, null);
   }
 
-  /** That of a Unix socket. */
   public static ServerAccess ofSocket(Path socket) {
     return new ServerAccess(ServerAddress.ofSocket(socket), null, null, false);
   }
 
   /**
-   * The same, by the proxy that the environment names.
+   * Returns a copy that uses the proxy set in the environment.
    *
-   * @throws LibraryException if it names what is none
+   * @throws LibraryException if the proxy URL is invalid
    */
   public ServerAccess through(Map<String, String> environment) throws LibraryException {
     return address.socket() != null
@@ -65,22 +63,22 @@ public record ServerAccess(
             WebProxy.of(environment, address.tls(), address.host()));
   }
 
-  /** Whether requests themselves go to a proxy, which has to be told where they lead. */
+  /** Whether requests go to a proxy untunnelled, and so need an absolute target. */
   private boolean asksProxy() {
     return proxy != null && !address.tls();
   }
 
-  /** What requests have before the server's own paths. */
+  /** The prefix of request targets. */
   String target() {
     return asksProxy() ? address.toString() : address.prefix();
   }
 
-  /** Headers of a request for the proxy, each with a new line before it. */
+  /** Request headers for the proxy, each preceded by a line break. */
   String proxyHeaders() {
     return proxy != null && asksProxy() ? proxy.authorization() : "";
   }
 
-  /** Names no token. */
+  /** Omits the token. */
   @Override
   public String toString() {
     return address.toString();

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server listens: on a Unix socket of this machine, or at an address of HTTP.
+ * Where a server listens: a local Unix socket or an HTTP URL.
  *
  * @param socket the Unix socket; null for HTTP
  * @param tls whether the connection is encrypted
- * @param host its name or number, without brackets; "localhost" for a socket
- * @param prefix what a proxy puts before the server's own paths: "" or "/images"
+ * @param host a host name or IP address, without brackets; "localhost" for a socket
+ * @param prefix the path prefix that a reverse proxy adds, such as "/images"; or ""
  */
 public record ServerAddress(
     @Nullable Path socket, boolean tls, String host, int port, String prefix) {
@@ -24,17 +24,16 @@ public record ServerAddress(
   private static final int HTTP_PORT = 80;
   private static final int LARGEST_PORT = 65_535;
 
-  /** That of a Unix socket. */
   public static ServerAddress ofSocket(Path socket) {
     return new ServerAddress(socket.toAbsolutePath(), false, "localhost", HTTP_PORT, "");
   }
 
   /**
-   * Reads {@code unix:PATH}, {@code https://HOST[:PORT][/PREFIX]} or the same with {@code http}.
-   * One slash behind the colon is enough: paths of files keep no second one.
+   * Parses {@code unix:PATH} or {@code http[s]://HOST[:PORT][/PREFIX]}. A single slash after the
+   * colon is accepted, because file paths collapse double slashes.
    *
-   * @return null if the text is none of them, such as the name of a directory
-   * @throws LibraryException if it begins like one, and is none
+   * @return null if the text has none of these schemes, such as a directory name
+   * @throws LibraryException if it has such a scheme but is malformed
    */
   public static @Nullable ServerAddress parse(String text) throws LibraryException {
     if (text.startsWith(SOCKET)) {
@@ -72,13 +71,13 @@ public record ServerAddress(
         + "://images.example.org:8470";
   }
 
-  /** What a request names as its host. */
+  /** The value of the Host header. */
   String authority() {
     String name = host.contains(":") ? "[" + host + "]" : host;
     return port == (tls ? HTTPS_PORT : HTTP_PORT) ? name : name + ":" + port;
   }
 
-  /** As people write it after {@code --store}. */
+  /** The form that {@code --store} accepts. */
   @Override
   public String toString() {
     return socket == null ? (tls ? "https://" : "http://") + authority() + prefix : SOCKET + socket;

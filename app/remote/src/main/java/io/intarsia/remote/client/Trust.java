@@ -12,9 +12,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose certificates count: those of a file, else those of the system, else those of Java.
+ * The trusted CAs: from a given file, else from the system, else from the JDK.
  *
- * @param context makes connections that ask for them
+ * @param context verifies servers against them
  */
 record Trust(SSLContext context) {
 
@@ -29,9 +29,9 @@ record Trust(SSLContext context) {
   }
 
   /**
-   * Why a server's certificate was not taken, and what to do.
+   * Explains why a server's certificate was rejected and how to fix it.
    *
-   * @param address of the server, as people write it
+   * @param address the server's address, for the message
    */
   static String reason(Object address, SSLException e) {
     Throwable deepest = e;

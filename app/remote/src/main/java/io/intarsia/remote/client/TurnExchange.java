@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests that belong to one call ({@link Turn}). What is said goes out when the answer is read,
- * or when much has come together. A request whose answer is lost is sent again.
+ * The client side of a resumable call ({@link Turn}). Output is buffered until the client reads or
+ * the buffer is full. A request whose response is lost is sent again.
  */
 final class TurnExchange implements Exchange {
   private static final int MOST_BYTES = 4 << 20;
@@ -32,10 +32,10 @@ final class TurnExchange implements Exchange {
   private @Nullable ResponseHead head;
   private boolean requestEnded;
 
-  /** Whether the server may know the last turn already. */
+  /** Whether the server may already have received the current turn. */
   private boolean mayHaveCome;
 
-  /** Whether the server has nothing more to say. */
+  /** Whether the server has nothing more to send. */
   private boolean isOver;
 
   TurnExchange(Connections connections, Operation operation) {
@@ -44,13 +44,13 @@ final class TurnExchange implements Exchange {
   }
 
   /**
-   * An answer that is being read.
+   * A response that is being read.
    *
-   * @param connection that it comes through; null if all of it has come
+   * @param connection null if the whole response is buffered
    */
   private record Answer(InputStream body, @Nullable Connection connection) {}
 
-  /** Whether a server takes turns. One that has not answered yet is asked something. */
+  /** Whether a server supports resumable calls. Probes it if it has not responded yet. */
   static boolean isKnownTo(Connections connections) throws IOException {
     if (connections.takesTurns() == null) {
       Operation any = Objects.requireNonNull(Operations.named("chunk-size"));
@@ -87,7 +87,7 @@ final class TurnExchange implements Exchange {
     mayHaveCome = false;
     Retries.Attempt<Turn.State> attempt =
         () -> once(new Turn(call, number, next, heard, mayHaveCome), body);
-    isOver = true; // unless this goes well
+    isOver = true; // reset below on success
     Turn.State state = answered(attempt);
     if (state == Turn.State.UNKNOWN) {
       throw PassingException.forgotten(connections.access().address());
@@ -95,7 +95,7 @@ final class TurnExchange implements Exchange {
     isOver = state == Turn.State.ENDED;
   }
 
-  /** Where nobody has ever answered, waiting is no use. */
+  /** Does not retry if the server has never responded. */
   private Turn.State answered(Retries.Attempt<Turn.State> attempt) throws IOException {
     if (connections.takesTurns() == null) {
       try {
@@ -121,7 +121,7 @@ final class TurnExchange implements Exchange {
       connections.answered(said);
       Turn.State state = said.turn();
       if (state == null && said.isBusy() && (turn.number() > 1 || turn.isRepeated())) {
-        mayHaveCome = turn.isRepeated(); // this time it was not taken
+        mayHaveCome = turn.isRepeated(); // this attempt was not accepted
         throw PassingException.busy("the server is stopping", said.retryAfter());
       }
       if (state == null || state == Turn.State.STREAMED) {
@@ -142,7 +142,7 @@ final class TurnExchange implements Exchange {
     }
   }
 
-  /** Whoever refuses may say so before the request has ended. */
+  /** A server or proxy may reject the request before reading all of it. */
   private void send(Connection connection, ResponseBody response, Turn turn, byte[] body)
       throws IOException {
     try {
@@ -179,7 +179,7 @@ final class TurnExchange implements Exchange {
     }
   }
 
-  /** Lets others have the connection of an answer that was read. */
+  /** Releases the connection of a response that has been read. */
   private void end(Answer read) throws IOException {
     answer = null;
     if (read.connection != null) {
@@ -199,7 +199,7 @@ final class TurnExchange implements Exchange {
     }
   }
 
-  /** A server that works for nobody is told so. */
+  /** Tells the server to cancel an unfinished call. */
   @Override
   public void close() throws IOException {
     Answer left = answer;
@@ -212,12 +212,11 @@ final class TurnExchange implements Exchange {
       try {
         once(new Turn(call, number + 1, Turn.Next.GONE, 0, false), new byte[0]);
       } catch (IOException e) {
-        // it forgets the call by itself
+        // the server will time the call out
       }
     }
   }
 
-  /** What goes to the server. */
   private final class Said extends OutputStream {
     @Override
     public void write(int b) throws IOException {
@@ -227,19 +226,18 @@ final class TurnExchange implements Exchange {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
       if (isOver) {
-        return; // it refused, and its answer says why
+        return; // the server rejected the call; its response says why
       }
       said.write(bytes, offset, length);
       if (said.size() >= MOST_BYTES && answer == null) {
         turn(Turn.Next.MORE);
         if (!isOver && answer != null) {
-          end(answer); // it only says that there may be more
+          end(answer); // the response is only an acknowledgement
         }
       }
     }
   }
 
-  /** What comes from the server. */
   private final class Heard extends InputStream {
     @Override
     public int read() throws IOException {

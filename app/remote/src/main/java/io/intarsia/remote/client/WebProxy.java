@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A proxy that leads out of a network, as the environment names it for curl and others.
+ * An outbound HTTP proxy, configured by the same environment variables as curl.
  *
  * @param login {@code NAME:PASSWORD} for the proxy, or null
  */
@@ -22,15 +22,15 @@ public record WebProxy(String host, int port, @Nullable String login) {
   private static final List<String> OF_TLS =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
-  /** Servers get the header Proxy as HTTP_PROXY, so that capitals do not count here. */
+  /** Upper-case HTTP_PROXY is ignored, because CGI sets it from the Proxy request header. */
   private static final List<String> OF_PLAIN = List.of("http_proxy", "all_proxy", "ALL_PROXY");
 
   /**
-   * The proxy on the way to a machine.
+   * Finds the proxy for a host.
    *
-   * @param tls whether the connection is going to be encrypted
-   * @return null for the direct way, which this machine always is
-   * @throws LibraryException if a variable holds something else than the address of a proxy
+   * @param tls whether the connection will be encrypted
+   * @return null for a direct connection, which is always used for the local host
+   * @throws LibraryException if a variable holds an invalid proxy URL
    */
   static @Nullable WebProxy of(Map<String, String> environment, boolean tls, String host)
       throws LibraryException {
@@ -62,7 +62,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
                 : URLDecoder.decode(login.replace("+", "%2B"), StandardCharsets.UTF_8));
       }
     } catch (IllegalArgumentException e) {
-      // said below, without the password that the text may hold
+      // reported below, without the password that the text may contain
     }
     throw new LibraryException(
         "invalid proxy URL in "
@@ -77,7 +77,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
         || host.equals("::1");
   }
 
-  /** Whether a list has a machine: by name, by a domain that it is in, by number or network. */
+  /** Whether a list matches a host by name, domain, IP address or network. */
   private static boolean isAmong(String host, String list) {
     String name = host.toLowerCase(Locale.ROOT);
     for (String each : list.toLowerCase(Locale.ROOT).split("[,\\s]+", -1)) {
@@ -118,7 +118,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
     }
   }
 
-  /** The header with the login for the proxy, or "" without a login. */
+  /** The Proxy-Authorization header, or "" without credentials. */
   String authorization() {
     return login == null
         ? ""
@@ -126,7 +126,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
             + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Names no password. */
+  /** Omits the password. */
   @Override
   public String toString() {
     return host + ":" + port;

@@ -1,4 +1,4 @@
-/** The library of a server as one of this process. Knows no web server. */
+/** The client for remote libraries. It does not depend on the web server. */
 @NullMarked
 package io.intarsia.remote.client;
 

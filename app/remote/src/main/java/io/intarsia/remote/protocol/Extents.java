@@ -7,19 +7,19 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Where a part of a source has data. Asking the other side of a wire for each hole would take
- * longer than the data.
+ * The data extents in a range of a source. They are sent in batches, because a round trip for each
+ * hole would take longer than the data.
  *
- * @param from where the part begins
- * @param to where it ends: in a hole, or at the source's end
- * @param bounds by turns where data begins and where it ends, ascending
+ * @param from the start of the range
+ * @param to the end of the range: in a hole, or at the end of the source
+ * @param bounds alternating start and end offsets of data, ascending
  */
 record Extents(long from, long to, List<Long> bounds) {
   private static final int MOST_BOUNDS = 4000;
 
   static final Extents NONE = new Extents(0, 0, List.of());
 
-  /** Those from an offset on, as many as go into one message. */
+  /** The extents from an offset on, as many as fit in one message. */
   static Extents of(ByteSource source, long offset) throws IOException {
     List<Long> bounds = new ArrayList<>();
     long data = source.nextData(offset);
@@ -32,7 +32,6 @@ record Extents(long from, long to, List<Long> bounds) {
     return new Extents(offset, data, bounds);
   }
 
-  /** Whether this says what is at an offset. */
   boolean covers(long offset) {
     return offset >= from && offset < to;
   }
@@ -47,7 +46,7 @@ record Extents(long from, long to, List<Long> bounds) {
     return next % 2 == 1 ? bounds.get(next) : offset;
   }
 
-  /** The place of the first bound behind an offset; odd inside of data. */
+  /** The index of the first bound after an offset; odd inside data. */
   private int firstAfter(long offset) {
     int found = Collections.binarySearch(bounds, offset);
     return found < 0 ? -found - 1 : found + 1;

@@ -18,31 +18,31 @@ import java.nio.file.FileSystemException;
 /**
  * Why a call failed.
  *
- * @param message one line for people
+ * @param message a one-line message for the user
  */
 public record Failure(Kind kind, String message) {
-  /** The kind of a message that says so. */
+  /** The kind of the message that carries a failure. */
   public static final String MESSAGE = "error";
 
-  /** What a caller may want to tell apart. */
+  /** The failure categories that callers can distinguish. */
   public enum Kind {
-    /** What was asked for cannot be done; the message says why. */
+    /** The request cannot be fulfilled; the message says why. */
     REFUSED(409),
-    /** There is no such image, version, file or other thing. */
+    /** The image, version, file or other object does not exist. */
     MISSING(404),
-    /** The request does not say who sent it, or not truly. */
+    /** Credentials are missing or invalid. */
     UNKNOWN_USER(401),
-    /** The user may not do that. */
+    /** The user lacks permission. */
     FORBIDDEN(403),
     /** The store is damaged. */
     DAMAGED(500),
-    /** The request is none that the server takes. */
+    /** The request is malformed. */
     MALFORMED(400),
-    /** The user asks too often; later this may be done. */
+    /** The user exceeded a rate limit and can retry later. */
     TOO_MANY(429),
-    /** The server has too much to do; later it may do this. */
+    /** The server is overloaded; the request can be retried later. */
     BUSY(503),
-    /** The server itself is at fault. */
+    /** An internal server error. */
     INTERNAL(500);
 
     private final int status;
@@ -51,7 +51,7 @@ public record Failure(Kind kind, String message) {
       this.status = status;
     }
 
-    /** Of an HTTP response. */
+    /** The HTTP status. */
     public int status() {
       return status;
     }
@@ -61,7 +61,7 @@ public record Failure(Kind kind, String message) {
     message = Passwords.hidden(message);
   }
 
-  /** What to tell the other side. */
+  /** Converts an exception into the failure to send to the peer. */
   public static Failure of(Throwable e) {
     return switch (e) {
       case NotAllowedException _ -> new Failure(Kind.FORBIDDEN, text(e));
@@ -94,7 +94,6 @@ public record Failure(Kind kind, String message) {
     return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
   }
 
-  /** The same as an exception of this process. */
   public IOException toException() {
     return switch (kind) {
       case FORBIDDEN -> new NotAllowedException(message);

@@ -7,10 +7,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A node of a tree of versions in a list, parents first. A chain of thousands of versions is as
- * deep, so a message nests nothing, and nothing here recurses.
+ * A node of a provenance tree, flattened into a list with parents first. A chain can be thousands
+ * of versions deep, so messages do not nest and this class does not recurse.
  *
- * @param parent its place in the list; -1 for the root
+ * @param parent the parent's index in the list; -1 for the root
  */
 record FlatProvenance(
     int parent, String image, int version, String created, boolean removed, boolean asked) {

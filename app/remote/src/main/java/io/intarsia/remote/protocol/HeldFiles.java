@@ -11,9 +11,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of this process that the other side of a wire reads, by number and in any order. It never
- * names a path: the first file is given, and others are what {@link BackingFiles} opens for one
- * that it has.
+ * Local files that the peer reads by number, in any order. The peer never specifies a path: it is
+ * given the first file, and gets others only as {@link BackingFiles} of a file it already has.
  */
 public final class HeldFiles implements AutoCloseable {
   static final String READ = "read";
@@ -34,7 +33,7 @@ public final class HeldFiles implements AutoCloseable {
   private int opened;
 
   /**
-   * A file that the other side may read.
+   * A file that the peer may read.
    *
    * @param id its number
    */
@@ -46,7 +45,7 @@ public final class HeldFiles implements AutoCloseable {
     this.unchanged = unchanged;
   }
 
-  /** Tells the other side of an image, and holds it. */
+  /** Offers an image to the peer. */
   public static HeldFiles offer(Wire wire, GivenImage image) throws IOException {
     HeldFiles held = new HeldFiles(wire, image.stream(), image.unchanged());
     ByteSource file = image.file();
@@ -55,7 +54,7 @@ public final class HeldFiles implements AutoCloseable {
     return held;
   }
 
-  /** Tells the other side of a disk, and holds it. */
+  /** Offers a disk to the peer. */
   public static HeldFiles offer(Wire wire, ByteSource disk) throws IOException {
     HeldFiles held = new HeldFiles(wire, null, null);
     wire.send(FILE, held.add(new BackingFiles.Backing(disk, BackingFiles.none(""))));
@@ -73,10 +72,10 @@ public final class HeldFiles implements AutoCloseable {
   }
 
   /**
-   * Answers a message, if it asks for these files.
+   * Answers a message if it is a request for these files. File errors are sent as the reply.
    *
-   * @return whether it did
-   * @throws IOException if the answer cannot be sent; what is wrong with a file is an answer
+   * @return whether the message was such a request
+   * @throws IOException if the reply cannot be sent
    */
   public boolean answer(String kind) throws IOException {
     switch (kind) {
@@ -159,7 +158,6 @@ public final class HeldFiles implements AutoCloseable {
     return length;
   }
 
-  /** Closes what is still open. */
   @Override
   public void close() throws IOException {
     for (BackingFiles.Backing file : files.values()) {

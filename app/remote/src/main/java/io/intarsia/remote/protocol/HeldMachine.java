@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A machine of this process, as the other side of a wire reads it ({@link SentMachine}). */
+/** A local machine that the peer reads ({@link SentMachine}). */
 public final class HeldMachine {
   private final GivenMachine machine;
   private final List<SentMachine.File> files = new ArrayList<>();
@@ -30,9 +30,9 @@ public final class HeldMachine {
   }
 
   /**
-   * Looks where the disks have changes and data, and reads none of these yet.
+   * Collects the changed and allocated ranges of the disks without reading their data.
    *
-   * @throws LibraryException where a server does not take so much
+   * @throws LibraryException if they exceed the protocol's limits
    */
   public static HeldMachine of(GivenMachine machine) throws IOException {
     machine.requireBounds();
@@ -48,7 +48,7 @@ public final class HeldMachine {
     return held;
   }
 
-  /** Tells the other side of the machine, and holds it. Its disks are never closed. */
+  /** Offers the machine to the peer. Its disks are never closed. */
   public HeldFiles offer(Wire wire) throws IOException {
     wire.send(SentMachine.MESSAGE, new SentMachine(disks, files, machine.base()));
     return HeldFiles.offer(wire, JoinedDisks.of(parts));
@@ -115,7 +115,7 @@ public final class HeldMachine {
     return new MemorySource("ranges", table.array());
   }
 
-  /** The bytes of some ranges of a disk, which stays open. No other one can be asked for. */
+  /** Exposes only the given ranges of a disk. Closing it leaves the disk open. */
   private record Packed(ByteSource disk, PackedRanges ranges) implements ByteSource {
     @Override
     public long size() {

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** Records as texts of JSON, such as services keep in a store. */
+/** Converts records to and from JSON text, as used in service files. */
 public final class JsonText {
   private static final String KIND = "record";
 
@@ -17,7 +17,7 @@ public final class JsonText {
   /**
    * Writes a record.
    *
-   * @param record of a public class
+   * @param record an instance of a public class
    */
   public static String of(Record record) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -30,7 +30,7 @@ public final class JsonText {
   /**
    * Reads what {@link #of} wrote.
    *
-   * @throws MalformedMessageException if it is no such record
+   * @throws MalformedMessageException if the text is not a record of this type
    */
   public static <T extends Record> T read(String text, Class<T> type) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

@@ -4,7 +4,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream of lines with bytes between them. As a stream it is one line, without its end. */
+/**
+ * Lines with binary data between them. Reading it as a stream yields the current line, without its
+ * terminator.
+ */
 final class LineInput extends InputStream {
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -17,7 +20,7 @@ final class LineInput extends InputStream {
   private long lineBytes;
 
   /**
-   * @param longestLine bytes after which a line is refused
+   * @param longestLine the maximum line length in bytes
    */
   LineInput(InputStream in, long longestLine) {
     this.in = in;
@@ -72,7 +75,7 @@ final class LineInput extends InputStream {
     return n == 0 && lineEnded ? -1 : n;
   }
 
-  /** Reads bytes that stand behind the line which was read to its end. */
+  /** Reads the binary data that follows a fully read line. */
   void bytes(byte[] target, int offset, int length) throws IOException {
     int buffered = Math.min(length, end - position);
     System.arraycopy(buffer, position, target, offset, buffered);

@@ -3,7 +3,7 @@ package io.intarsia.remote.protocol;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What the other side sent is no message that it may send. */
+/** The peer sent an invalid or unexpected message. */
 public final class MalformedMessageException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -13,37 +13,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that another process may make.
+ * A method that can be called remotely.
  *
- * @param name in the address
- * @param service the interface that has the method
+ * @param name its name in the URL
+ * @param service the interface that declares the method
  */
 public record Operation(String name, Class<?> service, Method method) {
-  /** The header of requests and responses that has the version of what is said. */
+  /** The request and response header that carries the protocol version. */
   public static final String PROTOCOL_HEADER = "Intarsia-Protocol";
 
-  /** Changes when an older side would misunderstand a newer one. */
+  /** Changes only when an older peer would misunderstand a newer one. */
   public static final String PROTOCOL = "1";
 
-  /** The kind of the message with the arguments, which a request begins with. */
+  /** Message kind: the arguments; the first message of a call. */
   public static final String CALL = "call";
 
-  /** The kind of the last message, with what the method returns. */
+  /** Message kind: the return value; the last message of a call. */
   public static final String RESULT = "result";
 
-  /** The kind of a message with one of many results. */
+  /** Message kind: one item for a visitor. */
   public static final String ITEM = "item";
 
-  /** The kind of a message with the damage that a call met and did without. */
+  /** Message kind: damage that the call worked around. */
   public static final String DAMAGES = "damages";
 
-  /** The kind of a message that a piece of work begins: its name and its bytes. */
+  /** Message kind: a progress step begins, with its name and total bytes. */
   public static final String BEGIN = "begin";
 
-  /** The kind of a message that so many bytes more are done. */
+  /** Message kind: this many more bytes are done. */
   public static final String ADVANCE = "advance";
 
-  /** The kind of a message that a piece of work is done. */
+  /** Message kind: a progress step has ended. */
   public static final String END = "end";
 
   static Operation of(Class<?> service, String name, String method, Class<?>... parameters) {
@@ -54,7 +54,6 @@ public record Operation(String name, Class<?> service, Method method) {
     }
   }
 
-  /** What the method takes, in order. */
   public List<Parameter> parameters() {
     Class<?>[] classes = method.getParameterTypes();
     Type[] types = method.getGenericParameterTypes();
@@ -75,17 +74,20 @@ public record Operation(String name, Class<?> service, Method method) {
         .toArray(Type[]::new);
   }
 
-  /** Whether the result is a disk, which lives as long as the connection. */
+  /** Whether the result is a disk, which stays open as long as the call. */
   public boolean opensDisk() {
     return method.getReturnType() == ByteSource.class;
   }
 
-  /** Whether it may take long, and much memory. */
+  /** Whether it may need a long time and much memory. */
   public boolean isLong() {
     return has(Role.PROGRESS);
   }
 
-  /** Whether the server asks for more while it works, so that the request has no end before. */
+  /**
+   * Whether the server requests data from the client during the call, so the request must stay
+   * open.
+   */
   public boolean isConversation() {
     return opensDisk() || sendsFiles() || has(Role.MACHINE);
   }
@@ -104,20 +106,19 @@ public record Operation(String name, Class<?> service, Method method) {
     return parameters().stream().anyMatch(parameter -> parameter.role == role);
   }
 
-  /** A parameter. */
   public record Parameter(Role role, Type type, boolean mayBeNull) {}
 
-  /** What a parameter is for. */
+  /** How a parameter is transferred. */
   public enum Role {
-    /** It is sent with the request. */
+    /** Sent with the request. */
     VALUE,
-    /** It receives the progress of the work. */
+    /** Receives progress messages. */
     PROGRESS,
-    /** It takes bytes. */
+    /** Receives bytes from the server. */
     OUTPUT,
-    /** It has bytes, which are sent with the request. */
+    /** Supplies bytes that are sent with the request. */
     INPUT,
-    /** It takes results one by one: an interface of one method. */
+    /** A single-method interface that receives results one by one. */
     VISITOR,
     /** The server reads its files. */
     IMAGE,

@@ -37,9 +37,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that a server takes, and no others. A line makes a method of {@link Library}, {@link
- * LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords} or {@link AccountService}
- * one of them: what its parameters and results are follows from their types.
+ * The complete list of calls that a server accepts. Each entry exposes a method of {@link Library},
+ * {@link LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords} or {@link
+ * AccountService}. The method's types determine how parameters and results are transferred.
  */
 public final class Operations {
   private static final List<Operation> ALL =
@@ -192,17 +192,14 @@ public final class Operations {
     return Operation.of(AccountService.class, name, method, parameters);
   }
 
-  /** All, in order. */
   public static List<Operation> all() {
     return ALL;
   }
 
-  /** The one of that name, or null. */
   public static @Nullable Operation named(String name) {
     return BY_NAME.get(name);
   }
 
-  /** The one that calls a method, or null. */
   public static @Nullable Operation of(Method method) {
     return BY_METHOD.get(method);
   }

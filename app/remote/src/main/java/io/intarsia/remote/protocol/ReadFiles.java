@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the files that the other side of a wire holds ({@link HeldFiles}). Any thread. */
+/** Reads the files that the peer offers ({@link HeldFiles}). Thread-safe. */
 public final class ReadFiles {
   private final Wire wire;
 
@@ -20,7 +20,7 @@ public final class ReadFiles {
     this.wire = wire;
   }
 
-  /** The image that the other side offers with its next message. */
+  /** The image that the peer offers in its next message. */
   public GivenImage image() throws IOException {
     HeldFiles.Described file = described();
     if (file == null) {
@@ -31,15 +31,15 @@ public final class ReadFiles {
   }
 
   /**
-   * The disk that the other side offers with its next message.
+   * The disk that the peer offers in its next message.
    *
-   * @param connection closed with it
+   * @param connection closed when the disk is closed
    */
   public ByteSource disk(Connection connection) throws IOException {
     return new File(Objects.requireNonNull(described()), connection);
   }
 
-  /** What a disk was opened through. */
+  /** The connection that a disk was opened through. */
   @FunctionalInterface
   public interface Connection {
     void close() throws IOException;
@@ -102,7 +102,7 @@ public final class ReadFiles {
     wire.flush();
   }
 
-  /** Opens what an image names, as the holder allows it. */
+  /** Opens an image's backing files, if the peer allows it. */
   private final class Below implements BackingFiles {
     private final int id;
 
@@ -117,7 +117,6 @@ public final class ReadFiles {
     }
   }
 
-  /** One file. */
   private final class File implements ByteSource {
     private final HeldFiles.Described file;
     private final Connection connection;
@@ -194,7 +193,7 @@ public final class ReadFiles {
     }
   }
 
-  /** What comes in order, such as standard input. */
+  /** A sequential source, such as standard input. */
   private final class Stream extends InputStream {
     @Override
     public int read() throws IOException {

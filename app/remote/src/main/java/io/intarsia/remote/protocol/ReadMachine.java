@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads the machine that the other side of a wire holds ({@link SentMachine}). */
+/** Reads the machine that the peer offers ({@link SentMachine}). */
 public final class ReadMachine {
   private final ByteSource file;
   private final ReadAhead bytes;
@@ -27,7 +27,7 @@ public final class ReadMachine {
     this.bytes = new ReadAhead(file.size(), this::ask);
   }
 
-  /** The machine that the other side offers with its next messages. */
+  /** The machine that the peer offers in its next messages. */
   public static GivenMachine of(Wire wire) throws IOException {
     if (!SentMachine.MESSAGE.equals(wire.next())
         || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
@@ -37,7 +37,7 @@ public final class ReadMachine {
     return new ReadMachine(new ReadFiles(wire).disk(() -> {})).machine(sent);
   }
 
-  /** Waits for the answer: no question may be under way when the call ends. */
+  /** Waits for the reply, because no request may be pending when the call ends. */
   private CompletableFuture<byte[]> ask(long offset, int length) {
     try {
       return CompletableFuture.completedFuture(file.read(offset, length));
@@ -95,7 +95,7 @@ public final class ReadMachine {
     return part;
   }
 
-  /** Goes over the next part of the file, and returns where it begins. */
+  /** Skips the next part of the file and returns its start offset. */
   private long skip(long length) throws MalformedMessageException {
     if (position + length > file.size()) {
       throw new MalformedMessageException("a file of the machine is truncated");
@@ -104,7 +104,7 @@ public final class ReadMachine {
     return position - length;
   }
 
-  /** A disk, with zeros where nothing travels. */
+  /** A disk that reads as zeros outside the transferred ranges. */
   private record Disk(
       SentMachine.Disk sent, RangeList data, PackedRanges places, PackedRanges.Reader packed)
       implements ByteSource {

@@ -53,7 +53,7 @@ final class RecordShape {
     }
   }
 
-  /** Reads what follows the object's beginning. Keys that are not known are passed over. */
+  /** Reads an object after its opening brace. Unknown keys are skipped. */
   Object read(JsonParser in) throws IOException {
     @Nullable Object[] values = new @Nullable Object[components.length];
     for (int i = 0; i < values.length; i++) {

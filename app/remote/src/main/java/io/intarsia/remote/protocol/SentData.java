@@ -3,20 +3,20 @@ package io.intarsia.remote.protocol;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Bytes that follow a call, in messages with data of which the last one is empty. */
+/** The bytes that follow a call, sent as data messages and terminated by an empty one. */
 public final class SentData extends InputStream {
   private final Wire wire;
   private int left;
   private boolean ended;
 
   /**
-   * @param wire has nothing but this data next
+   * @param wire positioned at the first data message
    */
   public SentData(Wire wire) {
     this.wire = wire;
   }
 
-  /** Sends all of a stream. */
+  /** Sends a whole stream. */
   public static void send(InputStream in, Wire wire) throws IOException {
     byte[] part = new byte[Wire.MAX_DATA];
     int length;

@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says of a machine. It then offers one file ({@link HeldFiles}), which the server
- * reads as it needs it. That file has, one after the other:
+ * The client's description of a machine. The client then offers one file ({@link HeldFiles}), which
+ * the server reads on demand. The file contains, in order:
  *
  * <ol>
  *   <li>the bytes of each attachment;
- *   <li>of each disk the ranges that changed, then those that may have data. A range is its start
- *       and its end, each of 8 bytes in big-endian order;
- *   <li>of each disk the bytes that lie in both kinds of ranges.
+ *   <li>for each disk, the changed ranges and then the ranges that may hold data. A range is its
+ *       start and end offset, each 8 bytes, big-endian;
+ *   <li>for each disk, the bytes in the intersection of both sets of ranges.
  * </ol>
  *
  * @param base see {@link GivenMachine}
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
   static final String MESSAGE = "machine";
 
-  /** Most ranges of all disks together, of each kind. */
+  /** The limit for each kind of range, across all disks. */
   static final int MAX_RANGES = 1 << 19;
 
   static final int RANGE_BYTES = 2 * Long.BYTES;
@@ -31,7 +31,7 @@ record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
   /**
    * A disk.
    *
-   * @param baseDisk null where it has no changes; its one changed range is all of it then
+   * @param baseDisk null if it is not incremental; its single changed range is then the whole disk
    */
   record Disk(
       String description,
@@ -44,12 +44,12 @@ record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
   /** An attachment. */
   record File(String name, int size) {}
 
-  /** What travels of a disk. */
+  /** The ranges of a disk that are transferred. */
   static RangeList sent(RangeList changed, RangeList data) {
     return changed.without(changed.without(data));
   }
 
-  /** Returns where the other side can hold all this in memory. */
+  /** Checks that the peer can hold the description in memory. */
   void requireBounds() throws MalformedMessageException {
     if (disks.size() > GivenMachine.MAX_DISKS
         || files.size() > GivenMachine.MAX_FILES

@@ -5,22 +5,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request says of the call that it belongs to. Proxies pass on whole requests and whole
- * answers, and wait for a minute. So the messages of a call travel in turns: one request brings
- * what the client has to say, its answer what the server said up to then. The call goes on in
- * between.
+ * Identifies one request of a resumable call. Proxies buffer whole requests and responses and time
+ * out, so a call's messages are exchanged in turns: each request carries the client's pending
+ * bytes, and its response carries the server's. The call keeps running in between. Specified in
+ * docs/internals/formats/resumable-calls.md.
  *
- * <p>A turn that was asked for again, since its answer was lost, has the same answer.
- *
- * @param call its name, which the client chose at random
+ * @param call the call's ID, chosen at random by the client
  * @param number counts the turns of a call from 1
  * @param next what the client does next
- * @param heardBytes of the answer before this turn. Some proxies end an answer that broke off as if
- *     it were whole
- * @param isRepeated whether the client asks again
+ * @param heardBytes the length of the previous response. Some proxies pass on a truncated response
+ *     as if it were complete
+ * @param isRepeated whether the server may already have received this turn
  */
 public record Turn(String call, int number, Next next, long heardBytes, boolean isRepeated) {
-  /** The header with a turn in requests, and with a {@link State} in answers. */
+  /** Carries a turn in requests and a {@link State} in responses. */
   public static final String HEADER = "Intarsia-Turn";
 
   private static final Pattern FORM =
@@ -29,32 +27,32 @@ public record Turn(String call, int number, Next next, long heardBytes, boolean 
 
   /** What the client does after a turn. */
   public enum Next {
-    /** It says more before it listens. */
+    /** It sends more before it reads. */
     MORE,
-    /** It listens. */
+    /** It reads, and may send more later. */
     LISTEN,
-    /** It only listens from now on. */
+    /** It only reads from now on. */
     END,
-    /** It has no use for the call any more. */
+    /** It abandons the call. */
     GONE
   }
 
-  /** How a call stands at the end of an answer. */
+  /** The state of a call at the end of a response. */
   public enum State {
-    /** There is more to come: the client asks for it in its next turn. */
+    /** The call continues; the client fetches more in its next turn. */
     OPEN,
-    /** The same, and the answer is too long to be given again. */
+    /** Like {@link #OPEN}, but the response is too long to be replayed. */
     STREAMED,
-    /** That was all. */
+    /** The call is complete. */
     ENDED,
-    /** There is no such call: the server was started anew, or has not heard of it for long. */
+    /** The call is unknown: the server was restarted, or the call timed out. */
     UNKNOWN
   }
 
   /**
-   * Reads the header of a request.
+   * Parses the request header.
    *
-   * @throws MalformedMessageException if it is none
+   * @throws MalformedMessageException if it is malformed
    */
   public static @Nullable Turn parse(@Nullable String header) throws MalformedMessageException {
     if (header == null) {
@@ -72,7 +70,7 @@ public record Turn(String call, int number, Next next, long heardBytes, boolean 
         parts.group(5) != null);
   }
 
-  /** The header of a request. */
+  /** The value of the request header. */
   @Override
   public String toString() {
     return call + " " + number + " " + next + " " + heardBytes + (isRepeated ? " again" : "");

@@ -23,16 +23,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
 /**
- * Values as JSON, by their types: records by their components, lists, sets, maps with keys of text,
- * enums, numbers, text, bytes in base64, and versions as people name them. There are no other
- * types, so no message can have an object made that a listed operation does not take.
+ * Maps values to JSON by type: records by component, lists, sets, maps with string keys, enums,
+ * numbers, strings, bytes in base64, and version references as users write them. No other types are
+ * supported, so a message can only instantiate what a listed operation takes.
  *
- * <p>A component that is missing is null, zero or empty: the other side may be older.
+ * <p>A missing component is null, zero or empty, because the peer may be older.
  */
 final class Values {
   private Values() {}
 
-  /** Writes a value. */
   static void write(JsonGenerator out, @Nullable Object value) throws IOException {
     switch (value) {
       case null -> out.writeNull();
@@ -69,9 +68,9 @@ final class Values {
   }
 
   /**
-   * Reads the value that the parser's next token begins.
+   * Reads the value that starts at the parser's next token.
    *
-   * @throws MalformedMessageException if it is none of that type
+   * @throws MalformedMessageException if it does not have this type
    */
   static @Nullable Object read(JsonParser in, Type type) throws IOException {
     in.nextToken();
@@ -161,7 +160,7 @@ final class Values {
         return constant;
       }
     }
-    // Among these are paths: nobody names files of another machine.
+    // This includes paths: a peer must not name files on another host.
     throw new MalformedMessageException(
         "values of type " + type.getSimpleName() + " cannot be sent");
   }
@@ -193,7 +192,7 @@ final class Values {
     }
   }
 
-  /** What stands for a value of the type that was not sent. */
+  /** The default for a value that was not sent. */
   static @Nullable Object missing(Type type) {
     if (type instanceof ParameterizedType generic) {
       return generic.getRawType() == Map.class

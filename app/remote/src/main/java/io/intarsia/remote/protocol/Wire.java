@@ -20,14 +20,13 @@ import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Messages both ways, each a line {@code {"KIND":VALUE}}. Behind a line {@code {"data":N}} stand N
- * bytes. Several threads may send; one receives.
+ * A two-way stream of messages, each a line {@code {"KIND":VALUE}}. A line {@code {"data":N}} is
+ * followed by N bytes. Several threads may send; only one may receive.
  */
 public final class Wire {
-  /** The kind of a message that has bytes behind it. */
+  /** Message kind: binary data follows. */
   public static final String DATA = "data";
 
-  /** Most bytes in one message with data. */
   static final int MAX_DATA = 1 << 20;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -51,14 +50,14 @@ public final class Wire {
   private boolean used;
 
   /**
-   * @param longestMessage bytes of a message that the other side may send, without data behind it
+   * @param longestMessage the maximum length of an incoming message, excluding its binary data
    */
   public Wire(InputStream in, OutputStream out, long longestMessage) {
     this.in = new LineInput(in, longestMessage);
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
   }
 
-  /** Sends a message, with the next {@link #flush} at the latest. */
+  /** Sends a message. It may be buffered until the next {@link #flush}. */
   public synchronized void send(String kind, @Nullable Object value) throws IOException {
     used = true;
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
@@ -72,7 +71,7 @@ public final class Wire {
     out.write('\n');
   }
 
-  /** Sends bytes, in as many messages as they need, at least one. */
+  /** Sends bytes in one or more data messages. */
   public synchronized void sendData(byte[] bytes, int offset, int length) throws IOException {
     used = true;
     int at = 0;
@@ -89,15 +88,14 @@ public final class Wire {
     return used;
   }
 
-  /** Has all that was sent go on its way. */
   public synchronized void flush() throws IOException {
     out.flush();
   }
 
   /**
-   * Waits for the next message. What was not read of the one before is passed over.
+   * Waits for the next message, skipping the unread rest of the previous one.
    *
-   * @return its kind; null when the other side has ended
+   * @return its kind; null at the end of the stream
    */
   public @Nullable String next() throws IOException {
     if (!in.nextLine()) {
@@ -152,7 +150,7 @@ public final class Wire {
     }
   }
 
-  /** The length of the bytes behind a message of the kind {@link #DATA}. */
+  /** The number of bytes that follow a {@link #DATA} message. */
   public int dataLength() throws IOException {
     Object length = value(int.class);
     if (!(length instanceof Integer number) || number < 0 || number > MAX_DATA) {
@@ -165,13 +163,13 @@ public final class Wire {
   }
 
   /**
-   * Reads the bytes behind a message whose length was asked for, all of them in one or more calls.
+   * Reads the bytes of a data message after {@link #dataLength}. The caller must read all of them.
    */
   public void data(byte[] target, int offset, int length) throws IOException {
     in.bytes(target, offset, length);
   }
 
-  /** Copies the bytes behind the message of the kind {@link #DATA} that came last. */
+  /** Copies the bytes of the current {@link #DATA} message. */
   public void copyData(OutputStream target) throws IOException {
     byte[] part = new byte[BUFFER_BYTES];
     int left = dataLength();

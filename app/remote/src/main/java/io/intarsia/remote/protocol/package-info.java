@@ -1,4 +1,4 @@
-/** What client and server say to each other: calls of a library as lines of JSON. */
+/** The client-server protocol: library calls as lines of JSON. */
 @NullMarked
 package io.intarsia.remote.protocol;
 

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What the store keeps of accounts, tokens and sessions. Thread-safe. */
+/** The accounts, tokens and sessions in a store. Thread-safe. */
 public final class AccountBook {
   public final StoredDocument<StoredAccounts> accounts;
   public final StoredDocument<StoredTokens> tokens;
@@ -22,7 +22,7 @@ public final class AccountBook {
     sessions = new StoredDocument<>(files, "sessions", StoredSessions.NONE);
   }
 
-  /** The user with an account; null if there is none that may come now. */
+  /** The principal of an account; null if the account does not exist or is disabled. */
   public @Nullable Principal user(String name, AtMost atMost) throws IOException {
     StoredAccounts.Entry entry = accounts.get().find(name);
     if (entry == null || entry.account().disabled()) {
@@ -38,13 +38,13 @@ public final class AccountBook {
   }
 
   /**
-   * Ends all that could let somebody in under a name, and forgets the jobs of its user: whoever
-   * gets the name next would have them.
+   * Deletes a user's credentials and jobs, which the next account with this name would otherwise
+   * inherit.
    */
   void forget(String user) throws IOException {
     tokens.change(before -> before.without(token -> token.user().equals(user)));
     endSessions(user);
-    String owner = "\"owner\":\"" + user + "\""; // quotes within texts of JSON are escaped
+    String owner = "\"owner\":\"" + user + "\""; // quotes inside JSON strings are escaped
     for (String job : files.list("jobs/")) {
       String text = files.read(job);
       if (text != null && text.contains(owner)) {
@@ -53,7 +53,7 @@ public final class AccountBook {
     }
   }
 
-  /** Ends the sessions of a user's browsers. */
+  /** Ends a user's browser sessions. */
   void endSessions(String user) throws IOException {
     sessions.change(before -> before.without(entry -> user.equals(entry.user())));
   }

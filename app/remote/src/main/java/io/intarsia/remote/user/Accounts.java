@@ -21,9 +21,9 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The accounts of a store, as one of its users may see and change them. */
+/** A store's accounts, with the permissions of one user enforced. */
 public final class Accounts implements AccountService {
-  /** What each token begins with, so that people and scanners see what it is. */
+  /** Makes tokens recognizable to people and secret scanners. */
   public static final String TOKEN_PREFIX = "intarsia_";
 
   private static final int LEAST_PASSWORD = 8;
@@ -50,13 +50,13 @@ public final class Accounts implements AccountService {
   /**
    * The accounts of a library, on behalf of the same user.
    *
-   * @param library outlives them
+   * @param library must outlive the result
    */
   public static AccountService of(Library library) throws IOException {
     return library instanceof AccountService.Provider provider
         ? provider.accountService()
         : new Accounts(
-            // what others may not read themselves; this class asks for their rights
+            // users cannot read these files directly; this class checks their permissions
             Libraries.forUser(library, Principal.ofProcess()), Libraries.principal(library));
   }
 
@@ -91,12 +91,14 @@ public final class Accounts implements AccountService {
   }
 
   /**
-   * Keeps apart what a removed user of the same name had. A user of the server's machine is the
-   * same person, with an account or without.
+   * Keeps a new account from inheriting what a removed user of the same name owned. A local user of
+   * the server's host is the same person with or without an account.
    */
   private void succeed(Account account) throws IOException {
     String name = account.name();
-    book.forget(name); // the process that removed the account may have ended before it did
+    book.forget(
+        name); // the process that removed the account may have stopped before it finished cleaning
+    // up
     if (book.accounts.get().removed().contains(name)
         && !account.takesOver()
         && !MachineUsers.has(library, name)) {

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down who tries passwords. Few mistakes are free; then each doubles a wait, up to a minute.
- * Thread-safe.
+ * Throttles password guessing. The first few failures are free; then each doubles the delay, up to
+ * a minute. Thread-safe.
  */
 public final class FailedLogins {
   private static final int FREE = 5;
@@ -35,10 +35,10 @@ public final class FailedLogins {
   }
 
   /**
-   * Asked before a password is looked at.
+   * Called before a password is checked.
    *
-   * @param who tries it
-   * @throws TryLaterException if that was wrong too often
+   * @param who identifies the client
+   * @throws TryLaterException after too many failures
    */
   public synchronized void require(String who) throws TryLaterException {
     long wait = waitNanos(who);
@@ -55,7 +55,7 @@ public final class FailedLogins {
     return failures == null ? 0 : failures.until() - clock.getAsLong();
   }
 
-  /** How many wrong passwords came lately. */
+  /** The number of recent failures. */
   public synchronized int count(String who) {
     Failures failures = all.get(who);
     return failures == null || clock.getAsLong() - failures.last > FORGOTTEN_NANOS
@@ -63,7 +63,7 @@ public final class FailedLogins {
         : failures.count;
   }
 
-  /** One more wrong password. */
+  /** Records a failure. */
   public synchronized void add(String who) {
     long now = clock.getAsLong();
     all.values().removeIf(failures -> now - failures.last > FORGOTTEN_NANOS);
@@ -74,7 +74,7 @@ public final class FailedLogins {
     all.put(who, new Failures(before == null ? 1 : before.count + 1, now));
   }
 
-  /** The right password came. */
+  /** Resets the count after a successful sign-in. */
   public synchronized void forget(String who) {
     all.remove(who);
   }

@@ -4,7 +4,7 @@ import io.intarsia.library.Library;
 import java.io.IOException;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
-/** The users of the machine that has a store. */
+/** The local users of the store's host. */
 public final class MachineUsers {
   private MachineUsers() {}
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Brings accounts and tokens along with a mirror, so that a server can go on with it. */
+/** Copies accounts and tokens to a mirror, so that a server can take over from it. */
 public final class MirroredAccounts {
   private static final List<String> NAMES = List.of("accounts", "tokens");
   private static final String NOTE = "mirrored-accounts";
@@ -14,9 +14,9 @@ public final class MirroredAccounts {
   private MirroredAccounts() {}
 
   /**
-   * Replaces those of the receiver, unless somebody has made or changed some there.
+   * Replaces the receiver's accounts and tokens, unless some were created or changed there.
    *
-   * @return false if they stay as they are there
+   * @return false if the receiver's were kept
    */
   public static boolean bring(ServiceFiles from, ServiceFiles to) throws IOException {
     if (from.read("accounts") == null) {
@@ -35,7 +35,7 @@ public final class MirroredAccounts {
     return true;
   }
 
-  /** A text of JSON that is another one for others. */
+  /** A JSON fingerprint that changes whenever the accounts or tokens do. */
   private static String state(ServiceFiles files) throws IOException {
     StringBuilder all = new StringBuilder();
     for (String name : NAMES) {

@@ -13,8 +13,8 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passwords as they are stored: stretched by Argon2id, written {@code argon2id$KIB$PASSES$SALT$KEY}
- * in base64. Few are computed at once, since each takes 19 MiB of the heap.
+ * Hashes passwords with Argon2id, stored as {@code argon2id$KIB$PASSES$SALT$KEY} in base64.
+ * Concurrency is limited, because each hash needs 19 MiB of heap.
  */
 public final class PasswordHash {
   private static final int MEMORY_KIB = 19 << 10;
@@ -26,13 +26,12 @@ public final class PasswordHash {
   private static final String KIND = "argon2id";
   private static final Semaphore PLACES = new Semaphore(MOST_AT_ONCE, true);
 
-  /** Compared with where there is no password, so that it takes as long. */
+  /** A dummy hash, so that checking a missing password takes just as long. */
   private static final String NONE =
       text(MEMORY_KIB, PASSES, new byte[SALT_BYTES], new byte[KEY_BYTES]);
 
   private PasswordHash() {}
 
-  /** What to store of a password. */
   static String of(String password) throws TryLaterException {
     byte[] salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
@@ -40,9 +39,9 @@ public final class PasswordHash {
   }
 
   /**
-   * Whether a password is the one that was stored.
+   * Whether a password matches a stored hash.
    *
-   * @param stored null if there is none, which takes the same time
+   * @param stored null if there is no password; the check takes the same time
    */
   public static boolean matches(@Nullable String stored, String password) throws TryLaterException {
     String[] parts = (stored == null ? NONE : stored).split("\\$", -1);
@@ -90,7 +89,7 @@ public final class PasswordHash {
               .withSalt(salt)
               .build());
       byte[] key = new byte[KEY_BYTES];
-      // keyboards write the same letter in two ways, and forms add space
+      // keyboards encode the same letter differently, and forms add whitespace
       String typed = Normalizer.normalize(password.strip(), Normalizer.Form.NFC);
       generator.generateBytes(typed.getBytes(StandardCharsets.UTF_8), key);
       return key;

@@ -6,21 +6,20 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** Random texts that prove something to whoever knows their SHA-256. */
+/** Random secrets, of which only the SHA-256 is stored. */
 public final class Secrets {
   private static final int RANDOM_BYTES = 24;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private Secrets() {}
 
-  /** 192 random bits, of letters that need no quoting anywhere. */
+  /** 192 random bits, in characters that never need quoting. */
   public static String next() {
     byte[] random = new byte[RANDOM_BYTES];
     RANDOM.nextBytes(random);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(random);
   }
 
-  /** What is stored of it. */
   public static byte[] hash(String secret) {
     try {
       return MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));

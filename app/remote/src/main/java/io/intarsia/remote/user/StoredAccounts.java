@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service file {@code accounts}.
  *
- * @param all by name
- * @param removed names that accounts had, and none has
+ * @param all sorted by name
+ * @param removed names of removed accounts that have not been reused
  */
 public record StoredAccounts(List<Entry> all, Set<String> removed) {
   static final StoredAccounts NONE = new StoredAccounts(List.of(), Set.of());
@@ -31,7 +31,7 @@ public record StoredAccounts(List<Entry> all, Set<String> removed) {
         .orElse(null);
   }
 
-  /** The same without the account of that name, and with another entry. */
+  /** Returns a copy with the named account replaced or removed. */
   public StoredAccounts with(String name, @Nullable Entry entry) {
     List<Entry> changed = new ArrayList<>(all);
     changed.removeIf(each -> each.account().name().equals(name));

@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that the server keeps in the store as JSON. It is read again only after it has changed.
- * Thread-safe, also among processes.
+ * A record stored as JSON in a service file, cached until the file changes. Safe for concurrent use
+ * by threads and processes.
  */
 public final class StoredDocument<T extends Record> {
   private final ServiceFiles files;
@@ -23,8 +23,8 @@ public final class StoredDocument<T extends Record> {
   private T value;
 
   /**
-   * @param name of the service file
-   * @param empty stands for one that is not there yet
+   * @param name the service file's name
+   * @param empty the value until the file exists
    */
   StoredDocument(ServiceFiles files, String name, T empty) {
     this.files = files;
@@ -33,7 +33,7 @@ public final class StoredDocument<T extends Record> {
     this.value = empty;
   }
 
-  /** Makes a new record of the one that is there. */
+  /** Computes the new record from the current one. */
   @FunctionalInterface
   public interface Change<T> {
     T apply(T before) throws IOException;
@@ -48,7 +48,7 @@ public final class StoredDocument<T extends Record> {
     return value;
   }
 
-  /** Replaces the record while nobody else does. */
+  /** Replaces the record atomically. */
   public void change(Change<T> change) throws IOException {
     files.change(name, before -> write(change.apply(read(before))));
     synchronized (this) {

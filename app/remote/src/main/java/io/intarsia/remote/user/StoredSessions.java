@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The service file {@code sessions}: browsers that are logged in. */
+/** The service file {@code sessions}: signed-in browsers. */
 public record StoredSessions(List<Entry> all) {
   static final StoredSessions NONE = new StoredSessions(List.of());
 
   /**
-   * A browser.
+   * A browser session.
    *
-   * @param hash SHA-256 of what its cookie says
-   * @param user with an account; null for whoever runs the server
+   * @param hash SHA-256 of its cookie
+   * @param user the account name; null for the user who runs the server
    */
   public record Entry(byte[] hash, @Nullable String user, Instant expires) {}
 
@@ -32,7 +32,7 @@ public record StoredSessions(List<Entry> all) {
     return new StoredSessions(more);
   }
 
-  /** The same without a session, and without those that are over. */
+  /** Returns a copy without this session and without expired ones. */
   public StoredSessions without(byte[] hash, Instant now) {
     return without(entry -> Arrays.equals(entry.hash, hash) || !entry.expires.isAfter(now));
   }

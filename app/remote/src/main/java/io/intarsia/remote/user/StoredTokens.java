@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service file {@code tokens}.
  *
- * @param all the newest last
+ * @param all newest last
  */
 public record StoredTokens(List<Entry> all) {
   static final StoredTokens NONE = new StoredTokens(List.of());
@@ -19,7 +19,7 @@ public record StoredTokens(List<Entry> all) {
   /**
    * A token.
    *
-   * @param hash SHA-256 of its secret, which is random: nothing slower is needed
+   * @param hash SHA-256 of its secret, which is random and so needs no slow hash
    */
   public record Entry(AccessToken token, byte[] hash) {}
 
@@ -41,7 +41,7 @@ public record StoredTokens(List<Entry> all) {
     return new StoredTokens(all.stream().filter(entry -> !ended.test(entry.token)).toList());
   }
 
-  /** The same with another record for the token of that id. */
+  /** Returns a copy with one token changed. */
   public StoredTokens changed(String id, UnaryOperator<AccessToken> change) {
     return new StoredTokens(
         all.stream()

@@ -1,4 +1,4 @@
-/** What a store keeps of its users: accounts, tokens and sessions. */
+/** Storage of accounts, tokens and sessions. */
 @NullMarked
 package io.intarsia.remote.user;
 

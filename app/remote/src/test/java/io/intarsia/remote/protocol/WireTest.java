@@ -62,7 +62,8 @@ class WireTest {
   @Test
   void pathsStayOnTheirMachine() throws IOException {
     CheckInRequest request = CheckInRequest.of(Path.of("/etc/shadow"), "web");
-    assertThatThrownBy(() -> sent(request, CheckInRequest.class)).hasMessageContaining("cannot be sent");
+    assertThatThrownBy(() -> sent(request, CheckInRequest.class))
+        .hasMessageContaining("cannot be sent");
     assertThat(sent(request.withoutPaths(), CheckInRequest.class))
         .isEqualTo(request.withoutPaths());
     assertThatThrownBy(() ->

@@ -17,7 +17,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Fields;
 
-/** Answers as {@link Routes} say, and says of all others below {@code /api} that they are none. */
+/** Dispatches to {@link Routes}. Any other path under {@code /api} is not found. */
 public final class ApiHandler extends Handler.Abstract {
   private static final String PREFIX = "api";
 
@@ -42,7 +42,8 @@ public final class ApiHandler extends Handler.Abstract {
     } catch (IOException | RuntimeException | Error e) {
       Failure failure = services.entrance().failure(request, e);
       if (answer.isBegun() || response.isCommitted()) {
-        callback.failed(e); // the document stays open, so that nobody takes it for a whole one
+        callback.failed(
+            e); // leave the document unterminated, so that it cannot be mistaken for a complete one
       } else {
         response.reset();
         answer.fail(failure);

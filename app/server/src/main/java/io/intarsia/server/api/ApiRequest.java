@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One request to the API.
  *
- * @param parts what the named parts of the address stand for
- * @param query values by name, each at least one
+ * @param parts the path parameters
+ * @param query the query parameters, each with at least one value
  */
 record ApiRequest(
     Request request,
@@ -25,12 +25,12 @@ record ApiRequest(
     Map<String, List<String>> query,
     ApiServices services) {
 
-  /** A named part of the address. */
+  /** A path parameter. */
   String part(String name) {
     return parts.getOrDefault(name, "");
   }
 
-  /** The first value of the query under this name, or null. */
+  /** The first value of a query parameter, or null. */
   @Nullable String query(String name) {
     List<String> values = query.get(name);
     return values == null ? null : values.getFirst();
@@ -44,7 +44,7 @@ record ApiRequest(
     return Content.Source.asInputStream(request);
   }
 
-  /** A whole number, as headers and addresses have it. */
+  /** Parses an integer from a header or URL. */
   static long number(@Nullable String text, String what) throws MalformedMessageException {
     if (text == null || !text.matches("\\d{1,18}")) {
       throw new MalformedMessageException(
@@ -53,7 +53,7 @@ record ApiRequest(
     return Long.parseLong(text);
   }
 
-  /** Does something as the user who sent the request. */
+  /** Runs work as the user who sent the request. */
   void enter(boolean isLong, io.intarsia.server.http.Entrance.Work work) throws IOException {
     services.entrance().enter(request, isLong, work);
   }

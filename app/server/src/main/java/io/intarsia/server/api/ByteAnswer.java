@@ -13,8 +13,8 @@ import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends bytes, or the range of them that is asked for: so a download goes on where it was broken
- * off, and begins anew if they are others now.
+ * Sends bytes with support for range and conditional requests, so that a download can resume, or
+ * restart if the content has changed.
  */
 final class ByteAnswer {
   private static final int STEP_BYTES = 1 << 20;
@@ -23,9 +23,9 @@ final class ByteAnswer {
   private ByteAnswer() {}
 
   /**
-   * Answers.
+   * Sends the response.
    *
-   * @param identity is another one if the bytes are others
+   * @param identity the entity tag; changes whenever the bytes do
    */
   static void send(ApiRequest request, ByteSource bytes, String identity) throws IOException {
     Response response = request.response();
@@ -61,9 +61,11 @@ final class ByteAnswer {
   }
 
   /**
-   * Whether a condition names these bytes: in a list, or by a star (RFC 9110, section 13.1).
+   * Whether a conditional header matches the entity tag, in a list or by {@code *} (RFC 9110,
+   * section 13.1).
    *
-   * @param isStrict whether marks of proxies count: a weak tag is one of bytes that mean the same
+   * @param isStrict whether to use strong comparison, which rejects tags that a proxy marked as
+   *     weak
    */
   private static boolean isNamed(ApiRequest request, String header, String tag, boolean isStrict) {
     String given = String.join(",", request.request().getHeaders().getValuesList(header));

@@ -13,7 +13,7 @@ import io.intarsia.pictures.Solver;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
 
-/** Disks and files of versions, and pictures, as bytes. */
+/** Endpoints that return disks, files and pictures as bytes. */
 final class ByteEndpoints {
   static final Endpoint DISK =
       new ByteEndpoint(
@@ -71,7 +71,7 @@ final class ByteEndpoints {
 
   private ByteEndpoints() {}
 
-  /** The version that is meant now. Its id, and not its name, says what is sent. */
+  /** Resolves the version. Its ID, not its name, identifies the content. */
   private static VersionSummary version(ApiRequest request, Library library) throws IOException {
     String version = request.part("version");
     try {
@@ -86,7 +86,6 @@ final class ByteEndpoints {
     }
   }
 
-  /** One of the above. */
   private abstract static class ByteEndpoint implements Endpoint {
     private final Description description;
 

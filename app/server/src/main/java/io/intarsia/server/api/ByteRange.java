@@ -5,19 +5,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One range of bytes that a client asks for (RFC 9110, section 14.1.2).
+ * A requested byte range (RFC 9110, section 14.1.2).
  *
  * @param from the first byte
- * @param to the one behind the last; {@code from} if there is none of what was asked for
+ * @param to the end, exclusive; equal to {@code from} if the range is unsatisfiable
  */
 public record ByteRange(long from, long to) {
   private static final Pattern ONE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
   /**
-   * Reads a header.
+   * Parses a Range header.
    *
-   * @return null where all is to be sent: of headers that say something else, servers take no
-   *     notice
+   * @return null to send everything; unsupported headers are ignored
    */
   public static @Nullable ByteRange asked(String header, long size) {
     Matcher range = ONE.matcher(header);
@@ -35,7 +34,7 @@ public record ByteRange(long from, long to) {
     return from < size ? new ByteRange(from, Math.min(size, last + 1)) : new ByteRange(from, from);
   }
 
-  /** Whether the client asked for what is not there. */
+  /** Whether the range is unsatisfiable. */
   public boolean isEmpty() {
     return from == to;
   }

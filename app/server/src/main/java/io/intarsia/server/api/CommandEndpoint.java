@@ -19,13 +19,13 @@ import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
-/** Answers with the document that a command prints with {@code --json}, or has a job make it. */
+/** Responds with the document that a command prints with {@code --json}, or starts a job for it. */
 record CommandEndpoint(CommandWords command) implements Endpoint {
-  /** These take much memory, or long. */
+  /** Commands that need much memory or time. */
   private static final Set<String> LONG =
       Set.of("checkin", "commit", "digest", "extract", "reindex", "sbom", "similarity");
 
-  /** These concern the whole store and may last for hours. */
+  /** Commands that work on the whole store and may take hours. */
   private static final Set<String> JOBS = Set.of("gc", "optimize", "verify");
 
   private static final Set<String> MAY_BE_JOBS =
@@ -61,7 +61,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
     return command.name().equals("extract");
   }
 
-  /** A check-in of the request's body is none, since the body ends with the request. */
+  /** A check-in of the request body is never a job, because the body ends with the request. */
   private boolean isJob(ApiRequest request) {
     String prefer = request.header("Prefer");
     return JOBS.contains(command.name())
@@ -85,7 +85,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
     if (upload != null) {
       services.uploads().requireWhole(user, upload);
     } else if (request.parts().containsKey("image")) {
-      library.image(request.part("image")); // jobs of others would tell that it is there
+      library.image(request.part("image")); // other users' jobs would reveal that the image exists
     }
     String object = request.part(request.parts().containsKey("live") ? "live" : "image");
     JobWork work =
@@ -130,7 +130,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
         MAY_BE_JOBS.contains(command.name()));
   }
 
-  /** As docs/reference/json.md names it: with the word or option that makes it another one. */
+  /** The document's name in docs/reference/json.md, including any distinguishing word or option. */
   private String documentName() {
     StringBuilder name = new StringBuilder(command.name());
     for (String word : command.template().subList(1, command.template().size())) {

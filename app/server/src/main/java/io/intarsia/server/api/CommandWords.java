@@ -10,11 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A command as an address stands for it.
+ * The command line behind a route.
  *
- * @param template its words; what the address took stands in them under its names, and else what
- *     the query says
- * @param options that the query may give
+ * @param template its words, with placeholders for path parameters or else query parameters
+ * @param options the options that the query may set
  */
 record CommandWords(List<String> template, Set<String> options) {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)}");
@@ -23,12 +22,11 @@ record CommandWords(List<String> template, Set<String> options) {
     return new CommandWords(List.of(template.split(" ")), Set.of(options));
   }
 
-  /** The command's name. */
   String name() {
     return template.getFirst();
   }
 
-  /** Names of what the template takes from the query or the path. */
+  /** The names of the template's placeholders. */
   List<String> names() {
     return template.stream()
         .flatMap(word -> PART.matcher(word).results())
@@ -37,10 +35,10 @@ record CommandWords(List<String> template, Set<String> options) {
   }
 
   /**
-   * The command of a request. No word of the request can become an option: options come with their
-   * value as one word, all else behind {@code --}.
+   * Builds the command line for a request. Request values cannot inject options: each option is
+   * joined with its value in one word, and everything else follows {@code --}.
    *
-   * @throws MalformedMessageException for an option that is none of this address
+   * @throws MalformedMessageException for an option that this route does not allow
    */
   List<String> fill(Map<String, String> parts, Map<String, List<String>> query)
       throws MalformedMessageException {
@@ -82,7 +80,7 @@ record CommandWords(List<String> template, Set<String> options) {
     return words;
   }
 
-  /** What a word becomes: several if it is a parameter that is said again, none if it is not. */
+  /** Expands a word: once for each value of a repeated parameter, or to nothing if it is absent. */
   private static List<String> values(
       String word, Map<String, String> parts, Map<String, List<String>> query) {
     Matcher whole = PART.matcher(word);

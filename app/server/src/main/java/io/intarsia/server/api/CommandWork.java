@@ -10,28 +10,28 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Commands as the work of jobs, whose results are their documents. */
+/** Runs commands as jobs, with their JSON documents as results. */
 public final class CommandWork {
   private CommandWork() {}
 
-  /** The work of a command that needs no more than its name. */
+  /** A command without arguments. */
   public static JobWork of(String command) {
     return of(List.of(command, "--"));
   }
 
-  /** The work of a command with its words. */
   public static JobWork of(List<String> words) {
     return (library, progress) -> document(new Given(library, null, progress), words);
   }
 
-  /** Runs a command. */
+  /** Runs a command and returns its JSON document. */
   static String document(Given given, List<String> words) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       CommandDocuments.write(given, words, out);
     } catch (DamagedRemotelyException e) {
       if (out.size() > 0) {
-        throw new FailedJobException(out.toString(StandardCharsets.UTF_8), e); // it says what
+        throw new FailedJobException(
+            out.toString(StandardCharsets.UTF_8), e); // the document lists the problems
       }
       throw e;
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What clients should know of an address.
+ * The OpenAPI description of a route.
  *
  * @param summary one sentence
- * @param parameters in the query
- * @param body what the request's body is, for people; null if it has none
- * @param document the schema of the answer; null if it is bytes, or nothing
- * @param status of an answer that is no error
- * @param mayBeJob whether the answer may be a job instead
+ * @param parameters the query parameters
+ * @param body describes the request body; null if there is none
+ * @param document the response schema; null for a binary or empty response
+ * @param status the status on success
+ * @param mayBeJob whether the response may be a job instead
  */
 record Description(
     String summary,
@@ -22,24 +22,24 @@ record Description(
     int status,
     boolean mayBeJob) {
 
-  /** Of an address without parameters. */
+  /** Describes a route without parameters. */
   static Description of(String summary, @Nullable String document) {
     return new Description(summary, List.of(), null, document, 200, false);
   }
 
-  /** The same with a parameter in the query. */
+  /** Adds a query parameter. */
   Description with(String name, String text) {
     List<CommandHelp.Option> all = new java.util.ArrayList<>(parameters);
     all.add(new CommandHelp.Option(name, text, false));
     return new Description(summary, all, body, document, status, mayBeJob);
   }
 
-  /** The same with a body. */
+  /** Adds a request body. */
   Description taking(String what) {
     return new Description(summary, parameters, what, document, status, mayBeJob);
   }
 
-  /** The same with another status. */
+  /** Sets the success status. */
   Description answering(int newStatus) {
     return new Description(summary, parameters, body, document, newStatus, mayBeJob);
   }

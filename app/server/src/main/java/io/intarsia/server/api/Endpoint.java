@@ -2,10 +2,10 @@ package io.intarsia.server.api;
 
 import java.io.IOException;
 
-/** What happens at an address of the API. */
+/** Handles one API route. */
 interface Endpoint {
   void answer(ApiRequest request) throws IOException;
 
-  /** Says it to those who write clients. */
+  /** Describes the route for the OpenAPI document. */
   Description describe();
 }

@@ -22,7 +22,7 @@ final class JobDocument {
   /**
    * A job.
    *
-   * @param result its document, or null
+   * @param result its JSON document, or null
    */
   static String of(Job job, @Nullable String result) {
     StringWriter text = new StringWriter();
@@ -89,7 +89,6 @@ final class JobDocument {
     return time == null ? null : time.toString();
   }
 
-  /** Answers with a document. */
   static void send(ApiRequest request, int status, String document) throws IOException {
     request.answer().type("application/json");
     request.answer().status(status);

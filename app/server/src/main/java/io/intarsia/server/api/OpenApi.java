@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/** The document that describes the API. */
+/** Generates the OpenAPI document. */
 final class OpenApi {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
   private static final String ERROR = "answer.error";
@@ -73,7 +73,7 @@ final class OpenApi {
     return "/api/" + String.join("/", route.path().parts()).replace("...}", "}");
   }
 
-  /** Made from docs/reference/json.md by the test that compares the two. */
+  /** Generated from docs/reference/json.md by SchemasTest. */
   private static String schemas() throws IOException {
     try (InputStream in = OpenApi.class.getResourceAsStream("schemas.json")) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);

@@ -2,7 +2,7 @@ package io.intarsia.server.api;
 
 import java.io.IOException;
 
-/** Describes the API as OpenAPI 3.1, made of {@link Routes}. */
+/** Serves the OpenAPI 3.1 description of {@link Routes}. */
 final class OpenApiEndpoint implements Endpoint {
 
   @Override

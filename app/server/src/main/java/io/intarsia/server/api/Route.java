@@ -7,19 +7,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address of the HTTP API, and what happens there.
+ * A route of the HTTP API.
  *
- * @param method of HTTP; {@code GET} answers {@code HEAD}, too
- * @param path below {@code /api}
+ * @param method the HTTP method; {@code GET} also handles {@code HEAD}
+ * @param path relative to {@code /api}
  */
 record Route(String method, PathPattern path, Endpoint endpoint) {
 
   /**
-   * The document of a command.
+   * A route that returns a command's JSON document.
    *
-   * @param command its words: {@code {name}} stands for a part of the address, or a value of the
-   *     query
-   * @param options of the command that the query may give
+   * @param command its words; {@code {name}} is a path or query parameter
+   * @param options the command options that the query may set
    */
   static Route of(String method, String path, String command, String... options) {
     return new Route(
@@ -31,10 +30,10 @@ record Route(String method, PathPattern path, Endpoint endpoint) {
   }
 
   /**
-   * What the parts of an address mean here.
+   * Matches a request and returns its path parameters.
    *
-   * @param parts decoded
-   * @return null if it is another address
+   * @param parts the decoded path segments
+   * @return null if the route does not match
    */
   @Nullable Map<String, String> match(String requested, List<String> parts)
       throws MalformedMessageException {

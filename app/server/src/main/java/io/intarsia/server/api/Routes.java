@@ -3,8 +3,8 @@ package io.intarsia.server.api;
 import java.util.List;
 
 /**
- * The HTTP API: what is at which address. Most answer with the document that a command prints with
- * {@code --json}. {@code version} is a number, {@code latest}, {@code default} or a day.
+ * The routes of the HTTP API. Most return the document that a command prints with {@code --json}.
+ * {@code version} is a number, {@code latest}, {@code default} or a date.
  */
 final class Routes {
   private static final String VERSION = "images/{image}/{version}";

@@ -10,9 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import org.eclipse.jetty.http.HttpFields;
 
-/**
- * Uploads that go on where they were broken off: tus 1.0 with creation, expiration, termination.
- */
+/** Resumable uploads: tus 1.0 with the creation, expiration and termination extensions. */
 final class UploadEndpoints {
   private static final String VERSION = "1.0.0";
   private static final String RESUMABLE = "Tus-Resumable";
@@ -107,7 +105,6 @@ final class UploadEndpoints {
             DateTimeFormatter.RFC_1123_DATE_TIME.format(upload.expires().atOffset(ZoneOffset.UTC)));
   }
 
-  /** One of the above. */
   private abstract static class UploadEndpoint implements Endpoint {
     private final Description description;
 

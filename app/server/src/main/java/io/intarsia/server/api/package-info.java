@@ -1,4 +1,4 @@
-/** Documents of the library by address. */
+/** The HTTP API. */
 @NullMarked
 package io.intarsia.server.api;
 

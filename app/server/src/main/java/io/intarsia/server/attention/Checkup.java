@@ -24,29 +24,29 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a library stands for one user.
+ * The health of a library, as one user sees it.
  *
- * @param seen the kinds that could be looked at
- * @param images how many the user may read
- * @param vms how many of them take backups of VMs
- * @param room of the store's disk; null in a cluster, and for users who may not know it
+ * @param seen the kinds of concern that could be checked
+ * @param images the number of images that the user can read
+ * @param vms how many of those hold VM backups
+ * @param room the space on the store's disk; null in a cluster, or if the user cannot see it
  */
 public record Checkup(
     List<Concern> concerns, Set<Kind> seen, int images, int vms, @Nullable Room room) {
 
-  /** The checkup of a library that does not answer at all. */
+  /** The result for a library that cannot be read at all. */
   public static Checkup unreadable(IOException why) {
     return new Checkup(List.of(Concerns.unreadable("The store", why)), Set.of(), 0, 0, null);
   }
 
   /**
-   * Looks at a library. A part that cannot be read is a concern, and hides no other part.
+   * Checks a library. An unreadable part becomes a concern and does not hide the other parts.
    *
-   * @param library of the user, made by {@link Libraries}
-   * @param jobs of the server; null outside a server
+   * @param library the user's, opened by {@link Libraries}
+   * @param jobs the server's jobs; null outside a server
    */
   public static Checkup of(Library library, @Nullable Jobs jobs, Instant now) throws IOException {
-    // with thousands of images, the three readings take about as long as each other
+    // in parallel: with thousands of images, each of the three queries takes about as long
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Future<List<BackupStatus>> vms = threads.submit(() -> library.backups().list());
       Future<List<ScanFindings>> findings =
@@ -80,7 +80,7 @@ public record Checkup(
     List<Concern> run() throws IOException;
   }
 
-  /** A checkup under way. */
+  /** A checkup in progress. */
   private record Parts(List<Concern> concerns, Set<Kind> seen) {
     void look(Kind kind, String part, Look look) {
       try {
@@ -96,7 +96,7 @@ public record Checkup(
     }
   }
 
-  /** The outdated images that are a user's to update: the own ones, or all for an administrator. */
+  /** The outdated images that a user is responsible for: their own, or all for an administrator. */
   public static List<OutdatedImage> outdated(Principal user, Overview overview) {
     return overview.outdated().stream()
         .filter(each -> {

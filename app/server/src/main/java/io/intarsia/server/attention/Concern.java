@@ -9,16 +9,16 @@ import java.util.stream.Collectors;
 /**
  * One thing that needs attention.
  *
- * @param cause tells it from others of its kind, and stays the same as long as it lasts
+ * @param cause identifies it among those of its kind; stable for as long as it lasts
  * @param subject what it is about, such as a VM or a version
- * @param text what is wrong with the subject. Parts of it come from users and from images
- * @param page the parts of the address of the page that says more
- * @param command that helps
+ * @param text what is wrong with the subject; includes untrusted text from users and images
+ * @param page the path segments of the page with details
+ * @param command a suggested command
  */
 public record Concern(
     Kind kind, String cause, String subject, String text, List<String> page, String command) {
 
-  /** The kinds of concerns, the worst first. */
+  /** The kinds of concern, most severe first. */
   public enum Kind {
     UNREADABLE("Part of the library cannot be read", "Parts of the library cannot be read"),
     DAMAGE("Damage was found", "Damage was found"),
@@ -37,12 +37,12 @@ public record Concern(
       this.several = several;
     }
 
-    /** Sums up so many concerns of this kind. */
+    /** The heading for this number of concerns. */
     public String headline(int count) {
       return count == 1 ? one : several.replace("%s", String.format(Locale.ROOT, "%,d", count));
     }
 
-    /** Its name in addresses, messages and files. */
+    /** Its name in URLs, messages and files. */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -53,12 +53,12 @@ public record Concern(
     }
   }
 
-  /** Tells it from all other concerns. */
+  /** A key that is unique among all concerns. */
   public String key() {
     return kind.word() + " " + cause;
   }
 
-  /** Sorts concerns by their kinds, and keeps the order within each. */
+  /** Groups concerns by kind, keeping their order. */
   public static Map<Kind, List<Concern>> byKind(List<Concern> concerns) {
     return concerns.stream()
         .collect(

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Says which facts need attention, in which words, and which page and command help. */
+/** Decides what needs attention, and supplies the text, page and suggested command. */
 public final class Concerns {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -67,7 +67,7 @@ public final class Concerns {
     return concerns;
   }
 
-  /** A cause lasts until the VM has a new good backup, whether tries fail or stay away. */
+  /** The cause lasts until the VM has a new good backup, whether attempts fail or never run. */
   static List<Concern> backups(List<BackupStatus> vms, Instant now) {
     List<Concern> concerns = new ArrayList<>();
     for (BackupStatus vm : vms) {
@@ -136,9 +136,9 @@ public final class Concerns {
   }
 
   /**
-   * A cause lasts until a job of its kind ends well.
+   * The cause lasts until a job of the same kind succeeds.
    *
-   * @param jobs the newest first
+   * @param jobs newest first
    */
   static List<Concern> jobs(List<Job> jobs) {
     Set<String> decided = new HashSet<>();
@@ -167,7 +167,6 @@ public final class Concerns {
     return all.stream().filter(each -> !each.isAccepted()).map(Concerns::of).toList();
   }
 
-  /** The line of a scan's findings. */
   public static Concern of(ScanFindings found) {
     boolean isOne = found.count() == 1;
     String what =
@@ -191,7 +190,7 @@ public final class Concerns {
             + (found.scanner().isEmpty() ? " --advisories DIR" : " --with COMMAND"));
   }
 
-  /** A cause lasts until the image is rebased, however many versions its base gets. */
+  /** The cause lasts until the image is rebased, however many versions its parent gains. */
   static List<Concern> outdated(List<OutdatedImage> images, Overview overview) {
     List<Concern> concerns = new ArrayList<>();
     for (OutdatedImage each : images) {

@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** The room on the disk of a store, and how long it lasts. */
+/** The free space on a store's disk, and how long it will last. */
 public record Room(long freeBytes, long totalBytes, Growth growth) {
-  /** Time enough to order a disk. */
+  /** Enough time to order a disk. */
   private static final int SOON_DAYS = 30;
 
   private static final int LOW_PERCENT = 5;
   private static final long PLENTY_BYTES = 50L << 30;
 
-  /** That of a store; null in a cluster. */
+  /** Returns null for a cluster. */
   public static @Nullable Room of(StoreUse use, Instant now) {
     StoreUse.Disk disk = use.disk();
     return disk == null
@@ -22,8 +22,7 @@ public record Room(long freeBytes, long totalBytes, Growth growth) {
   }
 
   /**
-   * The day on which the disk is full if the store goes on to grow like this; null if that is years
-   * away.
+   * The day on which the disk will be full at the current growth rate; null if that is years away.
    */
   public @Nullable LocalDate full() {
     return growth.full(freeBytes);
@@ -34,7 +33,7 @@ public record Room(long freeBytes, long totalBytes, Growth growth) {
     return full != null && !full.isAfter(growth.today().plusDays(SOON_DAYS));
   }
 
-  /** Other programs fill the disk, too, so this does not ask how the store grows. */
+  /** Ignores the store's growth, because other programs also fill the disk. */
   boolean isLow() {
     return freeBytes < Math.min(PLENTY_BYTES, totalBytes / 100 * LOW_PERCENT);
   }

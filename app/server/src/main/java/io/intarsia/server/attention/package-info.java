@@ -1,6 +1,4 @@
-/**
- * What needs an operator's attention: the lines of the start page, and the causes of notifications.
- */
+/** Conditions that need an operator's attention, for the start page and notifications. */
 @NullMarked
 package io.intarsia.server.attention;
 

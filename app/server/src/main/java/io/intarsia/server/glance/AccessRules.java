@@ -10,21 +10,22 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application credential of OpenStack is for. Keystone confirms tokens of such a credential
- * only to services that follow its rules.
+ * The access rules of an OpenStack application credential. Keystone validates its tokens only for
+ * services that enforce the rules.
  *
  * @param all null if everything is allowed
  */
 record AccessRules(@Nullable List<Rule> all) {
-  /** In patterns, a star or a name in braces stands for one part of a path, two stars for any. */
+  /**
+   * In a pattern, {@code *} or a name in braces matches one path segment, and {@code **} any
+   * number.
+   */
   private static final Pattern ELEMENT = Pattern.compile("\\*\\*|\\*|\\{[^}]+}|.");
 
   private static final String SERVICE = "image";
 
-  /** One kind of request. */
   private record Rule(String method, String path) {}
 
-  /** Those of a token. */
   static AccessRules of(Map<String, @Nullable Object> token) throws GlanceException {
     if (!(token.get("application_credential") instanceof Map<?, ?> credential)
         || !(credential.get("access_rules") instanceof List<?> listed)) {
@@ -41,12 +42,12 @@ record AccessRules(@Nullable List<Rule> all) {
   }
 
   /**
-   * Whether a pattern is for a path. Users write the patterns, so that the time is bounded by the
+   * Whether a pattern matches a path. Patterns are untrusted, so the running time is bounded by the
    * product of both lengths.
    */
   static boolean matches(String pattern, String path) {
     int length = path.length();
-    boolean[] reached = new boolean[length + 1]; // beginnings of the path that match so far
+    boolean[] reached = new boolean[length + 1]; // prefixes of the path that match so far
     reached[0] = true;
     Matcher elements = ELEMENT.matcher(pattern);
     while (elements.find()) {
@@ -69,9 +70,7 @@ record AccessRules(@Nullable List<Rule> all) {
     return reached[length];
   }
 
-  /**
-   * Whether a request is allowed. Rules name paths with or without the beginning {@code /image}.
-   */
+  /** Whether a request is allowed. Rules may include or omit the {@code /image} prefix. */
   boolean allow(Request request) {
     String path = request.getHttpURI().getPath();
     String inService = path.replaceFirst("^/" + GlanceHandler.PREFIX + "(?=/)", "");

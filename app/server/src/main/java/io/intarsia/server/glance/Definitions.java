@@ -11,18 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Definitions of metadata: which properties mean what, in namespaces that administrators make.
- * Other services of a cloud ask for them; to this one they are only documents.
+ * Glance's metadata definitions: namespaces, created by administrators, that describe properties.
+ * Other OpenStack services read them; this service only stores them.
  */
 final class Definitions {
   static final String FILE = "glance-definitions";
   private static final int LONGEST = 8 << 20;
   private static final String TYPES = "resource_types";
 
-  /** What documents call the {@link #TYPES} that a namespace is for. */
+  /** The JSON key for the {@link #TYPES} that a namespace applies to. */
   private static final String ASSOCIATIONS = "resource_type_associations";
 
-  /** What a namespace holds, each by name. */
+  /** The kinds of named element in a namespace. */
   private static final List<String> KINDS = List.of("objects", "properties", "tags", TYPES);
 
   private static final List<String> RESOURCES =
@@ -36,13 +36,13 @@ final class Definitions {
   private final Library library;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   Definitions(Library library) {
     this.library = library;
   }
 
-  /** Changes something in all namespaces. */
+  /** Modifies the set of namespaces. */
   @FunctionalInterface
   private interface Change {
     void apply(Map<String, @Nullable Object> namespaces) throws IOException;
@@ -114,7 +114,10 @@ final class Definitions {
     call.answer(201, document(namespace, KINDS));
   }
 
-  /** What a new namespace brings along, by name: a list, or an object of properties. */
+  /**
+   * Indexes the elements of a new namespace by name. They are given as a list, or as an object of
+   * properties.
+   */
   private static Map<String, Object> brought(@Nullable Object given) throws GlanceException {
     Map<String, Object> elements = new LinkedHashMap<>();
     if (given instanceof List<?> all) {
@@ -174,7 +177,7 @@ final class Definitions {
     call.answer(200, Map.of(key(kind), kind.equals("properties") ? elements : elements.values()));
   }
 
-  /** Adds an element; of tags, a list takes the place of all. */
+  /** Adds an element. A list of tags replaces all existing tags. */
   void create(GlanceCall call) throws IOException {
     Map<String, @Nullable Object> wanted = Json.asObject(call.body());
     change(
@@ -280,9 +283,9 @@ final class Definitions {
   }
 
   /**
-   * What clients see of a namespace.
+   * The JSON representation of a namespace.
    *
-   * @param shown kinds of what it holds; those that it has none of are left out
+   * @param shown the kinds of element to include; empty kinds are omitted
    */
   private static Map<String, @Nullable Object> document(
       Map<String, @Nullable Object> namespace, List<String> shown) throws GlanceException {

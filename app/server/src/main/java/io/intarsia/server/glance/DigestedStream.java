@@ -54,12 +54,12 @@ final class DigestedStream extends FilterInputStream {
     return size;
   }
 
-  /** Of all that was read; asked for once. */
+  /** The MD5 of everything read. Call it only once. */
   String md5() {
     return HexFormat.of().formatHex(md5.digest());
   }
 
-  /** The same. */
+  /** The SHA-512 of everything read. Call it only once. */
   String sha512() {
     return HexFormat.of().formatHex(sha512.digest());
   }

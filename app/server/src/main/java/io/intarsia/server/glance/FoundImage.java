@@ -12,33 +12,33 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image of the Image API, and the one of the library that has its data. Owner and access list
- * are those of the library, where it knows the image.
+ * An Image API image with the library image that holds its data. If there is a library image, its
+ * owner and access list apply.
  *
- * @param stored null while there is none
- * @param isSaved whether the Image API keeps something of it; else it was checked in by other ways
+ * @param stored null until it has data
+ * @param isSaved whether the Image API has a record of it; false if it was checked in directly
  */
 record FoundImage(GlanceImage image, @Nullable ImageSummary stored, boolean isSaved) {
   FoundImage {
     image = image.as(stored);
   }
 
-  /** The user of the library who owns the image. */
+  /** The library user who owns the image. */
   String owner() throws GlanceException {
     return stored == null ? Projects.user(image.text("owner")) : stored.owner();
   }
 
-  /** Whether a user has a right to the image, by the rules of the library. */
+  /** Whether a user has a permission on the image, by the library's rules. */
   boolean allows(Principal user, AccessRight needed) throws GlanceException {
     return new ImageRights(user).has(needed, storedName(), owner(), details());
   }
 
-  /** Whether a user may give the image its data. */
+  /** Whether a user may upload the image's data. */
   boolean allowsData(Principal user) throws GlanceException {
     return new ImageRights(user).mayAdd(storedName(), owner(), details());
   }
 
-  /** Empty for one without data: no token is for that alone. */
+  /** Empty for an image without data, so that no image-limited token matches it. */
   private String storedName() {
     return stored == null ? "" : stored.name();
   }
@@ -49,7 +49,7 @@ record FoundImage(GlanceImage image, @Nullable ImageSummary stored, boolean isSa
         : stored.details();
   }
 
-  /** The access list that visibility and members mean. */
+  /** The access list implied by visibility and members. */
   static Map<String, AccessRight> access(GlanceImage image) throws GlanceException {
     Map<String, AccessRight> access = new TreeMap<>();
     switch (image.visibility()) {
@@ -72,7 +72,6 @@ record FoundImage(GlanceImage image, @Nullable ImageSummary stored, boolean isSa
     return new ImageReference(stored.name(), image.version());
   }
 
-  /** As clients see it. */
   Map<String, @Nullable Object> document() {
     Map<String, @Nullable Object> document = new LinkedHashMap<>(image.properties());
     String self = "/v2/images/" + image.id();

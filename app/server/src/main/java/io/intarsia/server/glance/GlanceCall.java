@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to the Image API.
  *
- * @param path what the parts of the address stand for
- * @param library as the user has it
+ * @param path the path parameters
+ * @param library with the user's permissions
  */
 record GlanceCall(
     Request request,
@@ -32,23 +32,23 @@ record GlanceCall(
     ImageCatalogue images) {
   private static final int LONGEST_BODY = 1 << 20;
 
-  /** What is done for a request. */
+  /** Handles a request. */
   @FunctionalInterface
   interface Action {
     void run(GlanceCall call) throws IOException;
   }
 
-  /** A part of the address. */
+  /** A path parameter. */
   String part(String name) {
     return Objects.requireNonNull(path.get(name), name);
   }
 
-  /** The project that the user works for. */
+  /** The user's project. */
   String project() {
     return Projects.project(user.name());
   }
 
-  /** The address of the service as the client knows it. */
+  /** The service's URL as the client sees it. */
   String base() {
     return base(request);
   }
@@ -61,22 +61,22 @@ record GlanceCall(
     return Json.read(Content.Source.asInputStream(request), LONGEST_BODY);
   }
 
-  /** The image that the address names. */
+  /** The image named in the URL. */
   FoundImage image() throws IOException {
     return images.get(user, part("id"));
   }
 
   /**
-   * The same, for a change.
+   * The image named in the URL, for modification.
    *
-   * @throws GlanceException if the user lacks the right
+   * @throws GlanceException if the user lacks the permission
    */
   FoundImage image(AccessRight needed) throws IOException {
     FoundImage image = image();
     return require(image, image.allows(user, needed));
   }
 
-  /** The same, to give it data. */
+  /** The image named in the URL, for uploading data. */
   FoundImage imageForData() throws IOException {
     FoundImage image = image();
     return require(image, image.allowsData(user));
@@ -94,16 +94,15 @@ record GlanceCall(
     return image;
   }
 
-  /** What the user may do. */
   ImageRights rights() {
     return new ImageRights(user);
   }
 
   /**
-   * Changes what is kept of an image, and what the library allows. An image that was checked in by
-   * other ways is kept from then on.
+   * Updates an image's record and its permissions in the library. An image that was checked in
+   * directly gets a record.
    *
-   * @throws GlanceException if it was deleted meanwhile
+   * @throws GlanceException if it was deleted concurrently
    */
   FoundImage change(FoundImage image, ImageChange change) throws IOException {
     ImageSummary stored = image.stored();
@@ -114,7 +113,7 @@ record GlanceCall(
     return new FoundImage(now, stored == null ? null : library.image(stored.name()), true);
   }
 
-  /** Changes what is kept of an image, and nothing else. */
+  /** Updates only the image's record. */
   GlanceImage save(FoundImage image, ImageChange change) throws IOException {
     return Objects.requireNonNull(
         images
@@ -129,7 +128,6 @@ record GlanceCall(
                 }));
   }
 
-  /** Makes another image of one. */
   @FunctionalInterface
   interface ImageChange {
     GlanceImage apply(GlanceImage before) throws IOException;

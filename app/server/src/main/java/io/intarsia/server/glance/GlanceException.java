@@ -2,15 +2,12 @@ package io.intarsia.server.glance;
 
 import java.io.IOException;
 
-/** What a client asked for cannot be done, with the status that the Image API has for it. */
+/** An error with the HTTP status that the Image API specifies for it. */
 final class GlanceException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final int status;
 
-  /**
-   * @param status of HTTP
-   */
   GlanceException(int status, String message) {
     super(message);
     this.status = status;

@@ -19,7 +19,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers what is below {@code /image}, which is the address of the service for OpenStack. */
+/** Handles requests under {@code /image}, the OpenStack service endpoint. */
 public final class GlanceHandler extends Handler.Abstract {
   static final String PREFIX = "image";
   private static final List<String> VERSIONS =
@@ -30,7 +30,7 @@ public final class GlanceHandler extends Handler.Abstract {
   private final List<GlanceRoute> routes;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   public GlanceHandler(Library library, Entrance entrance) {
     this.entrance = entrance;

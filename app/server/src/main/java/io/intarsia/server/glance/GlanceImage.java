@@ -13,13 +13,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Image API keeps of an image beside its data.
+ * The Image API's record of an image.
  *
- * @param properties as clients see them, those that users added among them
+ * @param properties as clients see them, including custom ones
  * @param members status by project: {@code pending}, {@code accepted} or {@code rejected}
- * @param stored the image of the library that has the data, by the id that no other one gets; 0
- *     while there is none
- * @param version its number in that image
+ * @param stored the unique ID of the library image that holds the data; 0 until there is one
+ * @param version the version number in that image
  */
 record GlanceImage(
     Map<String, @Nullable Object> properties,
@@ -64,7 +63,7 @@ record GlanceImage(
     return new GlanceImage(properties, Map.of(), 0, 0);
   }
 
-  /** The time as clients see it. */
+  /** The current time in the API's format. */
   static String now() {
     return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
   }
@@ -81,7 +80,7 @@ record GlanceImage(
     return text("visibility");
   }
 
-  /** A property that is no null. */
+  /** A non-null property. */
   String text(String name) {
     return Objects.requireNonNull(properties.get(name), name).toString();
   }
@@ -102,7 +101,7 @@ record GlanceImage(
     return status().equals(ACTIVE) || status().equals(DEACTIVATED);
   }
 
-  /** The same image with some other properties, changed now. */
+  /** Returns a copy with these properties changed and the modification time updated. */
   GlanceImage with(Map<String, ? extends @Nullable Object> changes) {
     Map<String, @Nullable Object> all = new LinkedHashMap<>(properties);
     all.putAll(changes);
@@ -118,12 +117,12 @@ record GlanceImage(
     return new GlanceImage(properties, all, stored, version);
   }
 
-  /** The same image with its data in the library. */
+  /** Returns a copy that points to its data in the library. */
   GlanceImage storedAs(long image, int number) {
     return new GlanceImage(properties, members, image, number);
   }
 
-  /** The same image with owner and protection as the library has them. */
+  /** Returns a copy with the library's owner and protection. */
   GlanceImage as(@Nullable ImageSummary image) {
     if (image == null) {
       return this;

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An address of the Image API, and what is done there.
+ * A route of the Image API.
  *
- * @param path below {@code /image/v2}
- * @param isLong whether it may take long, and much memory
+ * @param path relative to {@code /image/v2}
+ * @param isLong whether it may need a long time and much memory
  */
 record GlanceRoute(String method, PathPattern path, boolean isLong, GlanceCall.Action action) {
   private static final String NAMESPACE = "metadefs/namespaces/{namespace}";
   private static final String ELEMENT = NAMESPACE + "/{kind}/{element}";
 
   /**
-   * All of them.
+   * All routes.
    *
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   static List<GlanceRoute> all(Library library) {
     ImageUpload uploads = new ImageUpload();
@@ -80,7 +80,7 @@ record GlanceRoute(String method, PathPattern path, boolean isLong, GlanceCall.A
     call.answer(200, Map.of("import-methods", methods));
   }
 
-  /** Nothing here takes so long that it would be one. */
+  /** The list is always empty: no operation here runs as a task. */
   private static void tasks(GlanceCall call) throws IOException {
     call.answer(200, Map.of("tasks", List.of()));
   }

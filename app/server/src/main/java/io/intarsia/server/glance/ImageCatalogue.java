@@ -20,15 +20,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All images as the Image API has them: its own, and those that were checked in by other ways. Of
- * the latter the default version is an image, under an id that is made of what never changes.
+ * All images visible to the Image API: its own, and those checked in directly. The latter expose
+ * their default version, under an ID derived from immutable attributes.
  */
 final class ImageCatalogue {
   private final Library library;
   private final SavedImages saved;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   ImageCatalogue(Library library) {
     this.library = library;
@@ -39,17 +39,17 @@ final class ImageCatalogue {
     return saved;
   }
 
-  /** Whether the library has an image of that name, for whomever. */
+  /** Whether any user has a library image with this name. */
   boolean isTaken(String name) throws IOException {
     return library.list().stream().anyMatch(image -> image.name().equals(name));
   }
 
-  /** Whether an image that was checked in by other ways has the id, for whomever. */
+  /** Whether any user has a directly checked-in image with this ID. */
   boolean isOfLibrary(String id) throws IOException {
     return library.list().stream().anyMatch(image -> describe(image).id().equals(id));
   }
 
-  /** All that a user may read. */
+  /** All images that a user can read. */
   List<FoundImage> all(Principal user) throws IOException {
     Map<Long, ImageSummary> stored = new HashMap<>();
     for (ImageSummary image : library.list()) {
@@ -79,9 +79,9 @@ final class ImageCatalogue {
   }
 
   /**
-   * One image.
+   * Finds an image.
    *
-   * @throws GlanceException if there is none that the user may read
+   * @throws GlanceException if it does not exist or the user cannot read it
    */
   FoundImage get(Principal user, String id) throws IOException {
     GlanceImage image = saved.get(id);
@@ -100,7 +100,7 @@ final class ImageCatalogue {
     throw GlanceException.missing("no image found with ID " + id);
   }
 
-  /** An image that was checked in by other ways, as a raw disk. */
+  /** Describes a directly checked-in image as a raw disk. */
   private static GlanceImage describe(ImageSummary image) {
     String identity = image.id() + "@" + image.defaultVersion() + " " + image.created();
     String id = UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)).toString();

@@ -10,14 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares data with the format that its image names. A host opens the data as what it is told, or
- * as what QEMU takes it for. So a disk whose guest wrote the head of a qcow2 image to it, with the
- * name of a file of the host, must not get there.
+ * Checks that data matches its image's declared format. Hosts open the data in the declared format,
+ * or in the one that QEMU detects. A disk whose guest wrote a qcow2 header that names a host file
+ * must therefore never reach them.
  */
 final class ImageContent {
   private static final String RAW = "raw";
 
-  /** Formats whose files are the bytes of a disk, or no disk. */
+  /** Formats whose files are raw disk bytes, or not disks at all. */
   private static final Set<String> PLAIN = Set.of(RAW, "iso", "ami", "ari", "aki");
 
   /** Containers that hosts unpack first. */
@@ -25,7 +25,7 @@ final class ImageContent {
 
   private ImageContent() {}
 
-  /** Whether the data is stored as it is, whatever it looks like. */
+  /** Whether the data is stored verbatim, without format detection. */
   static boolean isPlain(GlanceImage image) {
     return RAW.equals(format(image)) && !isPacked(image);
   }
@@ -41,10 +41,10 @@ final class ImageContent {
   }
 
   /**
-   * Checks data on its way in, and on its way out again: older releases took more.
+   * Checks data on upload, and again on download because older releases accepted more.
    *
-   * @throws GlanceException if it has another format than the image
-   * @throws BackingNotAllowedException if it names files
+   * @throws GlanceException if its format differs from the declared one
+   * @throws BackingNotAllowedException if it refers to other files
    */
   static void require(ByteSource data, GlanceImage image) throws IOException {
     String found = ContainerSignatures.recognise(data);

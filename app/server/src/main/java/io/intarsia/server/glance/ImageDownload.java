@@ -10,7 +10,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
-/** Gives back the file of an image, or a range of it. */
+/** Downloads an image's file, or a range of it. */
 final class ImageDownload {
   private static final int STEP_BYTES = 1 << 20;
 
@@ -35,7 +35,7 @@ final class ImageDownload {
     }
   }
 
-  /** The disk of a version that was checked in by other ways. */
+  /** The disk of a version that was checked in directly. */
   private static ByteSource disk(GlanceCall call, ImageReference version) throws IOException {
     int disks = call.library().show(version).disks().size();
     if (disks > 1) {

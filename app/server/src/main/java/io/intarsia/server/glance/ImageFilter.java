@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One condition of a list, such as {@code disk_format=in:raw,qcow2} or {@code size_min=1024}. */
+/** One list filter, such as {@code disk_format=in:raw,qcow2} or {@code size_min=1024}. */
 final class ImageFilter {
   private static final Set<String> WITH_LISTS =
       Set.of("name", "id", "status", "container_format", "disk_format");
@@ -21,9 +21,9 @@ final class ImageFilter {
   private ImageFilter() {}
 
   /**
-   * Reads a condition.
+   * Parses a filter.
    *
-   * @throws GlanceException if it is none
+   * @throws GlanceException if it is invalid
    */
   static Predicate<GlanceImage> of(String key, String value) throws GlanceException {
     if (key.endsWith("_min") || key.endsWith("_max")) {

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 
-/** Lists images: those that a project has or wants, of which some conditions are true. */
+/** Lists the images that a project owns or has accepted, with filters. */
 final class ImageList {
   private static final int LONGEST = 1000;
   private static final Set<String> CONTROLS =
@@ -61,7 +61,7 @@ final class ImageList {
     call.answer(200, document);
   }
 
-  /** Whether an image that the user may read belongs into the list. */
+  /** Whether a readable image belongs in the list. */
   private boolean isMeant(FoundImage image, String visibility, String status)
       throws GlanceException {
     String its = image.image().visibility();
@@ -110,7 +110,7 @@ final class ImageList {
     }
   }
 
-  /** The place behind the image that the last page ended with. */
+  /** The index after the marker, which is the last image of the previous page. */
   private int start(List<FoundImage> all) throws GlanceException {
     String marker = query.getValue("marker");
     if (marker == null) {

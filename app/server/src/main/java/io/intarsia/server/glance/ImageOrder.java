@@ -24,9 +24,9 @@ final class ImageOrder {
   private ImageOrder() {}
 
   /**
-   * What a request asks for; without, the newest first.
+   * Parses the requested order; the default is newest first.
    *
-   * @throws GlanceException if there is no such order
+   * @throws GlanceException if it is invalid
    */
   static Comparator<FoundImage> of(List<String> sort, List<String> keys, List<String> directions)
       throws GlanceException {
@@ -71,7 +71,7 @@ final class ImageOrder {
     return direction.equals("asc") ? order : order.reversed();
   }
 
-  /** What is missing comes first. */
+  /** Missing values sort first. */
   private static int compare(@Nullable Object a, @Nullable Object b) {
     if (a == null || b == null) {
       return Boolean.compare(a != null, b != null);

@@ -21,10 +21,10 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   private static final String OLDER_TYPE = "application/openstack-images-v2.0-json-patch";
   private static final Set<String> OPERATIONS = Set.of("add", "replace", "remove");
 
-  /** Most properties that users add to an image. */
+  /** The limit for custom properties. */
   static final int MOST_PROPERTIES = 128;
 
-  /** Changes an image. */
+  /** Applies a PATCH request. */
   static void run(GlanceCall call) throws IOException {
     String type = String.valueOf(call.request().getHeaders().get(HttpHeader.CONTENT_TYPE));
     if (!type.startsWith(TYPE) && !type.startsWith(OLDER_TYPE)) {
@@ -60,9 +60,9 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   }
 
   /**
-   * Checks what only some users may change.
+   * Checks changes that need extra permissions.
    *
-   * @param before as it was, or would be by default
+   * @param before the previous state, or the defaults
    */
   static void requireAllowed(
       GlanceCall call, FoundImage image, GlanceImage before, GlanceImage after) throws IOException {
@@ -79,7 +79,7 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
     }
   }
 
-  /** Hosts open the data as the format that the image names: it was checked for that one alone. */
+  /** Hosts open the data in the declared format, and it was checked only for that format. */
   private static void requireSameFormat(GlanceImage before, GlanceImage after)
       throws GlanceException {
     for (String format : List.of("disk_format", "container_format")) {
@@ -99,9 +99,10 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   }
 
   /**
-   * Reads a change.
+   * Parses a patch operation.
    *
-   * @param isOlder {@code {"replace": "/name", "value": ...}}, without {@code op} and {@code path}
+   * @param isOlder whether it has the form {@code {"replace": "/name", "value": ...}}, without
+   *     {@code op} and {@code path}
    */
   private static ImagePatch of(Map<String, @Nullable Object> change, boolean isOlder)
       throws GlanceException {

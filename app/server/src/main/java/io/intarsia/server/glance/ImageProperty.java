@@ -10,13 +10,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A property that all images have. Users may add others, whose values are texts.
+ * A standard image property. Users can add custom properties with string values.
  *
- * @param type as JSON Schema names it
- * @param optional whether null is a value
+ * @param type its JSON Schema type
+ * @param optional whether it may be null
  * @param readOnly whether only the server sets it
- * @param longest characters of a text
- * @param values the only ones, or none if all are allowed
+ * @param longest the maximum length of a string
+ * @param values the allowed values; empty for any
  */
 record ImageProperty(
     String name,
@@ -30,11 +30,10 @@ record ImageProperty(
   private static final int LONGEST_VALUE = 65535;
   private static final int MOST_TAGS = 128;
 
-  /** Properties of other servers, and those that servers keep for themselves. */
+  /** Properties that other implementations use or reserve. */
   private static final Set<String> RESERVED =
       Set.of("locations", "direct_url", "stores", "deleted", "deleted_at");
 
-  /** By name. */
   static final Map<String, ImageProperty> ALL = new LinkedHashMap<>();
 
   static {
@@ -126,7 +125,7 @@ record ImageProperty(
   /**
    * Checks a property that a client sets.
    *
-   * @throws GlanceException if it may not have the value, or is not for clients to set
+   * @throws GlanceException if the value is invalid or clients cannot set the property
    */
   static void check(String name, @Nullable Object value) throws GlanceException {
     checkName(name);
@@ -162,7 +161,7 @@ record ImageProperty(
     }
   }
 
-  /** As people count them: an emoji is one. */
+  /** Counts code points. */
   static int characters(String text) {
     return text.codePointCount(0, text.length());
   }
@@ -201,7 +200,7 @@ record ImageProperty(
     return !text.isEmpty() && characters(text) <= LONGEST_TEXT;
   }
 
-  /** Whether a text is a UUID as the API writes it. */
+  /** Whether a string is a UUID in the API's format. */
   static boolean isId(String text) {
     try {
       return UUID.fromString(text).toString().equals(text);

@@ -22,21 +22,20 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the data of images: an upload is a check-in, which keeps the file itself, too. Data that is
- * only staged is checked in at once as well, so that its import takes no time.
+ * Receives image data. An upload is a check-in that also preserves the original file. Staged data
+ * is checked in immediately too, so that importing it is instant.
  */
 final class ImageUpload {
   private static final int LONGEST_NAME = 100;
 
-  /** Images of which data is on its way. */
+  /** Images with an upload in progress. */
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
 
-  /** Takes the data. */
   void upload(GlanceCall call) throws IOException {
     receive(call, GlanceImage.ACTIVE);
   }
 
-  /** Takes the data for a later import. */
+  /** Receives data for a later import. */
   void stage(GlanceCall call) throws IOException {
     receive(call, GlanceImage.STAGED);
   }
@@ -114,7 +113,7 @@ final class ImageUpload {
     }
   }
 
-  /** Looks at the file as hosts are going to get it. */
+  /** Checks the file in the form in which hosts will download it. */
   private static void requireContent(GlanceCall call, GlanceImage image, CheckInResult version)
       throws IOException {
     ImageReference made = new ImageReference(version.image(), version.version());
@@ -151,8 +150,8 @@ final class ImageUpload {
   }
 
   /**
-   * Names are unique in the library, and have no spaces. So a part of the id is added, or all of it
-   * where another image begins like this one.
+   * Library names are unique and have no spaces, so a prefix of the ID is appended, or the whole ID
+   * if that name is taken.
    */
   private static String name(GlanceCall call, GlanceImage image) throws IOException {
     Object name = image.properties().get("name");
@@ -168,7 +167,7 @@ final class ImageUpload {
     return call.images().isTaken(usual) ? start + image.id() : usual;
   }
 
-  /** Makes staged data that of its image. */
+  /** Activates an image's staged data. */
   static void importStaged(GlanceCall call) throws IOException {
     Map<String, @Nullable Object> body = Json.asObject(call.body());
     Object method = Json.asObject(body.getOrDefault("method", Collections.emptyMap())).get("name");

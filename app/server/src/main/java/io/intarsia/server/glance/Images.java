@@ -70,7 +70,7 @@ final class Images {
     try {
       call.library().remove(version, false);
     } catch (NoSuchVersionException e) {
-      return; // it was removed by other ways
+      return; // it was already removed directly
     }
   }
 

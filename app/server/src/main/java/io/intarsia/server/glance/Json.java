@@ -17,8 +17,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Documents whose keys users choose: maps, lists, texts, {@link Long}, {@link Double}, {@link
- * Boolean} and null.
+ * Schemaless JSON: maps, lists, strings, {@link Long}, {@link Double}, {@link Boolean} and null.
  */
 final class Json {
   private static final JsonFactory JSON = JsonFactory.builder().build();
@@ -28,8 +27,7 @@ final class Json {
   /**
    * Reads a document.
    *
-   * @param maxBytes of it
-   * @throws GlanceException if it is longer, or no JSON
+   * @throws GlanceException if it is longer than {@code maxBytes} or is not valid JSON
    */
   static @Nullable Object read(InputStream in, int maxBytes) throws IOException {
     byte[] bytes = in.readNBytes(maxBytes + 1);
@@ -45,11 +43,11 @@ final class Json {
   }
 
   /**
-   * The value as an object.
+   * Casts a value to a JSON object.
    *
-   * @throws GlanceException if it is none
+   * @throws GlanceException if it is not one
    */
-  @SuppressWarnings("unchecked") // keys of JSON are texts
+  @SuppressWarnings("unchecked") // JSON keys are strings
   static Map<String, @Nullable Object> asObject(@Nullable Object value) throws GlanceException {
     if (value instanceof Map<?, ?> map) {
       return (Map<String, @Nullable Object>) map;

@@ -27,8 +27,8 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users of OpenStack, by the tokens that its identity service gives them. Each token is shown to
- * that service, which says what it stands for; the answer counts for a minute. Thread-safe.
+ * Authenticates OpenStack users by their Keystone tokens. Keystone validates each token, and the
+ * result is cached for a minute. Thread-safe.
  */
 public final class KeystoneUsers implements Users {
   private static final String TOKEN = "X-Auth-Token";
@@ -38,10 +38,10 @@ public final class KeystoneUsers implements Users {
   private static final int LONGEST_ANSWER = 4 << 20;
   private static final String ADMINISTRATOR = "admin";
 
-  /** Of services; those of older clouds are administrators. */
+  /** The role of service users. In older clouds they are administrators. */
   private static final String SERVICE = "service";
 
-  /** Users with neither this role nor that of administrators only read, as {@code reader}. */
+  /** Users who have neither this role nor the admin role are read-only, like {@code reader}. */
   private static final String MEMBER = "member";
 
   private static final AtMost READING = new AtMost(AccessRight.READ, Set.of());
@@ -51,14 +51,14 @@ public final class KeystoneUsers implements Users {
   private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MOST_KNOWN);
 
   /**
-   * What a token stands for.
+   * A validated token.
    *
-   * @param isService whether it is one of a service of the cloud, such as Nova
+   * @param isService whether it belongs to an OpenStack service, such as Nova
    */
   private record Known(Principal user, boolean isService, AccessRules rules, Instant until) {}
 
   /**
-   * @param keystone address of the identity service, with or without {@code /v3}
+   * @param keystone the identity service's URL, with or without {@code /v3}
    */
   public KeystoneUsers(URI keystone, OutwardConnections outward) {
     String address = keystone.toString().replaceAll("/+$", "");
@@ -87,10 +87,10 @@ public final class KeystoneUsers implements Users {
   }
 
   /**
-   * What a token stands for.
+   * Validates a token.
    *
-   * @param service token of a service that works for the user: then the user's may have ended while
-   *     the service was at work
+   * @param service the token of a service acting for the user; if present, the user's token may
+   *     have expired during the operation
    */
   private Known known(String token, @Nullable String service) throws IOException {
     Known before = known.known(token);
@@ -102,7 +102,7 @@ public final class KeystoneUsers implements Users {
     return now;
   }
 
-  /** The glance client encodes tokens as if they were parts of an address. */
+  /** The glance client URL-encodes tokens. */
   private static String decode(String token) throws RefusedException {
     try {
       String decoded = URLDecoder.decode(token.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -110,7 +110,7 @@ public final class KeystoneUsers implements Users {
         return decoded;
       }
     } catch (IllegalArgumentException e) {
-      // said below
+      // reported below
     }
     throw unknown();
   }
@@ -145,7 +145,6 @@ public final class KeystoneUsers implements Users {
     }
   }
 
-  /** Reads what a token stands for. */
   private static Known read(Map<String, @Nullable Object> token) throws IOException {
     if (!(token.get("project") instanceof Map<?, ?> project)
         || !(project.get("id") instanceof String id)) {

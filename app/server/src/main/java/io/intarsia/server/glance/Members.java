@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The projects that an image is shared with. Each says for itself whether it wants the image. */
+/** The projects that an image is shared with. Each project accepts or rejects the image itself. */
 final class Members {
   private static final int MOST = 128;
   private static final Set<String> STATUSES = Set.of("pending", "accepted", "rejected");
@@ -59,7 +59,7 @@ final class Members {
     call.answer(200, document(now.image(), project));
   }
 
-  /** Says whether a member wants the image: only it may say so. */
+  /** Sets a member's status. Only that member can do so. */
   static void update(GlanceCall call) throws IOException {
     FoundImage image = call.image();
     require(call, image);

@@ -10,11 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Brings along with a mirror what OpenStack knows of its images: ids, formats, properties. */
+/** Copies OpenStack image records (IDs, formats and properties) to a mirror. */
 public final class MirroredImages {
   private MirroredImages() {}
 
-  /** Both libraries are of this process, for an administrator. */
+  /** Both libraries must be local and have administrator permissions. */
   public static void bring(Library from, Library to) throws IOException {
     Map<Long, String> names = new HashMap<>();
     from.list().forEach(image -> names.put(image.id(), image.name()));

@@ -3,8 +3,8 @@ package io.intarsia.server.glance;
 import java.util.regex.Pattern;
 
 /**
- * Projects of OpenStack are users to the library, {@code openstack/ID}: no user of the machine and
- * no account can have such a name. To OpenStack, other users are projects {@code intarsia:NAME}.
+ * Maps OpenStack projects to library users named {@code openstack/ID}, a name that no local user or
+ * account can have. Other users appear in OpenStack as projects named {@code intarsia:NAME}.
  */
 final class Projects {
   private static final String PROJECT = "openstack/";
@@ -14,9 +14,9 @@ final class Projects {
   private Projects() {}
 
   /**
-   * The library's name of a project.
+   * The library user for a project.
    *
-   * @throws GlanceException if no project can have this id
+   * @throws GlanceException if the ID is invalid
    */
   static String user(String project) throws GlanceException {
     String other = project.startsWith(OTHER) ? project.substring(OTHER.length()) : "";
@@ -29,7 +29,9 @@ final class Projects {
     return other;
   }
 
-  /** The same of a project that the identity service names: it never means another user. */
+  /**
+   * The library user for a project that Keystone reports. It never maps to a non-OpenStack user.
+   */
   static String ofCloud(String project) throws GlanceException {
     if (!ID.matcher(project).matches()) {
       throw GlanceException.malformed("invalid project ID '" + project + "'");
@@ -37,7 +39,7 @@ final class Projects {
     return PROJECT + project;
   }
 
-  /** The project that a user of the library is to OpenStack. */
+  /** The OpenStack project for a library user. */
   static String project(String user) {
     return isProject(user) ? user.substring(PROJECT.length()) : OTHER + user;
   }

@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Image API keeps of its images: a service file for each. All are in memory, too, so that
- * long lists are quick; what another server of the same store changes is seen after a second.
- * Thread-safe.
+ * The Image API's records, one service file for each image. They are cached in memory for fast
+ * listing; changes by another server of the same store become visible after a second. Thread-safe.
  */
 final class SavedImages {
   static final String FOLDER = "glance/";
@@ -30,19 +29,19 @@ final class SavedImages {
 
   private record Known(long stamp, GlanceImage image) {}
 
-  /** Makes another image of one, or null to delete it. */
+  /** Computes an image's new record, or null to delete it. */
   @FunctionalInterface
   interface Change {
     /**
-     * Makes it. May be called again.
+     * May be called more than once.
      *
-     * @param before null if there is none
+     * @param before null if there is no record
      */
     @Nullable GlanceImage apply(@Nullable GlanceImage before) throws IOException;
   }
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   SavedImages(Library library) {
     this.library = library;
@@ -55,7 +54,7 @@ final class SavedImages {
     return files;
   }
 
-  /** All of them, in no order. */
+  /** All records, in no particular order. */
   synchronized Collection<GlanceImage> all() throws IOException {
     if (looked == 0 || System.nanoTime() - looked > FRESH_NANOS) {
       List<String> names = files().list(FOLDER);
@@ -71,7 +70,7 @@ final class SavedImages {
     return known.values().stream().map(Known::image).toList();
   }
 
-  /** One of them, as it is now; null if there is none with this id. */
+  /** The current record; null if the ID is unknown. */
   @Nullable GlanceImage get(String id) throws IOException {
     return ImageProperty.isId(id) ? look(id) : null;
   }
@@ -92,7 +91,7 @@ final class SavedImages {
     return image;
   }
 
-  /** Changes one while nobody else does. */
+  /** Updates a record atomically. */
   @Nullable GlanceImage change(String id, Change change) throws IOException {
     @Nullable GlanceImage[] made = new GlanceImage[1];
     files()

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Describes the documents of the API, as clients ask before they send one. */
+/** The JSON schemas that clients fetch before they send a document. */
 final class Schemas {
   private static final Map<String, String> COLLECTIONS =
       Map.of("images", "image", "members", "member", "tasks", "task");
 
-  /** Documents of {@link Definitions}, whose schemas have names of their own. */
+  /** The schema names for the documents of {@link Definitions}. */
   private static final Map<String, String> DEFINITIONS =
       Map.of(
           "resource_type", "resource_type_association",

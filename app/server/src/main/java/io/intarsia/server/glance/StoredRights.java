@@ -12,17 +12,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Has the library allow what visibility, members, protection and owner of an image say. */
+/** Translates an image's visibility, members, protection and owner into library permissions. */
 final class StoredRights {
   private StoredRights() {}
 
   /**
-   * Brings them in line where they changed. Rights of users who come by other ways stay as they
-   * are.
+   * Applies what changed. Permissions of non-OpenStack users are not touched.
    *
-   * @param library of a user who may change them
-   * @param stored the image as it is now
-   * @param before null for one that is new to the library
+   * @param library of a user who may change the permissions
+   * @param stored the current state of the image
+   * @param before null if the image is new to the library
    */
   static void update(
       Library library, ImageSummary stored, @Nullable GlanceImage before, GlanceImage after)
@@ -52,9 +51,9 @@ final class StoredRights {
   }
 
   /**
-   * What changes in the access list.
+   * Computes the changes to the access list.
    *
-   * @param before whom the image was shared with; who lost the right by other ways stays without
+   * @param before the previous grantees; a permission that was revoked directly is not restored
    */
   private static List<AccessGrant> changes(
       ImageSummary stored, Set<String> before, Map<String, AccessRight> wanted) {

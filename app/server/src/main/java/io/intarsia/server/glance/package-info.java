@@ -1,6 +1,6 @@
 /**
- * OpenStack's Image API, version 2: the library as clouds know image services. An image with data
- * is a version of the library, whose rights decide who may do what with it.
+ * OpenStack's Image API (Glance), version 2. An image with data is a version in the library, and
+ * the library's permissions apply to it.
  */
 @NullMarked
 package io.intarsia.server.glance;

@@ -9,13 +9,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much the server does at once: of all users together as much long work as its memory allows,
- * and of one user no more than others can bear. Thread-safe.
+ * Admission control: limits long-running work by available memory, and limits each user's share so
+ * that others are not starved. Thread-safe.
  */
 public final class Admission {
   private static final int MOST_OF_ONE_USER = 64;
 
-  /** What a check-in takes of the heap, with few files. */
+  /** The heap that a check-in with few files needs. */
   private static final long WORK_BYTES = 128L << 20;
 
   private static final long PATIENCE_MINUTES = 10;
@@ -23,7 +23,7 @@ public final class Admission {
   private final int places;
   private final Semaphore work;
 
-  /** One user's work leaves a place to others, and waits in a line of its own. */
+  /** Each user queues separately and always leaves a slot for others. */
   private final Map<String, Semaphore> workOfUsers = new ConcurrentHashMap<>();
 
   private final RequestRate rate = new RequestRate();
@@ -34,23 +34,23 @@ public final class Admission {
   }
 
   /**
-   * @param places for long work at once; at least 2
+   * @param places the number of concurrent long operations; at least 2
    */
   Admission(int places) {
     this.places = places;
     this.work = new Semaphore(places, true);
   }
 
-  /** A request that was let in. */
+  /** An admitted request's slot. */
   interface Place extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * Lets a request in.
+   * Admits a request.
    *
-   * @throws RefusedException if the user has too many already
+   * @throws RefusedException if the user already has too many
    */
   synchronized Place enter(Principal user) throws RefusedException {
     if (!rate.take(user.name(), System.nanoTime())) {
@@ -70,15 +70,15 @@ public final class Admission {
   }
 
   /**
-   * Waits for the memory that long work takes.
+   * Waits for a slot for long-running work.
    *
-   * @throws RefusedException if others hold it for too long
+   * @throws RefusedException on timeout
    */
   Place beginWork(Principal user) throws RefusedException {
     return work(user, PATIENCE_MINUTES);
   }
 
-  /** The same, however long others hold it. */
+  /** Waits for a slot without a timeout. */
   Place awaitWork(Principal user) throws RefusedException {
     return work(user, Long.MAX_VALUE);
   }

@@ -10,7 +10,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a response. Its status is open until the first of them goes out. */
+/** A response body of messages. The status can change until the first message is sent. */
 public final class Answer extends OutputStream {
   private final Response response;
   private @Nullable OutputStream body;
@@ -22,22 +22,22 @@ public final class Answer extends OutputStream {
     this.response = response;
   }
 
-  /** Says what writes here. */
+  /** Sets the wire that writes to this response. */
   public void sentBy(Wire sender) {
     wire = sender;
   }
 
-  /** Says what it is, in place of messages. */
+  /** Sets the content type, for a body that does not consist of messages. */
   public void type(String contentType) {
     type = contentType;
   }
 
-  /** Says how it went, in place of 200. */
+  /** Sets a status other than 200. */
   public void status(int newStatus) {
     status = newStatus;
   }
 
-  /** Whether something is on its way. */
+  /** Whether sending has started. */
   public boolean isBegun() {
     return body != null;
   }
@@ -68,7 +68,7 @@ public final class Answer extends OutputStream {
     body(status).flush();
   }
 
-  /** Ends with a failure: as a status if no message was sent, else as the last message. */
+  /** Reports a failure: as the status if nothing has been sent, otherwise as the last message. */
   public void fail(Failure failure) throws IOException {
     if (wire != null && wire.isUsed()) {
       wire.send(Failure.MESSAGE, failure);
@@ -80,7 +80,7 @@ public final class Answer extends OutputStream {
       response.getHeaders().put(HttpHeader.RETRY_AFTER, 1);
     }
     if (failure.kind() == Failure.Kind.UNKNOWN_USER && !isBrowser()) {
-      // many programs send a password only when they are asked for it
+      // many clients send a password only after a challenge
       response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Basic realm=\"Intarsia\"");
     }
     Wire own = new Wire(InputStream.nullInputStream(), body(failure.kind().status()), 0);
@@ -88,7 +88,7 @@ public final class Answer extends OutputStream {
     own.flush();
   }
 
-  /** Browsers would ask their user in a window of their own, in place of the page for that. */
+  /** On a challenge, browsers would show their own dialog instead of the sign-in page. */
   private boolean isBrowser() {
     return response.getRequest().getHeaders().contains("Sec-Fetch-Site");
   }

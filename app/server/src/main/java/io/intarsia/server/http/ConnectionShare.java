@@ -12,8 +12,8 @@ import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.ssl.SslConnection;
 
 /**
- * Leaves room for others: one address, or one user of this machine, gets no more than a part of all
- * connections. Connections from this machine by TCP are not counted, since a proxy may be there.
+ * Limits the connections of each IP address or local user. Loopback TCP connections are exempt,
+ * because they may come from a proxy.
  */
 public final class ConnectionShare implements Connection.Listener {
   private final int most;
@@ -21,7 +21,7 @@ public final class ConnectionShare implements Connection.Listener {
   private final IdentityHashMap<Connection, String> clients = new IdentityHashMap<>();
 
   /**
-   * @param most connections of one address or user
+   * @param most the connection limit for one address or user
    */
   public ConnectionShare(int most) {
     this.most = most;
@@ -31,7 +31,7 @@ public final class ConnectionShare implements Connection.Listener {
   public void onOpened(Connection connection) {
     String client = client(connection);
     if (client.isEmpty() || connection instanceof SslConnection) {
-      return; // what TLS carries is a connection of its own
+      return; // Jetty reports the connection inside TLS separately
     }
     synchronized (open) {
       clients.put(connection, client);
@@ -52,7 +52,7 @@ public final class ConnectionShare implements Connection.Listener {
     }
   }
 
-  /** Empty if it is not counted. */
+  /** Identifies the client; empty if it is exempt. */
   private static String client(Connection connection) {
     SocketAddress address = connection.getEndPoint().getRemoteSocketAddress();
     if (address instanceof InetSocketAddress inet) {

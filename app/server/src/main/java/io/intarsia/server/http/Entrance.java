@@ -11,7 +11,10 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
 
-/** What every request passes: who is it, is there room, and the library as that user has it. */
+/**
+ * The gate for every request: authenticates the user, applies admission control, and opens the
+ * library with the user's permissions.
+ */
 public final class Entrance {
   private static final int MOST_CAUSES = 5;
   private static final long SMALL_BODY = 64 << 10;
@@ -22,7 +25,7 @@ public final class Entrance {
   private final Admission admission = new Admission();
 
   /**
-   * @param log takes what the server's administrator should know
+   * @param log receives messages for the administrator
    */
   public Entrance(Library library, Users users, Consumer<String> log) {
     this.library = library;
@@ -30,30 +33,28 @@ public final class Entrance {
     this.log = log;
   }
 
-  /** What is done with a user's library. */
+  /** Work on a user's library. */
   @FunctionalInterface
   public interface Work {
     /**
-     * Does it.
-     *
-     * @param library as the user has it
+     * @param library with the user's permissions
      */
     void run(Library library, Principal user) throws IOException;
   }
 
   /**
-   * Does the work of a request.
+   * Runs the work of a request.
    *
-   * @param isLong whether it takes much memory, or long
+   * @param isLong whether it needs much memory or time
    */
   public void enter(Request request, boolean isLong, Work work) throws IOException {
     enter(user(request), isLong, work);
   }
 
   /**
-   * Who sent a request.
+   * Authenticates a request.
    *
-   * @throws RefusedException if it does not say so
+   * @throws RefusedException if it has no credentials
    */
   public Principal user(Request request) throws IOException {
     Principal user = users.of(request);
@@ -66,7 +67,7 @@ public final class Entrance {
     return user;
   }
 
-  /** Does the work of a request that may have ended before. */
+  /** Runs work that may outlive its request. */
   public void enter(Principal user, boolean isLong, Work work) throws IOException {
     try (Admission.Place _ = admission.enter(user);
         Admission.Place _ = isLong ? admission.beginWork(user) : () -> {};
@@ -76,9 +77,9 @@ public final class Entrance {
   }
 
   /**
-   * Does long work for a user without a request, as soon as there is memory for it.
+   * Runs long work for a user without a request, as soon as memory is available.
    *
-   * @throws RefusedException if this thread is interrupted while it waits
+   * @throws RefusedException if the thread is interrupted while waiting
    */
   public void work(Principal user, Work work) throws IOException {
     try (Admission.Place _ = admission.awaitWork(user);
@@ -87,7 +88,7 @@ public final class Entrance {
     }
   }
 
-  /** Says that a request names nothing here. */
+  /** The error for an unknown endpoint. */
   public static IOException nothingAt(Request request) {
     return new RefusedException(
         new Failure(
@@ -98,7 +99,9 @@ public final class Entrance {
                 + request.getHttpURI().getPath()));
   }
 
-  /** What to tell the user of a failure. The administrator is told of those of the server. */
+  /**
+   * Converts an exception into the failure to report to the user. Server errors are also logged.
+   */
   public Failure failure(Request request, Throwable e) {
     skipBody(request);
     Failure failure = failure(request.getMethod() + " " + request.getHttpURI().getPath(), e);
@@ -107,9 +110,9 @@ public final class Entrance {
   }
 
   /**
-   * The same, without the request.
+   * Converts an exception outside a request.
    *
-   * @param what was asked for, as the administrator is told
+   * @param what describes the operation in the log
    */
   public Failure failure(String what, Throwable e) {
     Failure failure = RefusedException.failure(e);
@@ -121,13 +124,13 @@ public final class Entrance {
     return failure;
   }
 
-  /** An unread body would end the connection, maybe just when the next request comes on it. */
+  /** An unread body would close the connection, possibly just as the next request arrives. */
   private static void skipBody(Request request) {
     if (request.getLength() > 0 && request.getLength() <= SMALL_BODY) {
       try {
         Content.Source.consumeAll(request);
       } catch (IOException e) {
-        // the client has gone
+        // the client has disconnected
       }
     }
   }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What may stand for the named parts of all addresses, and for values of a query that name images.
- * No value names a file of the server's machine: a command takes some words for paths.
+ * Validates path parameters, and query parameters that name images. No value may name a file on the
+ * server's host, because commands interpret some arguments as paths.
  */
 public enum Parameter {
   /** The name of an image, or of a live image. */
@@ -18,14 +18,14 @@ public enum Parameter {
       ImageReference.checkName(value);
     }
   },
-  /** An image, perhaps with a version. */
+  /** An image with an optional version. */
   REFERENCE {
     @Override
     void require(String value) throws LibraryException {
       ImageReference.parse(value);
     }
   },
-  /** Which version of an image. */
+  /** A version selector. */
   VERSION {
     @Override
     void require(String value) throws LibraryException {
@@ -33,14 +33,14 @@ public enum Parameter {
           value, VERSIONS, "not a valid version: expected a number, latest, default or a date");
     }
   },
-  /** An id, a number or a user. */
+  /** An ID, a number or a user name. */
   WORD {
     @Override
     void require(String value) throws LibraryException {
       requireForm(value, WORDS, "not a single word without slashes");
     }
   },
-  /** A path in an image, or what is compared with other texts and never opened. */
+  /** A path inside an image, or text that is only compared and never opened. */
   TEXT {
     @Override
     void require(String value) {}
@@ -65,7 +65,7 @@ public enum Parameter {
           Map.entry("user", WORD),
           Map.entry("work", WORD),
           Map.entry("path", TEXT),
-          // of OpenStack
+          // OpenStack
           Map.entry("id", TEXT),
           Map.entry("member", TEXT),
           Map.entry("tag", TEXT),
@@ -85,9 +85,9 @@ public enum Parameter {
   }
 
   /**
-   * What a named part of an address is.
+   * The type of a path parameter.
    *
-   * @throws IllegalArgumentException for one that this class does not know
+   * @throws IllegalArgumentException for an unknown parameter
    */
   static Parameter ofPath(String name) {
     Parameter parameter = OF_PATHS.get(name);
@@ -97,7 +97,7 @@ public enum Parameter {
     return parameter;
   }
 
-  /** What a value of a query is. */
+  /** The type of a query parameter. */
   public static Parameter ofQuery(String name) {
     return OF_QUERIES.getOrDefault(name, TEXT);
   }
@@ -105,7 +105,7 @@ public enum Parameter {
   /**
    * Checks a value.
    *
-   * @throws MalformedMessageException if it cannot be that
+   * @throws MalformedMessageException if it is invalid
    */
   public void check(String value) throws MalformedMessageException {
     try {

@@ -13,10 +13,10 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which paths of addresses are meant.
+ * A URL path pattern.
  *
- * @param parts each is a text, or {@code {name}}, which takes one part; the last may be {@code
- *     {name...}}, which takes all that are left
+ * @param parts each is a literal or {@code {name}}, which matches one segment; the last may be
+ *     {@code {name...}}, which matches all remaining segments
  */
 public record PathPattern(List<String> parts) {
 
@@ -35,10 +35,10 @@ public record PathPattern(List<String> parts) {
   }
 
   /**
-   * The parts of a request's path, each decoded by itself: an encoded slash stays in its part.
-   * Bytes that are no UTF-8 are kept as {@link NameBytes} does it, for names of files.
+   * Splits a request's path and decodes each segment separately, so that an encoded slash stays in
+   * its segment. Invalid UTF-8 is preserved as by {@link NameBytes}, for file names.
    *
-   * @throws MalformedMessageException if the encoding is damaged
+   * @throws MalformedMessageException if the encoding is invalid
    */
   public static List<String> parts(Request request) throws MalformedMessageException {
     List<String> parts = new ArrayList<>();
@@ -46,7 +46,7 @@ public record PathPattern(List<String> parts) {
       for (String part : request.getHttpURI().getPath().substring(1).split("/", -1)) {
         String decoded = NameBytes.decode(bytes(part));
         if (decoded.equals(".") || decoded.equals("..")) {
-          // others take them for steps, and would check another address than is answered
+          // proxies normalize these, and would check a different path than the one served
           throw new MalformedMessageException("the URL path must not contain '.' or '..' segments");
         }
         parts.add(decoded);
@@ -74,11 +74,11 @@ public record PathPattern(List<String> parts) {
   }
 
   /**
-   * What the named parts stand for in an address.
+   * Matches a path and returns its parameters.
    *
-   * @param path decoded parts
-   * @return null if it is another address
-   * @throws MalformedMessageException if one of them cannot be what it stands for
+   * @param path the decoded segments
+   * @return null if the path does not match
+   * @throws MalformedMessageException if a parameter is invalid
    */
   public @Nullable Map<String, String> match(List<String> path) throws MalformedMessageException {
     Map<String, String> taken = take(path);

@@ -3,7 +3,7 @@ package io.intarsia.server.http;
 import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 
-/** A request that the server does not take now, or not at all. */
+/** The server rejects a request, temporarily or permanently. */
 public final class RefusedException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ public final class RefusedException extends IOException {
     this.failure = failure;
   }
 
-  /** What to tell of a failure of any kind. */
+  /** Converts any exception into a failure. */
   public static Failure failure(Throwable e) {
     return e instanceof RefusedException refused ? refused.failure : Failure.of(e);
   }

@@ -11,8 +11,8 @@ import org.eclipse.jetty.server.RequestLog;
 import org.eclipse.jetty.server.Response;
 
 /**
- * Writes a line for each request that has ended: time, user, method, path, status, bytes of its
- * answer, milliseconds, and why it failed. Queries are left out, since they may hold codes.
+ * The request log: time, user, method, path, status, response bytes, milliseconds, and the reason
+ * for a failure. Query strings are omitted, because they may contain secrets.
  */
 public final class RequestLines implements RequestLog {
   private static final String USER = RequestLines.class.getName() + ".user";
@@ -31,25 +31,25 @@ public final class RequestLines implements RequestLog {
     request.setAttribute(USER, user.name());
   }
 
-  /** What several requests were for. */
+  /** The totals of a call that spans several requests. */
   private record Whole(long begunNanos, long bytes) {}
 
-  /** Says that another request with the same path will have a line for both. */
+  /** Suppresses this request's line; the last request of the call is logged for all of them. */
   public static void isPart(Request request) {
     request.setAttribute(PART, true);
   }
 
   /**
-   * Says that a request is the last of several.
+   * Marks the last request of a call.
    *
-   * @param begunNanos when the first one came
-   * @param bytes of all answers
+   * @param begunNanos when the first request arrived
+   * @param bytes the total of all responses
    */
   public static void isLast(Request request, long begunNanos, long bytes) {
     request.setAttribute(WHOLE, new Whole(begunNanos, bytes));
   }
 
-  /** Says why a request, or what it belongs to, has failed. */
+  /** Records why a request or its call failed. */
   public static void hasFailed(Request request, Failure failure) {
     request.setAttribute(FAILURE, failure.message());
   }

@@ -3,10 +3,7 @@ package io.intarsia.server.http;
 import io.intarsia.bytes.RecentlyUsed;
 import java.util.concurrent.TimeUnit;
 
-/**
- * How often each user may ask: so many times at once, and after that as often as a steady rate
- * allows. Thread-safe.
- */
+/** A rate limit for each user: a burst, followed by a steady rate. Thread-safe. */
 final class RequestRate {
   private static final int AT_ONCE = 1000;
   private static final double EACH_SECOND = 100;
@@ -16,7 +13,7 @@ final class RequestRate {
 
   private record Left(double requests, long nanos) {}
 
-  /** Counts a request, if the user has one left. */
+  /** Counts a request; returns false if the user is over the limit. */
   synchronized boolean take(String user, long nowNanos) {
     Left before = users.get(user, () -> new Left(AT_ONCE, nowNanos));
     double grown = (double) (nowNanos - before.nanos) / TimeUnit.SECONDS.toNanos(1) * EACH_SECOND;

@@ -9,17 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** The place of a socket in the file system. */
+/** A Unix socket's file. */
 public final class SocketFile {
-  /** What the kernel takes, without the zero at the end. */
+  /** The kernel's limit, excluding the terminating zero. */
   private static final int MOST_BYTES = 107;
 
   private SocketFile() {}
 
   /**
-   * Makes room for a socket: removes one that a server left which was killed.
+   * Removes a stale socket left by a killed server.
    *
-   * @throws LibraryException if a server listens there, or something else has the name
+   * @throws LibraryException if a server is listening, or the path is not a socket
    */
   public static void claim(Path socket) throws IOException {
     if (socket.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MOST_BYTES) {

@@ -1,4 +1,4 @@
-/** What every request passes: its user, limits, addresses and errors. */
+/** Request handling shared by all endpoints: authentication, limits, paths and errors. */
 @NullMarked
 package io.intarsia.server.http;
 

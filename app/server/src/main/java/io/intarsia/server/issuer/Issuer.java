@@ -22,11 +22,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs users in by code at an issuer of OpenID Connect. What the issuer publishes about itself is
- * asked for at the first login. Thread-safe.
+ * Signs users in with the OpenID Connect authorization code flow. The provider's configuration is
+ * fetched at the first sign-in. Thread-safe.
  */
 public final class Issuer {
-  /** Those with keys of their own; a token without signature, or under our secret, counts not. */
+  /**
+   * Asymmetric algorithms only: unsigned tokens and those signed with the client secret are
+   * rejected.
+   */
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Set.of(
           JWSAlgorithm.RS256,
@@ -44,10 +47,10 @@ public final class Issuer {
   private @Nullable Published published;
 
   /**
-   * What the issuer says of itself, and what checks its tokens.
+   * The provider's discovery metadata and its token verifier.
    *
-   * @param name of the issuer, as it stands in its tokens
-   * @param userInfo address of what else it knows of users; null without one
+   * @param name the issuer as it appears in tokens
+   * @param userInfo the UserInfo endpoint, or null
    */
   private record Published(
       String name,
@@ -63,7 +66,7 @@ public final class Issuer {
     this.connection = new IssuerConnection(settings.outward());
   }
 
-  /** The host, for names that are taken here. */
+  /** The provider's host, used to qualify user names that are already taken. */
   public String host() throws LibraryException {
     return IssuerSettings.safe(settings.url()).getHost();
   }
@@ -99,7 +102,7 @@ public final class Issuer {
     return known;
   }
 
-  /** Names of issuers end with a slash or not, and people write either. */
+  /** Strips the trailing slash, which providers and users both treat as optional. */
   private static String plain(String url) {
     return url.replaceFirst("/+$", "");
   }
@@ -111,7 +114,7 @@ public final class Issuer {
     throw new LibraryException("the OpenID Connect provider's configuration is missing " + key);
   }
 
-  /** Where to send a browser. */
+  /** The authorization URL to redirect the browser to. */
   public String address(LoginAttempt attempt) throws IOException {
     Published there = published();
     return there.authorization
@@ -137,10 +140,9 @@ public final class Issuer {
   }
 
   /**
-   * Who came back.
+   * Exchanges an authorization code for the user's identity.
    *
-   * @param code that the browser brought
-   * @throws UnknownUserException if the issuer does not vouch for anybody, or not to this server
+   * @throws UnknownUserException if the provider's token is invalid or not meant for this server
    */
   public IssuerUser user(LoginAttempt attempt, String code) throws IOException {
     Published there = published();
@@ -179,7 +181,7 @@ public final class Issuer {
     return processor.process(token, null);
   }
 
-  /** What the issuer says of a user beside the token, if name or groups are not in there. */
+  /** Fetches UserInfo claims if the token lacks the name or groups. */
   private JWTClaimsSet asked(Published there, JWTClaimsSet claims, @Nullable Object token)
       throws IOException, ParseException {
     boolean isWhole = claims.getClaims().keySet().containsAll(Set.of(NAME, GROUPS));

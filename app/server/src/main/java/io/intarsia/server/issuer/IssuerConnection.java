@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Asks an issuer. Answers are bounded in size and time, and lead nowhere else. */
+/** HTTP requests to an identity provider, limited in size and time. Redirects are not followed. */
 record IssuerConnection(OutwardConnections outward) implements ResourceRetriever {
   private static final int MOST_BYTES = 1 << 20;
 
@@ -25,20 +25,20 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
     return new Resource(ask(url, null, null), "application/json");
   }
 
-  /** The object at an address. */
+  /** Fetches a JSON object. */
   Map<String, Object> get(String address) throws IOException {
     return parsed(ask(IssuerSettings.safe(address).toURL(), null, null));
   }
 
-  /** The same for whoever holds a token. */
+  /** Fetches a JSON object with a bearer token. */
   Map<String, Object> get(String address, String token) throws IOException {
     return parsed(ask(IssuerSettings.safe(address).toURL(), null, "Bearer " + token));
   }
 
   /**
-   * Sends a form, and returns the object that answers.
+   * Posts a form and returns the JSON response.
    *
-   * @param name and {@code password} of this server
+   * @param name with {@code password}, this server's client credentials
    */
   Map<String, Object> post(String address, String form, String name, String password)
       throws IOException {

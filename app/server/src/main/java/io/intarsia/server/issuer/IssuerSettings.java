@@ -5,19 +5,19 @@ import io.intarsia.remote.client.OutwardConnections;
 import java.net.URI;
 
 /**
- * An issuer of OpenID Connect, and how this server is known there.
+ * An OpenID Connect provider and this server's client registration.
  *
- * @param url with or without {@code /} at its end
- * @param client the id that the issuer gave to this server
- * @param secret that goes with it
- * @param outward connections to the issuer
+ * @param url the issuer URL, with or without a trailing slash
+ * @param client the client ID
+ * @param secret the client secret
+ * @param outward makes connections to the provider
  */
 public record IssuerSettings(String url, String client, String secret, OutwardConnections outward) {
 
   /**
-   * Refuses an address that others could read or change on the way.
+   * Rejects a URL whose traffic could be read or modified in transit.
    *
-   * @throws LibraryException unless it is {@code https}, or on this machine
+   * @throws LibraryException unless it is {@code https} or on the local host
    */
   static URI safe(String address) throws LibraryException {
     try {
@@ -29,7 +29,7 @@ public record IssuerSettings(String url, String client, String secret, OutwardCo
         return uri;
       }
     } catch (IllegalArgumentException e) {
-      // said below
+      // reported below
     }
     throw new LibraryException("invalid issuer URL '" + address + "': it must start with https://");
   }

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user as the issuer knows one.
+ * A user's identity at the provider.
  *
- * @param subject never changes, and is unique among all issuers
- * @param name that the user prefers; may be anything
- * @param groups null if the issuer does not tell them
+ * @param subject immutable, and unique across providers
+ * @param name the preferred user name; not validated
+ * @param groups null if the provider does not report them
  */
 public record IssuerUser(String subject, String name, @Nullable List<String> groups) {}

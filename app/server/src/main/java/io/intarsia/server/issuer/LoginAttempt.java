@@ -6,13 +6,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
- * A browser that is at the issuer now.
+ * A sign-in in progress at the provider.
  *
- * @param state random; comes back with the browser
- * @param nonce random; stands in the issuer's token
- * @param verifier random; proves that this server began the login (PKCE, RFC 7636)
- * @param back where the issuer sends the browser: the same address counts for its code
- * @param to where the user goes then
+ * @param state random; returned by the browser
+ * @param nonce random; included in the provider's token
+ * @param verifier random; proves that this server started the sign-in (PKCE, RFC 7636)
+ * @param back the redirect URI, which must be the same when the code is exchanged
+ * @param to the page to show afterwards
  */
 public record LoginAttempt(String state, String nonce, String verifier, String back, String to) {
 

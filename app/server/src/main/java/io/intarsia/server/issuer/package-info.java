@@ -1,4 +1,4 @@
-/** Users whom another server vouches for: login by OpenID Connect. */
+/** Sign-in through an OpenID Connect identity provider. */
 @NullMarked
 package io.intarsia.server.issuer;
 

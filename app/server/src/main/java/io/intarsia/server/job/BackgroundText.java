@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Reads the words of new versions while others use the library. It rests three quarters of the
- * time, so that they hardly notice.
+ * Indexes the file contents of new versions in the background. It pauses three quarters of the time
+ * to limit its effect on users.
  */
 public final class BackgroundText implements AutoCloseable {
-  /** What was read is found after so many bytes. */
+  /** Indexed text becomes searchable in steps of this size. */
   private static final long STEP_BYTES = 64 << 20;
 
   private static final long SECONDS_BETWEEN_LOOKS = 30;
@@ -25,8 +25,8 @@ public final class BackgroundText implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * @param library of an administrator
-   * @param log takes what the administrator should know
+   * @param library with administrator permissions
+   * @param log receives messages for the administrator
    */
   public BackgroundText(Library library, Consumer<String> log) {
     this.library = library;
@@ -54,7 +54,7 @@ public final class BackgroundText implements AutoCloseable {
     }
   }
 
-  /** Waits so long, or until this is closed; returns whether it is. */
+  /** Waits for this time or until closed; returns whether it was closed. */
   private boolean waits(long time, TimeUnit unit) {
     try {
       return closed.await(time, unit);
@@ -63,7 +63,7 @@ public final class BackgroundText implements AutoCloseable {
     }
   }
 
-  /** Waits for what is being read: a step at most. */
+  /** Waits for the current step to finish. */
   @Override
   public void close() {
     closed.countDown();
@@ -80,7 +80,7 @@ public final class BackgroundText implements AutoCloseable {
     }
   }
 
-  /** Holds up the work that it is told of. */
+  /** Throttles the work that reports progress to it. */
   private final class Resting implements Progress {
     private long begun = System.nanoTime();
 

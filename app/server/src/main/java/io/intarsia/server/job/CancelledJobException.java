@@ -1,6 +1,6 @@
 package io.intarsia.server.job;
 
-/** Ends the work of a job that nobody wants any more. */
+/** Aborts the work of a cancelled job. */
 final class CancelledJobException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

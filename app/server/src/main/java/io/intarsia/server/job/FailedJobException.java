@@ -2,7 +2,7 @@ package io.intarsia.server.job;
 
 import java.io.IOException;
 
-/** Thrown by work that failed and has a document all the same, such as a list of damages. */
+/** Thrown by work that failed but still has a result, such as a list of damage. */
 public final class FailedJobException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -10,7 +10,7 @@ public final class FailedJobException extends IOException {
   private final IOException why;
 
   /**
-   * @param document of JSON
+   * @param document the JSON result
    */
   public FailedJobException(String document, IOException why) {
     super(why);

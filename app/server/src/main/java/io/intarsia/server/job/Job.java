@@ -5,19 +5,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Long work, as it is at a moment.
+ * A snapshot of a background job.
  *
- * @param id begins with the time when it was asked for
- * @param kind the command that it is, such as {@code gc}
- * @param object what it works on, such as the name of an image; empty for the whole store
- * @param owner user who asked for it
- * @param key what the owner named the wish, so that the same one is no second job; null for none
- * @param created when it was asked for
- * @param started when its work began, or null
- * @param finished when that ended, or null
- * @param step what is being done, for people, or null
- * @param doneBytes of the step
- * @param totalBytes of the step; -1 if that is not known
+ * @param id starts with the time of the request
+ * @param kind the command, such as {@code gc}
+ * @param object its target, such as an image name; empty for the whole store
+ * @param owner the user who requested it
+ * @param key the owner's idempotency key, or null
+ * @param created when it was requested
+ * @param started when it started, or null
+ * @param finished when it finished, or null
+ * @param step describes the current step, or null
+ * @param doneBytes the step's progress
+ * @param totalBytes the step's total; -1 if unknown
  * @param error why it failed, or null
  */
 public record Job(
@@ -35,35 +35,32 @@ public record Job(
     long totalBytes,
     @Nullable Failure error) {
 
-  /** How far a job is. */
   public enum State {
-    /** It waits until the server has memory for it. */
+    /** Waiting for memory. */
     CREATED,
     STARTED,
     /** It has a result or an error. */
     FINISHED
   }
 
-  /** Whether nothing more happens. */
   public boolean isFinished() {
     return state == State.FINISHED;
   }
 
-  /** The same job once its work has begun. */
   Job begun() {
     return with(State.STARTED, Instant.now(), null, null, 0, -1, null);
   }
 
-  /** The same job at a step of its work. */
+  /** Returns a copy with new progress. */
   Job at(@Nullable String newStep, long done, long total) {
     return with(state, started, finished, newStep, done, total, error);
   }
 
   /**
-   * The same job when it is over.
+   * Returns a finished copy.
    *
-   * @param time null if nobody knows
-   * @param why it failed, or null
+   * @param time null if unknown
+   * @param why the failure, or null
    */
   Job ended(@Nullable Instant time, @Nullable Failure why) {
     return with(State.FINISHED, started, time, null, doneBytes, totalBytes, why);

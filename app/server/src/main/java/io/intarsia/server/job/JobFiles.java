@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs in the service files of a store, the last ones of some weeks. Thread-safe. */
+/** The recent job history, in a store's service files. Thread-safe. */
 final class JobFiles {
   private static final String FOLDER = "jobs/";
   private static final int MOST = 300;
@@ -22,7 +22,7 @@ final class JobFiles {
   private final ServiceFiles files;
   private final Consumer<String> log;
 
-  /** Those that will not change, by name. */
+  /** A cache of finished jobs, by name. */
   private final Map<String, Job> finished = new ConcurrentHashMap<>();
 
   JobFiles(ServiceFiles files, Consumer<String> log) {
@@ -46,8 +46,8 @@ final class JobFiles {
   }
 
   /**
-   * Reads a job. The caller knows of those under way: one that is here as if it were has lost its
-   * server.
+   * Reads a job. The caller tracks running jobs, so one stored as unfinished was interrupted by a
+   * server stop.
    */
   @Nullable JobRecord read(String id) throws IOException {
     String text = id.matches("[a-zA-Z0-9-]{1,100}") ? files.read(FOLDER + id) : null;
@@ -63,7 +63,7 @@ final class JobFiles {
     return new JobRecord(read.job().ended(null, lost), read.lines(), null);
   }
 
-  /** Keeps a job as it is. A full disk keeps no job from working: gc is one. */
+  /** Saves a job. A full disk must not stop jobs, because gc is one of them. */
   void write(JobRecord job) {
     try {
       String text = JsonText.of(job);

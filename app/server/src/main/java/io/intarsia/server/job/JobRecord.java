@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is kept of a job.
+ * The stored form of a job.
  *
- * @param lines the last ones of its log
+ * @param lines the end of its log
  * @param result a JSON document, or null
  */
 public record JobRecord(Job job, List<JobLine> lines, @Nullable String result) {}

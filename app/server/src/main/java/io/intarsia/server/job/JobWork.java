@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface JobWork {
   /**
-   * Does it.
+   * Runs the job.
    *
-   * @param library as the job's owner has it; closed afterwards
-   * @param progress has to be told; it ends the work of a job that was cancelled by an exception
+   * @param library with the owner's permissions; closed afterwards
+   * @param progress must be called regularly; it throws if the job was cancelled
    * @return a JSON document, or null
    */
   @Nullable String run(Library library, Progress progress) throws IOException;

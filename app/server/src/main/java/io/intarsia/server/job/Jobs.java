@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The jobs of a server: those under way, and the last ones that ended. Users see their own,
- * administrators all. Thread-safe.
- */
+/** A server's running and recent jobs. Users see their own; administrators see all. Thread-safe. */
 public final class Jobs implements AutoCloseable {
   private static final int MOST_OF_ONE_USER = 20;
 
@@ -29,9 +26,9 @@ public final class Jobs implements AutoCloseable {
   private final Map<String, RunningJob> running = new LinkedHashMap<>();
 
   /**
-   * @param entrance lets jobs work
-   * @param files keep what became of them
-   * @param log takes what the administrator should know
+   * @param entrance admits jobs
+   * @param files store the job history
+   * @param log receives messages for the administrator
    */
   public Jobs(Entrance entrance, ServiceFiles files, Consumer<String> log) {
     this.entrance = entrance;
@@ -58,37 +55,37 @@ public final class Jobs implements AutoCloseable {
   }
 
   /**
-   * One of them.
+   * Finds a job.
    *
-   * @throws RefusedException if the user sees no such job
+   * @throws RefusedException if it does not exist or the user cannot see it
    */
   public Job find(Principal user, String id) throws IOException {
     return record(user, id).job();
   }
 
-  /** The document that a job ended with; null if it has none, or not yet. */
+  /** A job's result document; null if it has none or has not finished. */
   public @Nullable String result(Principal user, String id) throws IOException {
     return record(user, id).result();
   }
 
   /**
-   * The log of a job.
+   * A job's log.
    *
-   * @param from the number of the first line that is asked for; the oldest of many may be gone
+   * @param from the first line number to return; the oldest lines of a long log may be gone
    */
   public List<JobLine> lines(Principal user, String id, long from) throws IOException {
     return record(user, id).lines().stream().filter(line -> line.number() >= from).toList();
   }
 
   /**
-   * Begins a job. It goes on when the request that asked for it has ended.
+   * Starts a job, which outlives its request.
    *
-   * @param kind the command that it is, in letters
-   * @param object what it works on; of each kind and object a user has one job under way at a time,
-   *     and on the whole store there is one of all users
-   * @param key names the wish, as a form does that may be sent twice: a job of the user that has it
-   *     is returned, unless it failed. Null for none
-   * @throws RefusedException if such a job is under way, or the user has too many
+   * @param kind the command; letters only
+   * @param object its target. A user can run one job for each kind and target; jobs on the whole
+   *     store are limited to one of each kind across all users
+   * @param key an idempotency key, or null. If the user has a job with this key that did not fail,
+   *     it is returned
+   * @throws RefusedException if such a job is running, or the user has too many
    */
   public Job start(Principal user, String kind, String object, @Nullable String key, JobWork work)
       throws IOException {
@@ -107,9 +104,9 @@ public final class Jobs implements AutoCloseable {
   }
 
   /**
-   * The job that a wish began.
+   * Finds a job by its idempotency key.
    *
-   * @return null if there is none, or it failed: then the same wish is a new try
+   * @return null if there is none, or if it failed and may be retried
    */
   public @Nullable Job find(Principal user, String kind, String object, String key)
       throws IOException {
@@ -126,7 +123,7 @@ public final class Jobs implements AutoCloseable {
     for (RunningJob other : running.values()) {
       Job now = other.now();
       boolean isOwn = now.owner().equals(user.name());
-      // others' work on an image is no concern of the user, who may not know of it
+      // other users' jobs on an image do not conflict, and must not be revealed
       if ((isOwn || job.object().isEmpty())
           && now.kind().equals(job.kind())
           && now.object().equals(job.object())) {
@@ -147,7 +144,7 @@ public final class Jobs implements AutoCloseable {
     }
   }
 
-  /** What became of it is kept before it is no longer under way, so that it is always found. */
+  /** Saves the outcome before removing the job from the running set, so that it is always found. */
   private void end(JobRecord ended) {
     try {
       files.write(ended);
@@ -159,7 +156,7 @@ public final class Jobs implements AutoCloseable {
     }
   }
 
-  /** Ends a job soon, if it is under way. What it changed already may stay. */
+  /** Requests cancellation of a running job. Changes already made may remain. */
   public void cancel(Principal user, String id) throws IOException {
     Job wanted = find(user, id);
     if (!new ImageRights(user).mayFollow(AccessRight.WRITE, wanted.owner(), wanted.object())) {
@@ -197,8 +194,8 @@ public final class Jobs implements AutoCloseable {
   }
 
   /**
-   * Waits for the jobs under way. Those that work on the whole store are cancelled, since they can
-   * go on at any time and may last for days.
+   * Waits for running jobs. Jobs on the whole store are cancelled, because they may take days and
+   * can be resumed later.
    */
   @Override
   public void close() {

@@ -18,14 +18,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A job under way. */
 final class RunningJob implements Progress {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private static final int MOST_LINES = 500;
 
-  /** Of a result that is kept. */
+  /** The size limit for a stored result. */
   private static final int MOST_CHARACTERS = 4 << 20;
 
   private final Principal user;
@@ -60,7 +59,7 @@ final class RunningJob implements Progress {
             null);
   }
 
-  /** A time as the ids of jobs begin, which sort by it. */
+  /** Formats a time as the sortable prefix of a job ID. */
   static String time(Instant time) {
     return TIME.format(time);
   }
@@ -78,9 +77,9 @@ final class RunningJob implements Progress {
   }
 
   /**
-   * Begins the work on a thread of its own.
+   * Starts the work on its own thread.
    *
-   * @param end takes what became of it
+   * @param end receives the outcome
    */
   synchronized void start(Entrance entrance, Consumer<JobRecord> end) {
     thread = Thread.ofVirtual().name(job.id()).start(() -> end.accept(ended(run(entrance))));
@@ -105,7 +104,7 @@ final class RunningJob implements Progress {
       job = job.begun();
       say("started");
     }
-    Thread.interrupted(); // by a cancellation that came as the wait ended
+    Thread.interrupted(); // set by a cancellation that arrived as the wait ended
     requireWanted();
     keep(work.run(library, this));
   }
@@ -118,7 +117,7 @@ final class RunningJob implements Progress {
     }
   }
 
-  /** The job as it is kept. For others it is under way until that has happened. */
+  /** The record to store. The job appears as running until it has been stored. */
   private synchronized JobRecord ended(@Nullable Failure error) {
     say(error == null ? "done" : "failed: " + error.message());
     return new JobRecord(job.ended(Instant.now(), error), List.copyOf(lines), result);
@@ -135,11 +134,11 @@ final class RunningJob implements Progress {
     return cancelled;
   }
 
-  /** Has the next step, or part of one, fail. */
+  /** Makes the next progress report fail. */
   synchronized void cancel(String why) {
     cancelled = why;
     if (job.state() == Job.State.CREATED && thread != null) {
-      thread.interrupt(); // it only waits
+      thread.interrupt(); // it is only waiting
     }
   }
 
@@ -169,6 +168,6 @@ final class RunningJob implements Progress {
 
   @Override
   public void end() {
-    // the next step says so
+    // the next step reports it
   }
 }

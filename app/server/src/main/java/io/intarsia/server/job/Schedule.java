@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When work on the whole store is to be done: {@code gc daily 03:00}, {@code verify weekly sunday
- * 04:00} or {@code gc every 6h}.
+ * A maintenance schedule: {@code gc daily 03:00}, {@code verify weekly sunday 04:00} or {@code gc
+ * every 6h}.
  *
- * @param text as it was said
+ * @param text as the user wrote it
  * @param kind the command
- * @param time of the day; null for one that comes back after some hours
- * @param day of the week; null for each day
- * @param hours between two times, if there is no time of the day
+ * @param time the time of day; null for an interval
+ * @param day the day of the week; null for every day
+ * @param hours the interval, if there is no time of day
  */
 public record Schedule(
     String text, String kind, @Nullable LocalTime time, @Nullable DayOfWeek day, int hours) {
@@ -32,9 +32,9 @@ public record Schedule(
               + "|every (?<hours>[1-9]\\d{0,2})h)");
 
   /**
-   * Reads one.
+   * Parses a schedule.
    *
-   * @throws IllegalArgumentException if it is none; the message says what is allowed
+   * @throws IllegalArgumentException if it is invalid; the message lists the valid forms
    */
   public static Schedule parse(String text) {
     Matcher form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
@@ -48,7 +48,7 @@ public record Schedule(
             form.group("day") == null ? null : day(form.group("day")),
             form.group("hours") == null ? 0 : Integer.parseInt(form.group("hours")));
       } catch (DateTimeException e) {
-        // said below
+        // reported below
       }
     }
     throw new IllegalArgumentException(
@@ -68,7 +68,7 @@ public record Schedule(
     throw new DateTimeException(name);
   }
 
-  /** The first time after another one. */
+  /** The next run after the given one. */
   ZonedDateTime next(ZonedDateTime last) {
     if (time == null) {
       return last.plus(Duration.ofHours(hours));

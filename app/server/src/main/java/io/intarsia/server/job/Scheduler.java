@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Starts jobs at their times, as long as it is open. One whose time passed while no server ran
+ * Starts scheduled jobs until it is closed. A run that was missed while no server was running
  * starts with the next server.
  */
 public final class Scheduler implements AutoCloseable {
@@ -26,9 +26,9 @@ public final class Scheduler implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /**
-   * @param owner of the jobs, an administrator
-   * @param work makes the work of a kind
-   * @param log takes what the administrator should know
+   * @param owner the administrator who owns the jobs
+   * @param work creates the work for a kind of job
+   * @param log receives messages for the administrator
    */
   public Scheduler(
       Jobs jobs,
@@ -43,12 +43,12 @@ public final class Scheduler implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Whether a schedule has started a job. */
+  /** Whether a job was started by a schedule. */
   public static boolean isScheduled(Job job) {
     return job.key() != null && job.key().startsWith(MARK);
   }
 
-  /** Follows a schedule from now on. */
+  /** Activates a schedule. */
   public void follow(Schedule schedule) {
     Thread.ofVirtual().name(schedule.text()).start(() -> run(schedule));
   }
@@ -60,7 +60,7 @@ public final class Scheduler implements AutoCloseable {
       ZonedDateTime due = schedule.next(last);
       ZonedDateTime now = ZonedDateTime.now(clock);
       while (now.isBefore(due)) {
-        // the clock may be set meanwhile, so that no wait is long
+        // wait in short steps, because the clock may be adjusted
         if (waits(Math.min(MOST_MILLIS, Duration.between(now, due).toMillis() + 1))) {
           return;
         }
@@ -75,7 +75,7 @@ public final class Scheduler implements AutoCloseable {
     }
   }
 
-  /** Waits so long, or until this is closed; returns whether it is. */
+  /** Waits for this time or until closed; returns whether it was closed. */
   private boolean waits(long millis) {
     try {
       return closed.await(millis, TimeUnit.MILLISECONDS);
@@ -98,7 +98,7 @@ public final class Scheduler implements AutoCloseable {
     return now;
   }
 
-  /** Starts no more jobs. Those under way go on. */
+  /** Stops scheduling. Running jobs continue. */
   @Override
   public void close() {
     closed.countDown();

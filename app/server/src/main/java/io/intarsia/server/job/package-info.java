@@ -1,4 +1,4 @@
-/** Long work that goes on without a request: its state, its log, its result. */
+/** Background jobs: their state, log and result. */
 @NullMarked
 package io.intarsia.server.job;
 

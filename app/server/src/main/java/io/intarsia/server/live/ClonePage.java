@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The form that starts a live image, of a version or of zeros. */
+/** The form that creates a live image, from a version or empty. */
 final class ClonePage {
   private ClonePage() {}
 

@@ -10,13 +10,13 @@ import java.util.Map;
 /**
  * The live images on one host.
  *
- * @param home of the first of them
- * @param names of all, at least one
+ * @param home that of the first image
+ * @param names at least one
  */
 public record HostedImages(LiveRecord.Home home, List<String> names) {
   private static final int NAMED = 5;
 
-  /** By the ids of their hosts. */
+  /** Groups live images by host ID. */
   static Map<String, HostedImages> of(List<LiveRecord> all) {
     Map<String, HostedImages> hosts = new LinkedHashMap<>();
     for (LiveRecord live : all) {
@@ -31,17 +31,17 @@ public record HostedImages(LiveRecord.Home home, List<String> names) {
     return hosts;
   }
 
-  /** As many as a row names. */
+  /** The names that fit in a table row. */
   public List<String> first() {
     return names.subList(0, Math.min(NAMED, names.size()));
   }
 
-  /** The list of all of them. */
+  /** The page that lists all of them. */
   public Address address() {
     return Address.of("live").with("host", home.id());
   }
 
-  /** Whether the host gave no sign lately. */
+  /** Whether the host has missed its heartbeats. */
   public boolean isGone() {
     return home.state() == LiveRecord.State.GONE;
   }

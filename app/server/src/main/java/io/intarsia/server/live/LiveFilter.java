@@ -9,18 +9,17 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Which live images a list shows. Each value may be empty, and then admits all.
+ * The filter of the live image list. An empty value matches everything.
  *
- * @param words all of them are in the name, the version, the host or the owner
+ * @param words each must occur in the name, version, host or owner
  * @param state {@code open}, {@code closed} or {@code gone}
- * @param host its id
+ * @param host a host ID
  */
 public record LiveFilter(String words, String state, String host) {
   static LiveFilter of(Visit visit) throws IOException {
     return new LiveFilter(visit.value("filter"), visit.value("state"), visit.value("host"));
   }
 
-  /** Whether it admits all. */
   public boolean isEmpty() {
     return words.isEmpty() && state.isEmpty() && host.isEmpty();
   }

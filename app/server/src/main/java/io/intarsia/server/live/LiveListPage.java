@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The live images of a user: what runs where, on which version, and how much was written. */
+/** The list of a user's live images. */
 final class LiveListPage {
   private static final int MOST = 100;
 

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The page of one live image, and its commit. */
+/** The page of one live image, with its commit form. */
 final class LivePage {
   private static final String COMMIT = "commit";
 
@@ -35,7 +35,7 @@ final class LivePage {
         Map.of("live", live, "usualImage", usualImage(visit, live), "key", FormKey.random()));
   }
 
-  /** The image that gets the version unless the user names another; "" if the user has to. */
+  /** The default target image for a commit; "" if the user must specify one. */
   private static String usualImage(Visit visit, ShownLive live) throws IOException {
     LiveRecord.Base base = live.readableBase();
     if (live.record().formerName() != null) {
@@ -53,7 +53,7 @@ final class LivePage {
     }
   }
 
-  /** Has a job run the command. */
+  /** Runs the commit command as a job. */
   static void commit(Visit visit) throws IOException {
     String name = visit.part("live");
     String seen = visit.form("seen");
@@ -61,7 +61,7 @@ final class LivePage {
     JobWork command = CommandWork.of(words(visit, name));
     JobWork work =
         (library, progress) -> {
-          requireSameAndHere(library, name, seen); // the job may have waited for its turn
+          requireSameAndHere(library, name, seen); // the job may have been queued for a while
           String document = command.run(library, progress);
           noteBase(library, name, progress);
           return document;
@@ -71,7 +71,7 @@ final class LivePage {
     visit.redirect(Address.of("jobs", job.id()));
   }
 
-  /** Says nothing of a live image that was discarded meanwhile. */
+  /** Logs the new backing version, unless the live image has been discarded. */
   private static void noteBase(Library library, String name, Progress progress) throws IOException {
     for (LiveRecord live : library.liveRecords().list()) {
       LiveRecord.Base base = live.base();
@@ -81,7 +81,7 @@ final class LivePage {
     }
   }
 
-  /** A VM may have written since the user saw it: that belongs into the version. */
+  /** Allows writes since the page was shown: they belong in the version. */
   private static void requireSameAndHere(Library library, String name, String seen)
       throws IOException {
     LiveState now = new LiveStates(library).find(name);

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Discard and take over: each asks first, and says what is lost. The form has the mark of the state
- * that it showed, and nothing is done to another state.
+ * Confirmation pages for discard and takeover, which state what will be lost. The form carries a
+ * fingerprint of the state that it showed, and the action is refused if the state has changed.
  */
 final class LiveQuestions {
   private LiveQuestions() {}

@@ -9,9 +9,9 @@ import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A live image as pages show it. */
+/** The view model of a live image. */
 public record ShownLive(LiveState state) {
-  /** The one that the address names. */
+  /** The live image named in the URL. */
   static ShownLive of(Visit visit) throws IOException {
     return new ShownLive(new LiveStates(visit.library()).find(visit.part("live")));
   }
@@ -28,24 +28,23 @@ public record ShownLive(LiveState state) {
     return record().name();
   }
 
-  /** Its page. */
   public Address address() {
     return Address.of("live", name());
   }
 
-  /** The version that it stands on; null if it has none, or the user may not read that. */
+  /** The backing version; null if there is none or the user cannot read it. */
   public LiveRecord.@Nullable Base readableBase() {
     LiveRecord.Base base = record().base();
     return base == null || base.image().equals("?") ? null : base;
   }
 
-  /** The same in a sentence, for one that stands on a version. */
+  /** The backing version's display name. Requires a backing version. */
   public String baseName() {
     LiveRecord.Base base = readableBase();
     return base == null ? "a version that you cannot access" : base.name();
   }
 
-  /** Whether the host of this server has what was written to it. */
+  /** Whether its written data is on this server's host. */
   public boolean isHere() {
     return record().isHere();
   }
@@ -54,18 +53,18 @@ public record ShownLive(LiveState state) {
     return image().usedBy() != null;
   }
 
-  /** The list of all live images on its host; null where no other host has the store. */
+  /** The page that lists the live images on its host; null for a single-host store. */
   public @Nullable Address neighbours() {
     LiveRecord.Home home = record().home();
     return home == null ? null : Address.of("live").with("host", home.id());
   }
 
-  /** Whether to offer that it is discarded. {@code LiveImages} decides. */
+  /** Whether to offer Discard. {@code LiveImages} makes the final decision. */
   public boolean offersDiscard() {
     return !isOpen() && (isHere() || image().gone());
   }
 
-  /** Whether to offer that it is taken over. {@code LiveImages} decides. */
+  /** Whether to offer Take over. {@code LiveImages} makes the final decision. */
   public boolean offersTakeOver() {
     return !isOpen() && !isHere() && record().base() != null;
   }

@@ -13,7 +13,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.handler.EventsHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Counts requests on their way to the handlers behind this one. */
+/** Records metrics for the requests that pass through to the wrapped handler. */
 public final class Metrics extends EventsHandler {
   private static final String BEGUN = Metrics.class.getName();
   private static final List<String> PARTS = List.of("api", "library", "image", "assets", "metrics");
@@ -49,7 +49,7 @@ public final class Metrics extends EventsHandler {
           .help("Bytes sent in response bodies")
           .register(registry);
 
-  /** Where other parts of the server register what they measure. */
+  /** The registry for the metrics of other server components. */
   public PrometheusRegistry registry() {
     return registry;
   }

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Answers {@code GET /health}, for everybody, as long as the store can be read, and {@code GET
- * /metrics}, for administrators, in Prometheus' text format.
+ * Serves {@code GET /health}, which is public and succeeds while the store is readable, and {@code
+ * GET /metrics}, in Prometheus text format, for administrators.
  */
 public final class MonitorHandler extends Handler.Abstract {
   private final Library library;
@@ -26,7 +26,7 @@ public final class MonitorHandler extends Handler.Abstract {
   private final PrometheusRegistry registry;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   public MonitorHandler(Library library, Entrance entrance, Metrics metrics) {
     this.library = library;

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What the store holds, counted at most once in five minutes: that reads all of the index. */
+/** Store statistics, refreshed at most every five minutes because that reads the whole index. */
 final class StoreMetrics {
   private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -23,7 +23,7 @@ final class StoreMetrics {
   }
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   static void register(PrometheusRegistry registry, Library library) {
     StoreMetrics store = new StoreMetrics(library);

@@ -1,4 +1,4 @@
-/** Health and metrics, for whoever runs the server. */
+/** Health check and metrics. */
 @NullMarked
 package io.intarsia.server.monitor;
 

@@ -8,13 +8,13 @@ public sealed interface Channel permits Webhook, Mail {
   /** {@code webhook} or {@code mail}. */
   String name();
 
-  /** Where it leads, without secrets. */
+  /** The destination, without secrets. */
   String target();
 
   /**
    * Delivers a message.
    *
-   * @throws IOException if the receiver did not take it; the text has no secret
+   * @throws IOException if the recipient did not accept it; the message contains no secrets
    */
   void send(Message message, OutwardConnections outward) throws IOException;
 }

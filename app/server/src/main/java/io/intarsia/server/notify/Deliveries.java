@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the channels have delivered, in the store, so that restarts and other servers repeat no
- * message. While the store is full or does not answer, this process remembers it.
+ * The delivery state of all channels. It is kept in the store, so that restarts and other servers
+ * do not repeat messages, and in memory while the store is full or unavailable.
  */
 final class Deliveries {
   private final ServiceFiles files;
@@ -25,7 +25,7 @@ final class Deliveries {
   }
 
   /**
-   * What the store says of a channel. A damaged file says nothing: a repeated message is the lesser
+   * A channel's stored state. A damaged file counts as empty: a repeated message is the lesser
    * harm.
    */
   Delivery stored(Channel channel) throws IOException {
@@ -38,9 +38,9 @@ final class Deliveries {
   }
 
   /**
-   * Changes it while no other server does, and returns what it was before.
+   * Updates the state atomically across servers and returns the previous state.
    *
-   * @param isStoreThere false to leave the store alone, which would take minutes to fail
+   * @param isStoreThere false to skip the store, which would take minutes to fail
    */
   Delivery change(Channel channel, boolean isStoreThere, UnaryOperator<Delivery> change) {
     String name = channel.name();
@@ -71,7 +71,7 @@ final class Deliveries {
     return before[0];
   }
 
-  /** Has a channel begin anew. */
+  /** Resets a channel's state. */
   void forget(Channel channel) throws IOException {
     files.changeOrBeginAnew(file(channel), _ -> null);
   }

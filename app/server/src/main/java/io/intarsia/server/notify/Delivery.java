@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one channel has delivered.
+ * The delivery state of one channel.
  *
- * @param causes the keys of the concerns that had their message and still last
- * @param ended those that had their message and are over, with the time at which they are forgotten
- * @param time of the last try, or null
- * @param error of the last try, or null
+ * @param causes the keys of ongoing concerns that have been notified
+ * @param ended notified concerns that have ended, with the time at which to forget them
+ * @param time of the last attempt, or null
+ * @param error of the last attempt, or null
  */
 public record Delivery(
     Set<String> causes,
@@ -27,15 +27,13 @@ public record Delivery(
     @Nullable String error) {
   static final Delivery NONE = new Delivery(Set.of(), Map.of(), null, null);
 
-  /**
-   * A cause that comes back sooner is still the same, as with a node that starts and fails again.
-   */
+  /** A cause that recurs within this time is not notified again, as with a flapping node. */
   private static final Duration MEMORY = Duration.ofMinutes(15);
 
   /** Free space goes up and down with each night's backups and gc. */
   private static final Duration MEMORY_OF_DISK = Duration.ofDays(7);
 
-  /** The concerns that have had no message. */
+  /** The concerns that have not been notified. */
   List<Concern> lacking(Checkup checkup, Instant now) {
     return checkup.concerns().stream()
         .filter(each ->
@@ -44,8 +42,7 @@ public record Delivery(
   }
 
   /**
-   * The same once all concerns of a checkup have had their message. Kinds that it has not seen
-   * stay.
+   * The state after all concerns of a checkup have been notified. Unchecked kinds are unchanged.
    */
   Delivery after(Checkup checkup, Instant now) {
     Set<String> seen = checkup.seen().stream().map(Concern.Kind::word).collect(Collectors.toSet());
@@ -68,9 +65,9 @@ public record Delivery(
   }
 
   /**
-   * The same after a try.
+   * The state after a delivery attempt.
    *
-   * @param why it failed, or null. Its concerns then lack their message again
+   * @param why the error, or null. After an error, the message's concerns count as not notified
    */
   Delivery tried(Message message, Instant now, @Nullable String why) {
     Set<String> delivered = new TreeSet<>(causes);
@@ -80,7 +77,7 @@ public record Delivery(
     return new Delivery(delivered, ended, now, why);
   }
 
-  /** The same with the causes that another server has delivered. */
+  /** Merges in the causes that another server has notified. */
   Delivery with(Delivery other) {
     Set<String> all = new TreeSet<>(causes);
     all.addAll(other.causes);

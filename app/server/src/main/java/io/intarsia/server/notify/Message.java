@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One notification.
  *
- * @param concerns those that are new; none in a test
- * @param link the address of the web pages, or null
+ * @param concerns the new concerns; empty for a test
+ * @param link the URL of the web UI, or null
  */
 public record Message(List<Concern> concerns, @Nullable String link) {
-  /** Of each kind; the start page has the others. */
+  /** The limit for each kind; the start page shows the rest. */
   private static final int MOST = 10;
 
   boolean isTest() {
     return concerns.isEmpty();
   }
 
-  /** One line, without words of users. */
+  /** A one-line title without user-supplied text. */
   String title() {
     return "Intarsia: "
         + (isTest()
@@ -30,7 +30,7 @@ public record Message(List<Concern> concerns, @Nullable String link) {
                 .collect(Collectors.joining(". ")));
   }
 
-  /** Lines for people. */
+  /** The plain-text body. */
   String text() {
     StringBuilder text =
         new StringBuilder(
@@ -49,7 +49,7 @@ public record Message(List<Concern> concerns, @Nullable String link) {
     return text.toString().strip() + "\n";
   }
 
-  /** The address of a page, or null. Names of images need no encoding. */
+  /** The URL of a page, or null. Image names need no encoding. */
   @Nullable String address(List<String> page) {
     return link == null ? null : link.replaceFirst("/+$", "") + "/" + String.join("/", page);
   }

@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The notifications of a library: their settings, and at most one message for each cause. One
- * thread uses it at a time.
+ * A library's notification settings and delivery: at most one message for each cause. Not
+ * thread-safe.
  */
 public final class Notifications {
   private static final String FILE = "notify";
@@ -29,7 +29,7 @@ public final class Notifications {
   private NotifySettings lastRead = NotifySettings.OFF;
 
   /**
-   * @param library of an administrator, made by {@link Libraries}
+   * @param library with administrator permissions, opened by {@link Libraries}
    */
   public Notifications(Library library, OutwardConnections outward) throws IOException {
     this.library = library;
@@ -39,20 +39,19 @@ public final class Notifications {
   }
 
   /**
-   * How a channel stands.
+   * A channel's status.
    *
-   * @param time of its last message or failed try, or null
-   * @param error of that try, or null
+   * @param time of its last attempt, or null
+   * @param error of that attempt, or null
    */
   public record State(Channel channel, @Nullable Instant time, @Nullable String error) {}
 
-  /** Makes new settings of those that are there. */
+  /** Computes new settings from the current ones. */
   @FunctionalInterface
   public interface Change {
     NotifySettings apply(NotifySettings before) throws IOException;
   }
 
-  /** Where notifications go. */
   public NotifySettings settings() throws IOException {
     lastRead = read(files.read(FILE));
     return lastRead;
@@ -63,7 +62,8 @@ public final class Notifications {
   }
 
   /**
-   * Changes that; damaged settings count as none. A new receiver gets the concerns that last, too.
+   * Changes the settings; damaged settings count as empty. A new recipient is also notified of
+   * ongoing concerns.
    */
   public void change(Change change) throws IOException {
     List<Channel> changed = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class Notifications {
     }
   }
 
-  /** The channels that are set. */
+  /** The status of each configured channel. */
   public List<State> states() throws IOException {
     List<State> states = new ArrayList<>();
     for (Channel channel : settings().channels()) {
@@ -92,7 +92,7 @@ public final class Notifications {
     return states;
   }
 
-  /** Sends one test message on each channel, and returns how that went. */
+  /** Sends a test message on each channel and returns the results. */
   public List<State> test(Instant now) throws IOException {
     NotifySettings settings = settings();
     Message test = new Message(List.of(), settings.link());
@@ -100,10 +100,10 @@ public final class Notifications {
   }
 
   /**
-   * Looks at the library, and sends the concerns that have had no message. A store that stops to
-   * answer is such a concern, once this has read the settings.
+   * Checks the library and sends the concerns that have not been notified. Once the settings have
+   * been read, an unavailable store is such a concern.
    *
-   * @param jobs of the server; null outside a server
+   * @param jobs the server's jobs; null outside a server
    * @return the channels that had something to send
    */
   public List<State> send(@Nullable Jobs jobs, Instant now) throws IOException {
@@ -122,7 +122,7 @@ public final class Notifications {
     return send(checkup, now);
   }
 
-  /** The causes are noted before their message leaves, so two servers never both send it. */
+  /** Causes are recorded before their message is sent, so two servers never both send it. */
   private List<State> send(Checkup checkup, Instant now) {
     boolean isStoreThere = !checkup.seen().isEmpty();
     List<State> tries = new ArrayList<>();

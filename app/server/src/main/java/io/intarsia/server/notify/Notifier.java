@@ -11,20 +11,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Has a server send its notifications each minute, as long as it is open. */
+/** Sends a server's notifications every minute until it is closed. */
 public final class Notifier implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** The end of a server waits so long for a message that is under way. */
+  /** How long shutdown waits for a message that is being sent. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
   /**
-   * Begins.
-   *
-   * @param log takes each failure once
+   * @param log receives each failure once
    */
   public Notifier(Notifications notifications, Jobs jobs, Consumer<String> log) {
     this.thread = Thread.ofVirtual().name("notify").start(() -> run(notifications, jobs, log));

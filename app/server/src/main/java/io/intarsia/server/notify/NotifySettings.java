@@ -11,24 +11,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where notifications go. The store keeps it, so all of its servers have the same.
+ * The notification settings. They are kept in the store, so all of its servers share them.
  *
- * @param link the address of the web pages, for links in messages; null for no links
+ * @param link the URL of the web UI, for links in messages; null for no links
  */
 public record NotifySettings(
     @Nullable Webhook webhook, @Nullable Mail mail, @Nullable String link) {
   static final NotifySettings OFF = new NotifySettings(null, null, null);
 
-  /** Those that are set. */
+  /** The configured channels. */
   public List<Channel> channels() {
     return Stream.<Channel>of(webhook, mail).filter(Objects::nonNull).toList();
   }
 
   /**
-   * Reads an address that an administrator has typed.
+   * Parses a URL entered by an administrator.
    *
-   * @param example of a right one
-   * @throws LibraryException if it has no host, or another scheme than these
+   * @param example a valid URL, for the error message
+   * @throws LibraryException if it has no host or an unsupported scheme
    */
   public static URI address(String text, String example, String... schemes)
       throws LibraryException {
@@ -40,7 +40,7 @@ public record NotifySettings(
         return address;
       }
     } catch (URISyntaxException e) {
-      // said below
+      // reported below
     }
     throw new LibraryException(
         "invalid URL '" + Passwords.hidden(text) + "': expected a URL such as " + example);

@@ -18,17 +18,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Posts messages as JSON. Chat programs show the key {@code text}; others read {@code concerns}.
+ * Posts messages as JSON. Chat services display {@code text}; other receivers read {@code
+ * concerns}.
  *
- * @param url may hold secrets in its path, its query and before its host
+ * @param url may contain secrets in its user info, path and query
  */
 public record Webhook(String url) implements Channel {
   private static final int MOST_CONCERNS = 500;
 
   /**
-   * Checks an address.
+   * Validates the URL.
    *
-   * @throws LibraryException if it is none
+   * @throws LibraryException if it is invalid
    */
   public static Webhook of(String url) throws LibraryException {
     NotifySettings.address(url, "https://chat.example.org/hooks/abc", "http", "https");
@@ -68,7 +69,7 @@ public record Webhook(String url) implements Channel {
             "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
       }
       connection.setDoOutput(true);
-      // with a fixed length, Java does not send the request a second time by itself
+      // with a fixed length, Java does not silently resend the request
       connection.setFixedLengthStreamingMode(body.length);
       try (OutputStream out = connection.getOutputStream()) {
         out.write(body);
@@ -116,8 +117,8 @@ public record Webhook(String url) implements Channel {
   }
 
   /**
-   * Users' words stand in a block of code that they cannot end, so they mention nobody and link
-   * nothing.
+   * User-supplied text goes in a code block that it cannot close, so it cannot create mentions or
+   * links.
    */
   private static String chat(Message message) {
     String plain =

@@ -1,4 +1,4 @@
-/** Sends a webhook and an e-mail when something begins to need attention. */
+/** Webhook and e-mail notifications for new concerns. */
 @NullMarked
 package io.intarsia.server.notify;
 

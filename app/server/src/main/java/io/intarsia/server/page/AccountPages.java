@@ -27,7 +27,7 @@ final class AccountPages {
   /**
    * Shows the account.
    *
-   * @param made a token whose secret is to be seen now, and never again
+   * @param made a new token, whose secret is shown this once
    */
   private static void show(Visit visit, @Nullable NewToken made) throws IOException {
     String user = visit.user().name();

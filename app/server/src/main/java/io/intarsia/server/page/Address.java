@@ -5,9 +5,8 @@ import io.intarsia.server.user.OwnAddress;
 import java.util.HexFormat;
 
 /**
- * Addresses of pages, as the client of the request under way has to write them. Templates write all
- * of their links with it, so that each part is encoded. A text may be one that {@link NameBytes}
- * made: its bytes come back then.
+ * Builds page URLs as the current client must request them. Templates use it for all links, so that
+ * every segment is encoded. Strings from {@link NameBytes} are encoded as their original bytes.
  */
 public final class Address {
   private static final String PLAIN =
@@ -18,7 +17,7 @@ public final class Address {
 
   private Address() {}
 
-  /** An address of these parts; none for the first page. */
+  /** The URL with these path segments; none for the start page. */
   public static Address of(Object... parts) {
     Address address = new Address();
     for (Object part : parts) {
@@ -30,7 +29,7 @@ public final class Address {
     return address;
   }
 
-  /** The page of a version that is written {@code NAME@V}. */
+  /** The page of a version given as {@code NAME@V}. */
   public static Address version(String reference) {
     int at = reference.indexOf('@');
     return at < 0
@@ -38,7 +37,7 @@ public final class Address {
         : of("images", reference.substring(0, at), reference.substring(at + 1));
   }
 
-  /** The same with the parts of a path inside an image. */
+  /** Appends the segments of a path inside an image. */
   public Address path(String path) {
     for (String part : path.split("/", -1)) {
       if (!part.isEmpty()) {
@@ -48,7 +47,7 @@ public final class Address {
     return this;
   }
 
-  /** The same with a value in the query. */
+  /** Appends a query parameter. */
   public Address with(String name, Object value) {
     text.append(separator).append(encoded(name)).append('=').append(encoded(value));
     separator = '&';
@@ -67,7 +66,7 @@ public final class Address {
     return text.toString();
   }
 
-  /** What the server itself calls it, wherever a proxy shows it. */
+  /** The path without a reverse proxy's prefix. */
   String inside() {
     return text.toString();
   }

@@ -9,7 +9,7 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
-/** Files that belong to the pages, also for clients that are not logged in. */
+/** The web UI's static files, served without authentication. */
 final class Asset {
   private static final String PREFIX = "/assets/";
   private static final Map<String, String> TYPES =
@@ -26,9 +26,9 @@ final class Asset {
   private Asset() {}
 
   /**
-   * Answers with the file that a request names.
+   * Sends the requested file.
    *
-   * @return whether it names one
+   * @return whether the request was for an asset
    */
   static boolean send(Request request, Response response) throws IOException {
     String path = request.getHttpURI().getPath();

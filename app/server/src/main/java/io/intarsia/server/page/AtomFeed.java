@@ -10,8 +10,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * News for feed readers, as RFC 4287 wants it. Links are relative: a server behind a proxy does not
- * know its own name.
+ * An Atom feed (RFC 4287). Links are relative, because a server behind a proxy does not know its
+ * public name.
  */
 final class AtomFeed {
   private static final String NAMESPACE = "http://www.w3.org/2005/Atom";
@@ -31,14 +31,14 @@ final class AtomFeed {
   /**
    * Adds an entry.
    *
-   * @param id by which readers know whether they have seen it
+   * @param id lets readers recognize entries that they have seen
    * @param updated RFC 3339
    */
   void add(String id, String entryTitle, String text, Address link, String updated) {
     entries.add(new Entry(id, entryTitle, text, link, updated));
   }
 
-  /** Writes all, the newest first. */
+  /** Writes the feed, newest entry first. */
   void write(OutputStream out) throws IOException {
     entries.sort(Comparator.comparing(Entry::updated).reversed());
     try {

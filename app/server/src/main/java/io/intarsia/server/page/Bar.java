@@ -3,14 +3,14 @@ package io.intarsia.server.page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a chart.
+ * One bar of a chart.
  *
- * @param address that its name leads to, or null
- * @param value to be compared with {@code most}, the longest bar
- * @param text what it says in figures
+ * @param address the link for its name, or null
+ * @param value relative to {@code most}, the longest bar
+ * @param text the value as text
  */
 public record Bar(String name, @Nullable Address address, long value, long most, String text) {
-  /** Of the chart, for SVG. What is there at all can be seen. */
+  /** The SVG width, relative to the chart. A non-zero value is always visible. */
   public String width() {
     if (value == 0 || most == 0) {
       return "0";

@@ -3,10 +3,10 @@ package io.intarsia.server.page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that keeps a store in good order.
+ * A store maintenance task.
  *
  * @param kind such as {@code gc}
- * @param last the last time that it was done, or null if no job says so
+ * @param last its last run, or null if there is none in the job history
  */
 public record Care(String kind, @Nullable ShownJob last) {
   /** What it does. */

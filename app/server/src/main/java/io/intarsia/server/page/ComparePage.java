@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** What differs between two versions: files by their folders, and packages. */
+/** Compares two versions: files by directory, and packages. */
 final class ComparePage {
-  /** How many images the form proposes. */
+  /** How many images the form suggests. */
   private static final int PROPOSED = 1000;
 
   private ComparePage() {}
 
-  /** Asks for two versions, or leads to their comparison once both are named. */
+  /** Asks for two versions, or redirects to their comparison once both are given. */
   static void choose(Visit visit) throws IOException {
     String from = visit.value("from");
     String to = visit.value("to");

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file that differs between two versions.
  *
- * @param folder that it lies in, with a slash at its end; a partition stands before it unless it is
- *     in the root file system
- * @param changed what differs of a file that both have, such as {@code content} and {@code mode}
- * @param before as it is in the first version, or null; also where that was not looked up
- * @param after the same of the second
+ * @param folder its directory, with a trailing slash; prefixed by the partition unless it is in the
+ *     root file system
+ * @param changed the attributes that differ, such as {@code content} and {@code mode}
+ * @param before the file in the first version; null if it is absent or was not looked up
+ * @param after the file in the second version, likewise
  */
 public record ComparedFile(
     String folder,
@@ -23,7 +23,6 @@ public record ComparedFile(
     @Nullable FoundFile before,
     @Nullable FoundFile after) {
 
-  /** What happened to it. */
   public enum Kind {
     ADDED,
     REMOVED,
@@ -36,9 +35,9 @@ public record ComparedFile(
   }
 
   /**
-   * One that was not looked up.
+   * Creates an entry without looking the file up.
    *
-   * @param path as comparisons name it
+   * @param path as reported by the comparison
    */
   static ComparedFile of(byte[] path, Kind kind, List<String> changed) {
     String text = NameBytes.decode(path);
@@ -51,24 +50,24 @@ public record ComparedFile(
     return new ComparedFile(folder, name, kind, changed, first, second);
   }
 
-  /** As comparisons name it. */
+  /** The path as reported by the comparison. */
   byte[] path() {
     return NameBytes.encode(folder + name);
   }
 
-  /** Whether only its time differs: in images that were built anew, that is most of them. */
+  /** Whether only its timestamp differs, as for most files in a rebuilt image. */
   boolean isTimeOnly() {
     return changed.equals(List.of("mtime"));
   }
 
-  /** What happened to it, for people. Files that changed have another time, too, as a rule. */
+  /** Describes the change. The timestamp is omitted, because it nearly always changes too. */
   public String change() {
     String what =
         changed.stream().filter(each -> !each.equals("mtime")).collect(Collectors.joining(", "));
     return what.isEmpty() ? kind.label() : what;
   }
 
-  /** Whether both sides have bytes that may differ by lines. */
+  /** Whether both sides have content that can be compared line by line. */
   public boolean hasLines() {
     return changed.contains("content")
         && before != null

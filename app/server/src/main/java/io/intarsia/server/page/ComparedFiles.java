@@ -15,12 +15,12 @@ import java.util.TreeMap;
 /**
  * One page of the files that differ between two versions.
  *
- * @param in the folder that is looked at, with a slash at its end
- * @param below how many files differ in each folder right below it, by its path
- * @param added how many there are in all below that folder
- * @param onlyTimes how many are left out because only their times differ
- * @param folders the files of this page by their folders
- * @param part which of the files these are
+ * @param in the current directory, with a trailing slash
+ * @param below the number of differing files in each subdirectory, by path
+ * @param added the total under the current directory
+ * @param onlyTimes how many are omitted because only their timestamps differ
+ * @param folders this page's files by directory
+ * @param part the pagination
  */
 public record ComparedFiles(
     String in,
@@ -34,9 +34,9 @@ public record ComparedFiles(
   private static final int FILES = 200;
 
   /**
-   * Makes a page.
+   * Builds a page.
    *
-   * @param in a folder, or "" for all
+   * @param in a directory, or "" for all
    */
   static ComparedFiles of(Visit visit, Sides sides, String in) throws IOException {
     Library library = visit.library();
@@ -76,7 +76,7 @@ public record ComparedFiles(
         .modified()
         .forEach(each -> all.add(ComparedFile.of(each.path(), Kind.CHANGED, each.changed())));
     all.removeIf(each -> !each.folder().startsWith(in));
-    // the files of a folder before the folders in it
+    // a directory's files come before its subdirectories
     all.sort(Comparator.comparing(ComparedFile::folder).thenComparing(ComparedFile::name));
     return all;
   }

@@ -11,28 +11,28 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pages from waiting for the database of a cluster as long as commands do. Each page needs
- * it, if only to know the user. Thread-safe.
+ * Makes pages fail fast when a cluster's database is down, instead of waiting as long as commands
+ * do. Every page needs the database, if only to authenticate. Thread-safe.
  */
 final class DatabaseWatch {
   private static final long PATIENCE_SECONDS = 2;
 
   private final StoreHosts hosts;
 
-  /** All pages wait for the same question, so that an outage takes one connection. */
+  /** All pages share one probe, so that an outage ties up only one connection. */
   private @Nullable FutureTask<?> question;
 
   /**
-   * @param hosts as an administrator has them
+   * @param hosts with administrator permissions
    */
   DatabaseWatch(StoreHosts hosts) {
     this.hosts = hosts;
   }
 
   /**
-   * Asked before a page is made. A store in a directory has no database.
+   * Called before a page is rendered. Does nothing for a directory store.
    *
-   * @throws RefusedException if the database does not answer soon
+   * @throws RefusedException if the database does not respond in time
    */
   void requireAnswer() throws IOException {
     if (hosts.here() == null) {
@@ -41,7 +41,7 @@ final class DatabaseWatch {
     try {
       ask().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException e) {
-      // without the cause: it names hosts, and the user is not known yet
+      // omit the cause: it names hosts, and the user is not authenticated yet
       throw new RefusedException(
           new Failure(
               Failure.Kind.BUSY,

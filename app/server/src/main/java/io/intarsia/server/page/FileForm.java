@@ -14,8 +14,8 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 
 /**
- * A form that ends with a file, as browsers send it. The file is read as it comes: its length
- * follows from that of the request, since only the closing line stands behind it.
+ * A multipart form whose last field is a file. The file is streamed; its length follows from the
+ * request's, because only the closing boundary comes after it.
  */
 final class FileForm {
   private static final int MOST_LINE_BYTES = 1 << 14;
@@ -36,7 +36,7 @@ final class FileForm {
   /**
    * Reads a form up to its file.
    *
-   * @throws MalformedMessageException if there is none, or something stands behind it
+   * @throws MalformedMessageException if there is no file, or it is not the last field
    */
   static FileForm open(Request request) throws IOException {
     String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
@@ -48,9 +48,9 @@ final class FileForm {
   }
 
   /**
-   * The same of the bytes themselves.
+   * Reads a form from a stream.
    *
-   * @param length of all of the form
+   * @param length the length of the whole form
    */
   static FileForm open(InputStream body, String boundary, long length) throws IOException {
     FileForm form = new FileForm(new BufferedInputStream(body), boundary, length);
@@ -65,12 +65,12 @@ final class FileForm {
     return form;
   }
 
-  /** What stands behind the file. */
+  /** The closing boundary. */
   private String end() {
     return "\r\n" + boundary + "--\r\n";
   }
 
-  /** Reads a field with its head, and returns whether it is the file, of which only the head is. */
+  /** Reads a field and returns whether it is the file, of which only the headers are read. */
   private boolean readField() throws IOException {
     String name = "";
     boolean isFile = false;
@@ -119,17 +119,17 @@ final class FileForm {
     return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
   }
 
-  /** A field before the file, without space around it; "" if it is not there. */
+  /** A field before the file, trimmed; "" if it is absent. */
   String field(String name) {
     return fields.getOrDefault(name, "");
   }
 
-  /** Bytes of the file. */
+  /** The file's length in bytes. */
   long length() {
     return left;
   }
 
-  /** The file's bytes, and then the end of the form. */
+  /** The file's content. Reading it to the end also consumes the end of the form. */
   InputStream file() {
     return new FilePart(in, left, end());
   }

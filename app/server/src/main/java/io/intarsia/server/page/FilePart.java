@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The file in a form. Its end is only told once the end of the form was seen behind it. */
+/** The file in a form. End of stream is reported only after the closing boundary was verified. */
 final class FilePart extends InputStream {
   private final InputStream in;
   private final String end;
@@ -14,8 +14,8 @@ final class FilePart extends InputStream {
   private boolean isEnded;
 
   /**
-   * @param length of the file
-   * @param end what must follow it
+   * @param length the file's length
+   * @param end the bytes that must follow it
    */
   FilePart(InputStream in, long length, String end) {
     this.in = in;

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a page shows of a file's content.
+ * A preview of a file's content.
  *
- * @param lines of a text, or of a hexadecimal view
- * @param isWhole whether they are all of the file
+ * @param lines of text, or of a hex dump
+ * @param isWhole whether they cover the whole file
  * @param problem why there is nothing to show, or ""
  */
 public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String problem) {
@@ -21,15 +21,12 @@ public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String
   private static final int MOST_LINE = 4000;
   private static final int MOST_LINES = 5000;
 
-  /** What it is. */
   public enum Kind {
-    /** Lines that people can read. */
     TEXT,
-    /** A picture that browsers show. */
+    /** An image that browsers can display. */
     PICTURE,
-    /** Bytes. */
     BINARY,
-    /** Nothing to look at. */
+    /** Nothing to show. */
     NONE
   }
 

@@ -9,10 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of a directory's page.
+ * A row of a directory listing.
  *
- * @param name as {@link NameBytes} writes it; of directories that hold only one directory, all
- *     their names in a row
+ * @param name as {@link NameBytes} writes it; a chain of single subdirectories is joined into one
+ *     name
  */
 public record FileRow(String name, TreeEntry entry) {
   private static final int MOST_IN_ONE = 8;
@@ -21,7 +21,7 @@ public record FileRow(String name, TreeEntry entry) {
     return new FileRow(NameBytes.decode(entry.name()), entry);
   }
 
-  /** The same with the directories below, as long as each is all that the one above holds. */
+  /** Joins subdirectories into this row while each is the only entry of its parent. */
   FileRow joined(FileTree tree) throws IOException {
     StringBuilder names = new StringBuilder(name);
     TreeEntry last = entry;
@@ -47,7 +47,7 @@ public record FileRow(String name, TreeEntry entry) {
     return entry.type() == FileType.DIRECTORY;
   }
 
-  /** What stands in the column of sizes. */
+  /** The text for the size column. */
   public String size() {
     return switch (entry.type()) {
       case FILE -> Shown.size(entry.size());
@@ -56,7 +56,7 @@ public record FileRow(String name, TreeEntry entry) {
     };
   }
 
-  /** Of a symbolic link, else "". */
+  /** A symbolic link's target; otherwise "". */
   public String target() {
     byte[] target = entry.target();
     if (target == null) {

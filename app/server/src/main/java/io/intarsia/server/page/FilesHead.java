@@ -3,25 +3,25 @@ package io.intarsia.server.page;
 import java.util.List;
 
 /**
- * Where in a version a page about files is.
+ * The location within a version that a file page shows.
  *
- * @param part partition, volume or file that holds the files; "" for the root file system
- * @param parts all that there are
- * @param names of the path, from the root on
+ * @param part the partition, volume or file that holds the file system; "" for the root file system
+ * @param parts all available parts
+ * @param names the path's segments, from the root
  */
 public record FilesHead(ImageHead image, String part, List<String> parts, List<String> names) {
 
-  /** The page of the first of the names; 0 for the root. */
+  /** The page of the ancestor at this depth; 0 for the root. */
   public Address to(int depth) {
     return in("files", String.join("/", names.subList(0, depth)));
   }
 
-  /** The page of something in this directory. */
+  /** The page of an entry in this directory. */
   public Address below(String name) {
     return in("files", path() + "/" + name);
   }
 
-  /** The bytes of this file, or of this directory as an archive. */
+  /** The download URL of this file, or of this directory as an archive. */
   public Address raw() {
     return in("raw", path());
   }

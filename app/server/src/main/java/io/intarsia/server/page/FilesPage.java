@@ -14,24 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Pages about the files in a version: directories as tables, files with a look at their content.
- */
+/** The file browser: directory listings and file previews. */
 final class FilesPage {
   private static final int MOST = 500;
 
-  /** For looks below directories, which only save the user some steps. */
+  /** The time budget for joining single subdirectories, which is only a convenience. */
   private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private FilesPage() {}
 
-  /** What is done with a path. */
   @FunctionalInterface
   interface Work {
     void run(StoredVersion version, StoredPath path) throws IOException;
   }
 
-  /** Opens the tree that a visitor names, and follows the path. */
+  /** Opens the requested tree and resolves the path. */
   static void open(Visit visit, Work work) throws IOException {
     ImageReference image = visit.version();
     try (OpenTrees trees = visit.library().openTrees()) {

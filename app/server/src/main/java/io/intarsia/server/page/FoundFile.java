@@ -3,13 +3,13 @@ package io.intarsia.server.page;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.formats.filesystem.FileType;
 
-/** What a page says of a file beside its name. */
+/** A file's type and size. */
 public record FoundFile(FileType type, long bytes) {
   public boolean isFile() {
     return type == FileType.FILE;
   }
 
-  /** For people: nothing for what has no size. */
+  /** The formatted size; empty for types that have none. */
   public String size() {
     return isFile() ? SizeText.of(bytes) : "";
   }

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up single files of a version by the paths of a comparison. Only the folders above them are
- * read, once.
+ * Looks up the files of a comparison in one version. Only their ancestor directories are read, each
+ * once.
  */
 final class FoundFiles {
   private final StoredVersion version;

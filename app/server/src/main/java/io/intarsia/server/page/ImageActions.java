@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the forms of an image's pages do. The library decides who may do it. */
+/** Handles the forms on an image's pages. The library checks permissions. */
 final class ImageActions {
   private ImageActions() {}
 
@@ -76,7 +76,7 @@ final class ImageActions {
     visit.redirect(Address.of("images", name));
   }
 
-  /** Gives a right, or takes it away: {@code none}. */
+  /** Grants a permission, or revokes it for {@code none}. */
   static void grant(Visit visit) throws IOException {
     String who = visit.form("who");
     String right = visit.form("right");
@@ -112,7 +112,8 @@ final class ImageActions {
 
   static void askRemoval(Visit visit) throws IOException {
     ImageReference version = new ImageReference(visit.part("image"), number(visit));
-    RemoveResult ignored = visit.library().remove(version, true); // says what stands against it
+    RemoveResult ignored =
+        visit.library().remove(version, true); // fails with the reason if removal is not allowed
     visit.show(
         "Remove " + version + "?",
         "remove.jte",

@@ -12,12 +12,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands above all pages about one image: what it is, and tabs.
+ * The header of all pages about one image: a summary and tabs.
  *
- * @param base the version of another image that its default version was made from, or null
- * @param version that the page is about
- * @param derived how many versions of other images were made from it
- * @param tab that is open
+ * @param base the version of another image that its default version is derived from, or null
+ * @param version the version shown
+ * @param derived how many versions of other images are derived from it
+ * @param tab the current tab
  */
 public record ImageHead(
     ImageSummary image,
@@ -36,17 +36,17 @@ public record ImageHead(
   /**
    * A tab.
    *
-   * @param count of what is behind it, or null where counting takes long
+   * @param count the number of items; null if counting is slow
    */
   public record Tab(String label, @Nullable Integer count, Address address) {}
 
-  /** The head of a page about an image, and its default version. */
+  /** The header for an image's default version. */
   static ImageHead of(Visit visit, String tab) throws IOException {
     return of(visit, tab, 0);
   }
 
   /**
-   * The head of a page about a version.
+   * The header for a version.
    *
    * @param version 0 for the default version
    */
@@ -107,7 +107,7 @@ public record ImageHead(
     return new ImageRights(user).has(right, image.name(), image.owner(), image.details());
   }
 
-  /** An address of the version that the page is about. */
+  /** A URL under the version shown. */
   public Address of(String... parts) {
     Address address = Address.of("images", image.name(), version);
     for (String part : parts) {

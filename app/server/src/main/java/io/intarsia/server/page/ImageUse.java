@@ -4,9 +4,9 @@ import io.intarsia.library.overview.StoreUse;
 import java.util.List;
 
 /**
- * What an image takes in the store.
+ * An image's space usage.
  *
- * @param virtualBytes the sum of its versions' disks
+ * @param virtualBytes the total disk size of its versions
  * @param storedBytes what its check-ins added to the store
  */
 public record ImageUse(String name, int versions, long virtualBytes, long storedBytes) {

@@ -13,7 +13,6 @@ public final class ImagesPage {
 
   private ImagesPage() {}
 
-  /** Answers with a part of the list. */
   public static void show(Visit visit) throws IOException {
     List<ImageSummary> images = visit.library().list();
     String label = visit.value("label");

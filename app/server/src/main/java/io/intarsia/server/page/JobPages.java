@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Long work: what is under way, how far it is, and what became of it. */
+/** The job list and job details. */
 final class JobPages {
   private static final int ON_PAGE = 50;
   private static final int LINES = 200;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** How the lines of one text file differ between two versions. */
+/** The line-by-line diff of a text file between two versions. */
 final class LinesPage {
   private static final int MOST_LINES = 5000;
 
@@ -49,7 +49,7 @@ final class LinesPage {
             lines.size() == MOST_LINES));
   }
 
-  /** Folders would be compared with all that is in them. */
+  /** Rejects directories, which would be compared recursively. */
   private static void requireFiles(Visit visit, Sides sides, byte[] path) throws IOException {
     try (OpenTrees trees = visit.library().openTrees()) {
       FoundFile before = new FoundFiles(trees, sides.a()).find(path);

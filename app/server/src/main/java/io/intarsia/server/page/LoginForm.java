@@ -3,17 +3,16 @@ package io.intarsia.server.page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the pages for logging in and out show.
+ * The view model of the sign-in and sign-out pages.
  *
- * @param message why it did not work; null at first
- * @param name that was typed
- * @param to where the browser goes then
- * @param issuer address that leads to the issuer of OpenID Connect; null without one
+ * @param message the error from the last attempt, or null
+ * @param name the user name entered
+ * @param to the page to show afterwards
+ * @param issuer the link that starts an OpenID Connect sign-in, or null
  */
 public record LoginForm(
     Kind kind, @Nullable String message, String name, String to, @Nullable String issuer) {
 
-  /** Which of them it is. */
   public enum Kind {
     LOG_IN,
     LOG_OUT,
@@ -28,7 +27,7 @@ public record LoginForm(
     };
   }
 
-  /** Where the form goes. */
+  /** The URL that the form posts to. */
   public String action() {
     return (kind == Kind.FIRST_ACCOUNT ? Address.of("login", "account") : Address.of("login"))
         .toString();

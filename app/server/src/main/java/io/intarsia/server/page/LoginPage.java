@@ -25,8 +25,8 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages for whom the server does not know yet: {@code /login}, {@code /logout}, and the form
- * for the first account.
+ * The pages that need no authentication: {@code /login}, {@code /logout}, and the form for the
+ * first account.
  */
 public final class LoginPage extends Handler.Abstract {
   private static final int MOST_FIELDS = 10;
@@ -105,7 +105,7 @@ public final class LoginPage extends Handler.Abstract {
       show(response, form(hint, "", own(query.getValue("to"))));
       return;
     }
-    if (!RequestMethod.isHead(request)) { // a program that checks links must not use up the code
+    if (!RequestMethod.isHead(request)) { // a link checker must not use up the code
       logins.logInByCode(request, response, code);
     }
     redirect(response, OwnAddress.path(logins.lacksAdministrator() ? "/login/account" : "/"));
@@ -130,7 +130,7 @@ public final class LoginPage extends Handler.Abstract {
     }
   }
 
-  /** Offers an account to whoever came by a link, and goes on as that user. */
+  /** Offers an account to a user who signed in by link, and signs in with it. */
   private void firstAccount(
       AccountService accounts, Principal user, Request request, Response response)
       throws IOException {
@@ -170,7 +170,7 @@ public final class LoginPage extends Handler.Abstract {
     return value == null ? "" : value;
   }
 
-  /** An address of this server, whatever the request says: others could imitate its pages. */
+  /** Restricts a redirect to this server, because another site could imitate its pages. */
   static String own(@Nullable String to) {
     return to != null && to.matches("/([^/\\\\\\s\\p{Cntrl}][^\\\\\\s\\p{Cntrl}]*)?") ? to : "/";
   }

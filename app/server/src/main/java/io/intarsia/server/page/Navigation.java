@@ -2,7 +2,7 @@ package io.intarsia.server.page;
 
 import java.util.List;
 
-/** The links on top of every page. */
+/** The navigation bar. */
 public final class Navigation {
   private static final List<Link> ALL =
       List.of(
@@ -19,25 +19,24 @@ public final class Navigation {
   private Navigation() {}
 
   /**
-   * A part of the pages.
+   * A section of the web UI.
    *
-   * @param first part of the addresses that belong to it
-   * @param forAdministrators whether others find nothing there
+   * @param first the first path segment of its pages
+   * @param forAdministrators whether only administrators can use it
    */
   public record Link(String label, String first, boolean forAdministrators) {
-    /** Where it leads. */
     public Address address() {
       return Address.of(first);
     }
 
-    /** Whether a page belongs to this part. */
+    /** Whether a page belongs to this section. */
     public boolean holds(Frame frame) {
       String path = frame.path();
       return path.equals("/" + first) || path.startsWith("/" + first + "/");
     }
   }
 
-  /** Those for the user of a page. */
+  /** The links for the current user. */
   public static List<Link> of(Frame frame) {
     return ALL.stream()
         .filter(link -> !link.forAdministrators() || frame.user().administrator())

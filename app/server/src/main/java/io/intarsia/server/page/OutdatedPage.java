@@ -13,7 +13,7 @@ import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
-/** The user's images whose base has a newer version, as a page and as a feed. */
+/** The user's images whose parent has a newer version, as a page and as a feed. */
 public final class OutdatedPage {
   private static final int MOST = 100;
 
@@ -29,7 +29,7 @@ public final class OutdatedPage {
     return Checkup.outdated(owner, Libraries.overview(visit.library()));
   }
 
-  /** The comparison of the version that an image was made from with the one that is newer. */
+  /** The comparison of an image's parent version with the newer one. */
   public static Address changes(OutdatedImage image) {
     return Address.of("compare").with("from", image.base()).with("to", image.newest());
   }

@@ -4,13 +4,13 @@ import io.intarsia.server.http.PathPattern;
 import java.io.IOException;
 
 /**
- * An address of the web pages, and what happens there.
+ * A route of the web UI.
  *
- * @param method of HTTP; {@code POST} for all that changes something
+ * @param method the HTTP method; {@code POST} for anything that changes state
  */
 public record Page(String method, PathPattern path, Action action) {
 
-  /** What happens at an address. It ends with one of the answers of {@link Visit}. */
+  /** Handles a request, ending with one of the responses of {@link Visit}. */
   @FunctionalInterface
   public interface Action {
     void run(Visit visit) throws IOException;

@@ -17,9 +17,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/**
- * Answers with the web pages that it was given, and says of all other addresses that they are none.
- */
+/** Dispatches to the given pages. Any other path is not found. */
 public final class PageHandler extends Handler.Abstract {
   private final List<Page> pages;
   private final DatabaseWatch database;
@@ -28,7 +26,7 @@ public final class PageHandler extends Handler.Abstract {
   private final Uploads uploads;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   public PageHandler(
       List<Page> pages, Library library, Entrance entrance, Jobs jobs, Uploads uploads) {
@@ -65,7 +63,7 @@ public final class PageHandler extends Handler.Abstract {
     return true;
   }
 
-  /** Whether a person can be asked who it is. */
+  /** Whether the client can be redirected to the sign-in page. */
   private static boolean isBrowser(Request request) {
     return RequestMethod.of(request).equals("GET")
         && !request.getHeaders().contains(HttpHeader.AUTHORIZATION)

@@ -5,7 +5,7 @@ import gg.jte.html.OwaspHtmlTemplateOutput;
 import io.intarsia.bytes.ControlCharacters;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the values of all templates, with numbers in place of control characters. */
+/** Escapes template values, and replaces control characters with numeric escapes. */
 final class PageOutput extends OwaspHtmlTemplateOutput {
   private boolean isField;
 
@@ -19,7 +19,7 @@ final class PageOutput extends OwaspHtmlTemplateOutput {
     isField = attribute == null ? "textarea".equals(tag) : attribute.equals("value");
   }
 
-  /** A field keeps marks of direction: its form sends the text back, and Hebrew needs them. */
+  /** Form fields keep bidirectional marks: their text is submitted back, and Hebrew needs them. */
   @Override
   public void writeUserContent(@Nullable String value) {
     if (value == null) {

@@ -5,18 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a long list, as one page shows it.
+ * One page of a long list.
  *
- * @param items on this page
- * @param from number of the first one, from 0
- * @param total how many there are on all pages
- * @param before address of the page before, or null
- * @param next address of the next page, or null
+ * @param from the index of the first item
+ * @param total the number of items on all pages
+ * @param before the previous page's URL, or null
+ * @param next the next page's URL, or null
  */
 public record Part<T>(
     List<T> items, int from, int total, @Nullable String before, @Nullable String next) {
 
-  /** The part that a visitor asks for with {@code ?from=N}. */
+  /** The page requested with {@code ?from=N}. */
   public static <T> Part<T> of(Visit visit, List<T> all, int most)
       throws MalformedMessageException {
     int from = Math.min(visit.number("from"), Math.max(0, all.size() - 1));

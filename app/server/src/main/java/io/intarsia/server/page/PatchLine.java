@@ -4,24 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A line of a patch as a page shows it.
+ * A displayed line of a patch.
  *
- * @param before its number in the first file, or 0 where it is not in it
- * @param after the same in the second
- * @param text without the mark in front
+ * @param before its line number in the first file; 0 if it is absent there
+ * @param after its line number in the second file, likewise
+ * @param text without the leading marker
  */
 public record PatchLine(Kind kind, int before, int after, String text) {
 
-  /** What the line is. */
   public enum Kind {
-    /** Where a piece of the files begins. */
+    /** A hunk header. */
     PLACE,
     SAME,
     ADDED,
     REMOVED
   }
 
-  /** The mark that patches have in front of such a line. */
+  /** The line's leading marker in a patch. */
   public String mark() {
     return switch (kind) {
       case ADDED -> "+";
@@ -30,7 +29,7 @@ public record PatchLine(Kind kind, int before, int after, String text) {
     };
   }
 
-  /** The lines of a patch as git writes it, without its head. */
+  /** Parses a git-style patch, skipping its header. */
   static List<PatchLine> of(String patch, int most) {
     List<PatchLine> lines = new ArrayList<>();
     int before = 0;
@@ -52,7 +51,7 @@ public record PatchLine(Kind kind, int before, int after, String text) {
           case '-' -> lines.add(new PatchLine(Kind.REMOVED, before++, 0, text));
           case ' ' -> lines.add(new PatchLine(Kind.SAME, before++, after++, text));
           default -> {
-            // the end, or the note that a file ends without a new line
+            // the end, or the "no newline at end of file" note
           }
         }
       }

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work for a page that may take long. The page waits a short time for it. If that is too short, the
- * work goes on, and the next request gets its result.
+ * Runs slow work for a page in the background. The page waits briefly; if the work takes longer, it
+ * continues and the next request gets its result.
  */
 final class Patience {
   private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -29,7 +29,7 @@ final class Patience {
 
   private Patience() {}
 
-  /** Whose work it is, and what. */
+  /** Identifies a task and its user. */
   record Key(Path store, Principal user, Object what) {}
 
   private record Work(List<CompletableFuture<Object>> results, long begun) {
@@ -43,10 +43,10 @@ final class Patience {
   }
 
   /**
-   * Does the work, or asks for its result; waits a second.
+   * Starts the work or joins it, and waits up to a second.
    *
-   * @param what names it, among all work of the user
-   * @return null if it takes longer
+   * @param what identifies it among the user's tasks
+   * @return null if it is still running
    */
   static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
       throws IOException {
@@ -54,11 +54,11 @@ final class Patience {
   }
 
   /**
-   * Does several pieces of work side by side, or asks for their results. A slow piece holds back no
-   * other, and those that are done are not done again while it goes on.
+   * Starts or joins several tasks in parallel. A slow task does not delay the others, and finished
+   * ones are not repeated while it runs.
    *
-   * @param endNanos how long to wait, as {@link System#nanoTime} counts
-   * @return one for each piece; empty if it takes longer
+   * @param endNanos the deadline, by {@link System#nanoTime}
+   * @return a result for each task; empty if it is still running
    */
   static <T> List<Optional<T>> awaitEach(
       Visit visit, Class<T> type, Object what, List<Callable<T>> pieces, long endNanos)
@@ -71,12 +71,12 @@ final class Patience {
     return done.stream().map(each -> each.map(type::cast)).toList();
   }
 
-  /** One piece, without a page. */
+  /** Awaits one task, independently of a page. */
   static @Nullable Object await(Key key, Callable<?> work) throws IOException {
     return awaitEach(key, List.of(work), secondFromNow()).getFirst().orElse(null);
   }
 
-  /** Several pieces, without a page. */
+  /** Awaits several tasks, independently of a page. */
   static List<Optional<Object>> awaitEach(
       Key key, List<? extends Callable<?>> pieces, long endNanos) throws IOException {
     List<Optional<Object>> done = new ArrayList<>();
@@ -123,7 +123,7 @@ final class Patience {
     return work;
   }
 
-  /** A result that was never fetched gives way to new work. */
+  /** Evicts a result that was never fetched. */
   private static void makeRoom(Principal user) throws RefusedException {
     List<Key> own = UNDER_WAY.keySet().stream().filter(key -> key.user().equals(user)).toList();
     if (own.size() < MOST_OF_ONE_USER) {

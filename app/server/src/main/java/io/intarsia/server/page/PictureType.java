@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The pictures that pages show: those that are nothing but a picture. */
+/** The image formats that are safe to show inline, because they have no active content. */
 final class PictureType {
   private static final Map<String, String> BY_START =
       Map.of(
@@ -15,7 +15,7 @@ final class PictureType {
 
   private PictureType() {}
 
-  /** The media type of a file by its first bytes; null if it is no such picture. */
+  /** Detects the media type from a file's first bytes; null if it is not such a format. */
   static @Nullable String of(byte[] start) {
     String text = new String(start, 0, Math.min(8, start.length), StandardCharsets.ISO_8859_1);
     return BY_START.entrySet().stream()

@@ -4,12 +4,12 @@ import io.intarsia.library.history.ProvenanceNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version in the picture of provenance.
+ * A version in the provenance graph.
  *
- * @param column from 0; versions that follow each other in one image are below each other
+ * @param column from 0; successive versions of an image share a column
  * @param row from 0
- * @param base what it was made from, or null
- * @param marks what makes it stand out, such as {@code default}; may be empty
+ * @param base the version it is derived from, or null
+ * @param marks such as {@code default}; may be empty
  */
 public record PlacedVersion(
     ProvenanceNode node, int column, int row, @Nullable PlacedVersion base, String marks) {
@@ -41,12 +41,12 @@ public record PlacedVersion(
     return node.isVisible() && !node.removed();
   }
 
-  /** The class of its box. */
+  /** The CSS class of its box. */
   public String look() {
     return node.asked() ? "asked" : isLink() ? "version" : "hidden-version";
   }
 
-  /** Where the picture may end on the right. */
+  /** The right edge, including a margin. */
   int right() {
     return left() + WIDTH + 4;
   }
@@ -55,7 +55,7 @@ public record PlacedVersion(
     return top() + HEIGHT + 4;
   }
 
-  /** {@code NAME@V}, cut in its middle so that it fits; the full one is {@link #title}. */
+  /** {@code NAME@V}, shortened in the middle to fit; {@link #title} has it in full. */
   public String label() {
     if (!node.isVisible()) {
       return "not visible";
@@ -70,7 +70,7 @@ public record PlacedVersion(
     return name + number;
   }
 
-  /** All that the picture says of it, in words. */
+  /** The full description, for tooltips and screen readers. */
   public String title() {
     if (!node.isVisible()) {
       return "a version that you cannot access";
@@ -91,13 +91,13 @@ public record PlacedVersion(
     return title.toString();
   }
 
-  /** What stands below the name. */
+  /** The text below the name. */
   public String note() {
     String day = node.created().isEmpty() ? "" : node.created().substring(0, "2026-12-01".length());
     return marks.isEmpty() ? day : day + " · " + marks;
   }
 
-  /** The arrow that leads here, as an SVG path; "" without a base. */
+  /** The incoming arrow as an SVG path; "" if there is none. */
   public String arrow() {
     PlacedVersion from = base;
     if (from == null) {

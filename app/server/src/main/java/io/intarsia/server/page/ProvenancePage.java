@@ -6,7 +6,7 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Map;
 
-/** Where a version comes from and what was made from it, as a picture. */
+/** The graph of a version's ancestors and descendants. */
 final class ProvenancePage {
   private ProvenancePage() {}
 

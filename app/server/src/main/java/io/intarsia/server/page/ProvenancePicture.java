@@ -9,26 +9,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions and arrows between them. The versions of an image stand below each other, and what was
- * made from one stands to its right.
+ * The layout of the provenance graph. An image's versions are stacked vertically, and derived
+ * images are placed to the right.
  *
- * @param leftOut how many versions the picture has no room for
+ * @param leftOut how many versions did not fit
  */
 public record ProvenancePicture(List<PlacedVersion> versions, int width, int height, int leftOut) {
   private static final int MOST = 1000;
 
   /**
-   * A version whose row is open until all that stands above it is placed.
+   * A version whose row is assigned once everything above it has been placed.
    *
-   * @param isBeside whether it stands in the row of its base
+   * @param isBeside whether it shares its parent's row
    */
   private record Next(
       ProvenanceNode node, int column, @Nullable PlacedVersion base, boolean isBeside) {}
 
   /**
-   * Places a tree.
+   * Lays out a tree.
    *
-   * @param marks what makes a version stand out
+   * @param marks supplies each version's marks
    */
   static ProvenancePicture of(ProvenanceNode tree, Function<ProvenanceNode, String> marks) {
     List<PlacedVersion> placed = new ArrayList<>();
@@ -56,7 +56,7 @@ public record ProvenancePicture(List<PlacedVersion> versions, int width, int hei
         leftOut);
   }
 
-  /** Other images come first, to the right; the next version of the same one goes on below. */
+  /** Other images come first, to the right; the same image's next version continues below. */
   private static void push(Deque<Next> todo, PlacedVersion base) {
     List<ProvenanceNode> others = new ArrayList<>();
     ProvenanceNode below = null;

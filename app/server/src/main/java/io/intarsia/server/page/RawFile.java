@@ -16,8 +16,8 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
 /**
- * Sends the bytes of files in images, and directories as archives. They may be anything, so that
- * browsers are told to save them, or to show pictures and do nothing else with them.
+ * Sends files from images, and directories as archives. The content is untrusted, so browsers are
+ * told to download it, or to display a picture and nothing more.
  */
 final class RawFile {
   private static final int STEP_BYTES = 1 << 18;
@@ -72,7 +72,8 @@ final class RawFile {
     headers.put(HttpHeader.CONTENT_TYPE, "application/x-tar");
     headers.put("Content-Disposition", disposition(false, name + ".tar"));
     if (RequestMethod.isHead(visit.request())) {
-      Content.Sink.asOutputStream(visit.response()).flush(); // else Jetty says that it has 0 bytes
+      Content.Sink.asOutputStream(visit.response())
+          .flush(); // otherwise Jetty reports a length of 0
       return;
     }
     String part = visit.value("part");
@@ -82,13 +83,13 @@ final class RawFile {
     OutputStream out = Content.Sink.asOutputStream(visit.response());
     ExtractResult result = visit.library().extractTar(List.of(directory), out, Progress.none());
     if (!result.damaged().isEmpty()) {
-      // the archive stays without its end, so that nobody takes it for a whole one
+      // leave the archive unterminated, so that it cannot be mistaken for a complete one
       throw new LibraryException("some files in this directory are damaged in the store");
     }
     out.close();
   }
 
-  /** How to save it (RFC 6266). */
+  /** The Content-Disposition value (RFC 6266). */
   private static String disposition(boolean isShown, String name) {
     StringBuilder plain = new StringBuilder();
     StringBuilder whole = new StringBuilder();

@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page shows of one kind of hits.
+ * The view model for one kind of search result.
  *
- * @param answer null while the search goes on
+ * @param answer null while the search is running
  * @param part the hits on this page
  */
 public record SearchFound(
     SearchText text, Kind kind, @Nullable Answer answer, Part<? extends Answer.Hit> part) {
 
-  /** The hits on this page, which are all of the type. */
+  /** The hits on this page, cast to their type. */
   public <T extends Answer.Hit> List<T> hits(Class<T> type) {
     return part.items().stream().map(type::cast).toList();
   }
@@ -27,7 +27,7 @@ public record SearchFound(
     return answer == null ? 0 : answer.total();
   }
 
-  /** Whether the search is over and has found nothing. */
+  /** Whether the search has finished without hits. */
   public boolean isNothing() {
     return answer != null && answer.isSearched() && answer.total() == 0;
   }
@@ -49,13 +49,16 @@ public record SearchFound(
         .with("part", hit.partition());
   }
 
-  /** Says that a hit is in other versions too. A SHA-256 is looked for in all versions. */
+  /**
+   * The text for a hit that other versions have too. A SHA-256 search counts versions, others
+   * images.
+   */
   public String others(int versions) {
     String unit = kind == Kind.FILES && text.sha256() != null ? "version" : "image";
     return Shown.count(versions - 1) + " more " + unit + (versions == 2 ? "" : "s");
   }
 
-  /** Names the kinds of which nothing was found, in a sentence; "" if there are none. */
+  /** A sentence that lists the kinds without hits; "" if there are none. */
   public static String nothing(List<SearchFound> all) {
     List<String> kinds =
         all.stream().filter(SearchFound::isNothing).map(each -> each.kind.one()).toList();

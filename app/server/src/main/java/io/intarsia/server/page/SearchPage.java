@@ -16,7 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The search in all images: the best hits of each kind, or all hits of one kind. */
+/** Searches all images: the top hits of each kind, or all hits of one kind. */
 final class SearchPage {
   private static final int BEST = 5;
   private static final int MOST_ON_A_PAGE = 100;
@@ -49,7 +49,7 @@ final class SearchPage {
     return text.typed().isEmpty() || text.isTooLong() ? "Search" : "Search for " + text.typed();
   }
 
-  /** Addresses of later pages of images need not name their kind. */
+  /** URLs for later pages of images may omit the kind. */
   private static @Nullable Kind only(Visit visit) throws IOException {
     Kind named = Kind.of(visit.value("in"));
     return named == null && visit.query("from") != null ? Kind.IMAGES : named;
@@ -62,7 +62,7 @@ final class SearchPage {
     Search search = new Search(visit.library(), images, text, row, only == null ? BEST : MOST);
     List<Kind> kinds = only == null ? text.kinds() : List.of(only);
     List<Kind> slow = kinds.stream().filter(kind -> kind != Kind.IMAGES).toList();
-    // with the readable images in the key, no answer outlasts the right to read it
+    // the key includes the readable images, so no cached result outlives a permission
     Object key = List.of(text, kinds, row, search.most(), ids(images));
     List<Callable<Answer>> pieces =
         slow.stream().<Callable<Answer>>map(kind -> () -> search.find(kind)).toList();

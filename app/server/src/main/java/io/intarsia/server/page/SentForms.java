@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the second click on a form lead where the first one led, and not to an error that the work is
- * done already. Forms that begin jobs give their {@link FormKey} to the job. Thread-safe.
+ * Makes a repeated form submission redirect like the first, instead of failing because the work is
+ * already done. Forms that start jobs pass their {@link FormKey} to the job instead. Thread-safe.
  */
 public final class SentForms {
   private static final int MOST_REMEMBERED = 100;
@@ -19,7 +19,7 @@ public final class SentForms {
   /** What a form does. */
   @FunctionalInterface
   public interface Change {
-    /** Returns the page that follows. */
+    /** Returns the page to redirect to. */
     Address run() throws IOException;
   }
 
@@ -28,7 +28,7 @@ public final class SentForms {
   private static final class Sent {
     private @Nullable Address next;
 
-    /** After a failure the same form is a new try. */
+    /** After a failure, the same form can be submitted again. */
     synchronized Address once(Change change) throws IOException {
       if (next == null) {
         next = change.run();
@@ -38,9 +38,9 @@ public final class SentForms {
   }
 
   /**
-   * Makes a change, unless the user has just made it with the same form, and answers.
+   * Applies a change and redirects, unless the user has just applied it with the same form.
    *
-   * @param values of the form; with others it is another change
+   * @param values the form's values; different values are a different change
    */
   public static void once(Visit visit, List<String> values, Change change) throws IOException {
     String form = visit.form("key");

@@ -2,7 +2,7 @@ package io.intarsia.server.page;
 
 import java.util.List;
 
-/** Pages about the whole library and its users. */
+/** The routes for the store and its users. */
 public final class ServerPages {
   public static final List<Page> ALL =
       List.of(

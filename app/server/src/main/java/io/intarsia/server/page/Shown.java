@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** How templates write values for people. */
+/** Formats values for templates. */
 public final class Shown {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -22,17 +22,17 @@ public final class Shown {
     return SizeText.of(bytes);
   }
 
-  /** With spaces between thousands. */
+  /** With spaces as thousands separators. */
   public static String count(long number) {
     return String.format(Locale.ROOT, "%,d", number).replace(',', '\u202F');
   }
 
-  /** A time of RFC 3339 up to its minute, in UTC. */
+  /** Formats an RFC 3339 time to the minute, in UTC. */
   public static String time(String time) {
     return time.length() < 16 ? time : time.substring(0, 10) + " " + time.substring(11, 16);
   }
 
-  /** The same of seconds since 1970, which disks may have any of. */
+  /** Formats seconds since the epoch. Images may contain any value. */
   public static String time(long seconds) {
     try {
       String text = MINUTE.format(Instant.ofEpochSecond(seconds));
@@ -54,8 +54,8 @@ public final class Shown {
   }
 
   /**
-   * A name or a line from an image. What is no letter that can be seen, such as control characters,
-   * marks that turn the direction of writing and bytes that are no UTF-8, becomes its number.
+   * Formats a name or line from an image. Invisible characters, such as control characters and
+   * bidirectional marks, and invalid UTF-8 are replaced by numeric escapes.
    */
   public static String name(String text) {
     StringBuilder shown = new StringBuilder(text.length());
@@ -72,7 +72,7 @@ public final class Shown {
     return shown.toString();
   }
 
-  /** Any text: its lines and tabs stay, and other control characters become their numbers. */
+  /** Keeps line breaks and tabs, and replaces other control characters by numeric escapes. */
   static String text(String text) {
     return ControlCharacters.replace(
         text,

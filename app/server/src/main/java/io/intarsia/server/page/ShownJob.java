@@ -7,9 +7,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as pages show it.
+ * The view model of a job.
  *
- * @param took from its start to now, or to its end
+ * @param took the time from its start to its end, or to now
  */
 public record ShownJob(Job job, Duration took) {
   static ShownJob of(Job job) {
@@ -30,7 +30,7 @@ public record ShownJob(Job job, Duration took) {
     return job.object().isEmpty() ? kind : kind + " of " + job.object();
   }
 
-  /** How far it is, in a word. */
+  /** Its state in one word. */
   public String state() {
     if (job.error() != null) {
       return "failed";
@@ -42,7 +42,7 @@ public record ShownJob(Job job, Duration took) {
     };
   }
 
-  /** When it was asked for, in UTC. */
+  /** When it was requested, in UTC. */
   public String begun() {
     return job.created().toString().substring(0, 16).replace('T', ' ');
   }
@@ -57,14 +57,14 @@ public record ShownJob(Job job, Duration took) {
     return job.kind().equals("commit") ? job.object() : null;
   }
 
-  /** The part of the present step that is done, from 0 to 100; null if nobody knows. */
+  /** The current step's progress, from 0 to 100; null if unknown. */
   public @Nullable Integer percent() {
     return job.totalBytes() <= 0
         ? null
         : Math.clamp(100 * job.doneBytes() / job.totalBytes(), 0, 100);
   }
 
-  /** The present step, such as {@code checking in: 1.2 GiB of 4.0 GiB}. */
+  /** The current step, such as {@code checking in: 1.2 GiB of 4.0 GiB}. */
   public String step() {
     String step = job.step();
     if (step == null || job.isFinished()) {

@@ -8,12 +8,12 @@ import java.io.IOException;
 /** The two versions that a page compares. */
 public record Sides(VersionSummary before, VersionSummary after) {
 
-  /** Those of an address such as {@code /compare/debian/1/debian/latest}. */
+  /** Resolves a URL such as {@code /compare/debian/1/debian/latest}. */
   static Sides of(Visit visit) throws IOException {
     return of(visit.library(), visit.version().toString(), visit.version("other", "to").toString());
   }
 
-  /** Those that two references mean. */
+  /** Resolves two references. */
   static Sides of(Library library, String before, String after) throws IOException {
     return new Sides(
         library.show(ImageReference.parse(before)).summary(),
@@ -37,12 +37,12 @@ public record Sides(VersionSummary before, VersionSummary after) {
     return a().toString();
   }
 
-  /** The same of the second. */
+  /** {@code NAME@V} of the second. */
   public String to() {
     return b().toString();
   }
 
-  /** The page that compares them, or one below it. */
+  /** The comparison page, or one of its subpages. */
   public Address address(Object... below) {
     Object[] parts = new Object[5 + below.length];
     parts[0] = "compare";
@@ -72,12 +72,11 @@ public record Sides(VersionSummary before, VersionSummary after) {
     return start == 0 ? address : address.with("part", folder.substring(0, start - 1));
   }
 
-  /** The page of one of them. */
   public static Address page(VersionSummary version) {
     return Address.of("images", version.image(), version.version());
   }
 
-  /** The comparison the other way round. */
+  /** The comparison with the sides swapped. */
   public Address reversed() {
     return new Sides(after, before).address();
   }

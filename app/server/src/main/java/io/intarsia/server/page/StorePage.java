@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** What the store holds and how it is, for administrators. */
+/** The store's usage and health, for administrators. */
 final class StorePage {
   private static final int JOBS = 5;
   private static final double EVERYTHING = 100;
@@ -33,7 +33,7 @@ final class StorePage {
             FormKey.random()));
   }
 
-  /** Begins work that keeps the store in good order. */
+  /** Starts a maintenance job. */
   static void run(Visit visit) throws IOException {
     String kind = visit.part("work");
     JobWork work =
@@ -55,12 +55,12 @@ final class StorePage {
               };
           default -> throw Entrance.nothingAt(visit.request());
         };
-    visit.library().stats(); // refuses all but administrators before there is a job
+    visit.library().stats(); // rejects non-administrators before a job is created
     Job job = visit.jobs().start(visit.user(), kind, "", visit.form("key"), work);
     visit.redirect(Address.of("jobs", job.id()));
   }
 
-  /** The last job of a kind that ended well, and when. */
+  /** The last successful job of a kind. */
   private static Care last(List<Job> jobs, String kind) {
     return new Care(
         kind,

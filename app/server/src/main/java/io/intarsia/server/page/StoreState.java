@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the page of the store tells.
+ * The view model of the store page.
  *
- * @param room of the disk that the store lies on; null in a cluster
- * @param images those that take most, the largest first
- * @param damaged versions that lost something
- * @param damagedPacks also where no version needs what is damaged
+ * @param room the space on the store's disk; null in a cluster
+ * @param images the largest images, in descending order
+ * @param damaged versions with lost data
+ * @param damagedPacks includes packs whose damage affects no version
  */
 public record StoreState(
     LibraryStats stats,
@@ -56,14 +56,14 @@ public record StoreState(
         use.damagedPacks());
   }
 
-  /** How much less is stored than all disks would take by themselves, in percent. */
+  /** The space saved compared with storing every disk in full, in percent. */
   public long savedPercent() {
     return stats.virtualBytes() == 0
         ? 0
         : Math.max(0, 100 - Math.round(100.0 * stats.storedBytes() / stats.virtualBytes()));
   }
 
-  /** What disks are, what is on them, and what of it had to be stored. */
+  /** Bars for the virtual size, the data, the deduplicated data and the stored size. */
   public List<Bar> saved() {
     long most = Math.max(stats.virtualBytes(), stats.storedBytes());
     return List.of(
@@ -77,7 +77,7 @@ public record StoreState(
     return new Bar(name, null, bytes, most, SizeText.of(bytes));
   }
 
-  /** The largest images, beside each other. */
+  /** Bars for the largest images. */
   public List<Bar> largest() {
     long most = images.isEmpty() ? 0 : images.getFirst().storedBytes();
     return images.stream()

@@ -12,17 +12,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where a path in a stored tree leads, symbolic links followed inside the tree.
+ * A resolved path in a stored tree. Symbolic links are followed within the tree.
  *
- * @param names of the directories that hold it, and its own, as {@link NameBytes} writes them;
- *     empty for the root
+ * @param names the path's segments, as {@link NameBytes} writes them; empty for the root
  */
 record StoredPath(FileTree tree, TreeEntry entry, List<String> names) {
 
   /**
-   * Follows a path.
+   * Resolves a path.
    *
-   * @throws NotFoundException if nothing is there
+   * @throws NotFoundException if it does not exist
    */
   static StoredPath find(StoredVersion version, PathReference path) throws IOException {
     FileTree tree = version.tree(path.partition());
@@ -36,7 +35,7 @@ record StoredPath(FileTree tree, TreeEntry entry, List<String> names) {
     return new StoredPath(tree, FileTree.entryOf(found), names);
   }
 
-  /** Without a slash at its begin. */
+  /** Without a leading slash. */
   String text() {
     return String.join("/", names);
   }

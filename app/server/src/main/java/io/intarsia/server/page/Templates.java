@@ -5,10 +5,7 @@ import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;
 import java.util.Map;
 
-/**
- * The pages' templates in {@code src/main/jte}, compiled with the program. What they write of
- * values is escaped for the place where it stands.
- */
+/** The precompiled templates in {@code src/main/jte}. Values are escaped for their HTML context. */
 final class Templates {
   private static final String PACKAGE = "io.intarsia.server.page.template";
   private static final TemplateEngine ENGINE =
@@ -17,7 +14,6 @@ final class Templates {
 
   private Templates() {}
 
-  /** The page that a template makes of values. */
   static String render(String template, Map<String, Object> values) {
     StringOutput out = new StringOutput();
     ENGINE.render(template, values, new PageOutput(out));

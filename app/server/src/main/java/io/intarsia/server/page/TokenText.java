@@ -5,11 +5,11 @@ import io.intarsia.remote.account.TokenRights;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What pages say of tokens. */
+/** Describes tokens in the web UI. */
 public final class TokenText {
   private TokenText() {}
 
-  /** What a token is good for. */
+  /** Describes a token's permissions. */
   public static String allows(TokenRights rights) {
     return switch (rights) {
       case FEED -> "read the outdated images feed only";
@@ -19,13 +19,13 @@ public final class TokenText {
     };
   }
 
-  /** The same with the images that it is for. */
+  /** Describes a token's permissions and the images it is limited to. */
   public static String allows(AccessToken token) {
     String images = String.join(", ", token.images().stream().sorted().toList());
     return allows(token.rights()) + (images.isEmpty() ? "" : ": " + images);
   }
 
-  /** The day of a moment in UTC. */
+  /** The date in UTC. */
   public static String day(@Nullable Instant moment, String none) {
     return moment == null ? none : moment.toString().substring(0, "2026-12-01".length());
   }

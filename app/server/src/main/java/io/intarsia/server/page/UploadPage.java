@@ -19,11 +19,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes disk images from a browser. Its script sends them in pieces to the API; without script the
- * form comes here. Both end in a job that checks the image in.
+ * Uploads disk images from a browser. The script sends them to the API in parts; without
+ * JavaScript, the form posts here. Both ways end in a check-in job.
  */
 final class UploadPage {
-  /** How many images the form proposes. */
+  /** How many images the form suggests. */
   private static final int PROPOSED = 1000;
 
   private static final String CHECK_IN = "checkin";
@@ -62,14 +62,14 @@ final class UploadPage {
           uploads.delete(visit.user(), upload.id());
         }
       } catch (IOException | RuntimeException e) {
-        uploads.delete(visit.user(), upload.id()); // a browser does not go on with a form
+        uploads.delete(visit.user(), upload.id()); // a browser cannot resume a form upload
         throw e;
       }
     }
     visit.redirect(Address.of("jobs", job.id()));
   }
 
-  /** What a first click on the same form began. */
+  /** The job that an earlier submission of the same form started. */
   private static @Nullable Job find(Visit visit, CheckInRequest request, String key)
       throws IOException {
     return visit.jobs().find(visit.user(), CHECK_IN, request.name(), key);

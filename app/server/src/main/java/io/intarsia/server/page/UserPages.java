@@ -87,7 +87,7 @@ final class UserPages {
     return !visit.form(name).isEmpty();
   }
 
-  /** Names with commas between them; those of Active Directory have spaces. */
+  /** Splits on commas only, because Active Directory group names contain spaces. */
   private static Set<String> groups(Visit visit) throws IOException {
     Set<String> groups = new TreeSet<>();
     for (String group : visit.form("groups").split(",", -1)) {

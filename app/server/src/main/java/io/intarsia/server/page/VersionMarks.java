@@ -4,7 +4,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.library.history.ProvenanceNode;
 import java.util.Map;
 
-/** What makes versions in a tree stand out among those of their images. */
+/** Marks the default and newest versions in a provenance tree. */
 record VersionMarks(Map<String, Image> images) {
   /** Such as {@code default, newest}; "" for most. */
   String of(ProvenanceNode version) {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Pages about one version: what it is and has, and how to get it. */
+/** The details and packages of one version. */
 final class VersionPage {
   private static final int MOST_PACKAGES = 200;
 
@@ -36,7 +36,7 @@ final class VersionPage {
         visit, InstalledSoftware.class, "software " + image, () -> visit.library().software(image));
   }
 
-  /** The version to compare with: the one that it was made from, or else the one before. */
+  /** The version to compare with: its parent, or else the previous version. */
   private static @Nullable String before(Visit visit, VersionSummary version) throws IOException {
     if (version.derivedFrom() != null) {
       return version.derivedFrom();

@@ -20,7 +20,7 @@ final class VersionsPage {
         Map.of("head", head, "versions", Part.of(visit, versions.reversed(), MOST)));
   }
 
-  /** Versions of other images that were made from it. */
+  /** Versions of other images that are derived from it. */
   static void derived(Visit visit) throws IOException {
     ImageHead head = ImageHead.of(visit, ImageHead.DERIVED);
     List<VersionSummary> versions = visit.library().derived(head.image().name());

@@ -21,7 +21,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
-/** One request for a page: what it names, the library as the user has it, and the answer. */
+/** One page request: its parameters, the library with the user's permissions, and the response. */
 public final class Visit {
   private static final int MOST_FIELDS = 200;
   private static final int MOST_FORM_BYTES = 1 << 16;
@@ -35,7 +35,7 @@ public final class Visit {
   private final Uploads uploads;
 
   /**
-   * @param parts what the named parts of the address stand for
+   * @param parts the path parameters
    */
   Visit(
       Request request,
@@ -70,33 +70,31 @@ public final class Visit {
     return user;
   }
 
-  /** Long work, which goes on without the visit. */
   public Jobs jobs() {
     return jobs;
   }
 
-  /** Files that come from browsers. */
   Uploads uploads() {
     return uploads;
   }
 
-  /** A named part of the address. */
+  /** A path parameter. */
   public String part(String name) {
     return parts.getOrDefault(name, "");
   }
 
-  /** The version that the address names, by its number or as {@code latest} or {@code default}. */
+  /** The version named in the URL, by number, {@code latest} or {@code default}. */
   ImageReference version() throws IOException {
     return version("image", "version");
   }
 
-  /** The same of other parts of the address. */
+  /** The version named by two other path parameters. */
   ImageReference version(String image, String number) throws IOException {
     String version = part(number);
     return ImageReference.parse(part(image) + (version.equals("default") ? "" : "@" + version));
   }
 
-  /** A value in the query, or null. */
+  /** A query parameter, or null. */
   @Nullable String query(String name) throws MalformedMessageException {
     try {
       return Request.extractQueryParameters(request).getValue(name);
@@ -105,13 +103,13 @@ public final class Visit {
     }
   }
 
-  /** A value in the query, without space around it; "" if it is not there. */
+  /** A trimmed query parameter; "" if it is absent. */
   public String value(String name) throws MalformedMessageException {
     String value = query(name);
     return value == null ? "" : value.strip();
   }
 
-  /** A number from 0 on in the query; 0 if it is not there. */
+  /** A non-negative query parameter; 0 if it is absent. */
   int number(String name) throws MalformedMessageException {
     String value = query(name);
     try {
@@ -121,7 +119,7 @@ public final class Visit {
     }
   }
 
-  /** The address of this page with another value in the query. */
+  /** This page's URL with one query parameter replaced. */
   String addressWith(String name, Object value) {
     Address address = Address.of();
     String path = OwnAddress.path(request.getHttpURI().getPath());
@@ -133,7 +131,7 @@ public final class Visit {
     return path + address.with(name, value).inside().substring(1);
   }
 
-  /** A value of the form that was sent, without space around it; "" if it is not there. */
+  /** A trimmed form field; "" if it is absent. */
   public String form(String name) throws MalformedMessageException {
     try {
       String value = FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES).getValue(name);
@@ -144,9 +142,9 @@ public final class Visit {
   }
 
   /**
-   * Answers with a page.
+   * Renders a page.
    *
-   * @param template its name in {@code src/main/jte}; it has a parameter {@code frame}
+   * @param template its name in {@code src/main/jte}; it must have a {@code frame} parameter
    * @param values its other parameters
    */
   public void show(String title, String template, Map<String, ?> values) throws IOException {
@@ -156,7 +154,7 @@ public final class Visit {
     send(response, HttpStatus.OK_200, template, all);
   }
 
-  /** Answers with another address to go to, as after each change. */
+  /** Redirects, as after every change. */
   public void redirect(Address to) {
     redirect(response, to);
   }
@@ -166,7 +164,7 @@ public final class Visit {
     response.getHeaders().put(HttpHeader.LOCATION, to.toString());
   }
 
-  /** Sends a page with what keeps browsers from taking anything in it for a program. */
+  /** Sends a page with security headers that block injected scripts. */
   static void send(Response response, int status, String template, Map<String, Object> values)
       throws IOException {
     byte[] page = Templates.render(template, values).getBytes(StandardCharsets.UTF_8);

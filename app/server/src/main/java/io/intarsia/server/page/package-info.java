@@ -1,4 +1,4 @@
-/** Web pages. */
+/** The web UI. */
 @NullMarked
 package io.intarsia.server.page;
 

@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of an operation: its arguments come as the first message, and what the method tells or
- * returns goes back as messages.
+ * One call of an operation. Its arguments arrive in the first message; its output and result are
+ * sent back as messages.
  */
 final class Call {
   private final Operation operation;
@@ -37,10 +37,10 @@ final class Call {
   }
 
   /**
-   * Answers the call.
+   * Runs the call.
    *
-   * @param service has the method
-   * @param library that it works on
+   * @param service implements the method
+   * @param library the library that the service works on
    */
   void run(Object service, Library library) throws IOException {
     Object result = invoke(service, arguments());
@@ -111,7 +111,7 @@ final class Call {
     }
   }
 
-  /** Lets the client read a disk as long as it is connected. */
+  /** Serves a disk until the client disconnects. */
   private void serve(ByteSource disk) throws IOException {
     try (HeldFiles held = HeldFiles.offer(wire, disk)) {
       for (String kind = wire.next(); kind != null; kind = wire.next()) {

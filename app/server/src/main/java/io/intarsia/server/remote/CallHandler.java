@@ -29,9 +29,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Answers {@code POST /library/OPERATION}: calls of {@link Operations} by other processes. Those on
- * this machine, and clients that do not know turns, have one request for a call, which may be
- * answered while it goes on.
+ * Handles {@code POST /library/OPERATION}: remote calls of {@link Operations}. Clients on a Unix
+ * socket, and those without resumable calls, use one full-duplex request for each call.
  */
 public final class CallHandler extends Handler.Abstract implements AutoCloseable {
   private static final String PREFIX = "/library/";
@@ -46,7 +45,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     this.turns = new Turns(entrance);
   }
 
-  /** Ends the calls of several requests; others end with their request. */
+  /** Ends resumable calls; other calls end with their request. */
   @Override
   public void close() {
     turns.close();
@@ -68,7 +67,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
         turns.answer(request, response, operation);
       } catch (IOException | RuntimeException | Error e) {
         if (response.isCommitted()) {
-          callback.failed(e); // breaks the connection: what came is no whole answer
+          callback.failed(
+              e); // aborts the connection, so that the client sees an incomplete response
           return true;
         }
         response.getHeaders().put(Turn.HEADER, Turn.State.ENDED.name());
@@ -106,10 +106,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     return true;
   }
 
-  /**
-   * The disk of a machine that does nothing is open for weeks. The kernel asks whether its client
-   * is still there.
-   */
+  /** An idle VM's disk stays open for weeks. TCP keepalive detects a dead client. */
   private static void keepOpen(EndPoint client) throws IOException {
     client.setIdleTimeout(0);
     Object below = client.getTransport();
@@ -144,14 +141,14 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
   }
 
   /**
-   * Waits until the client has read the answer and ends. A connection that is closed while
-   * something of the client is still on its way would take the answer with it.
+   * Waits until the client has read the response and ended its request. Closing a connection with
+   * unread input would discard the response.
    */
   private static void awaitEnd(InputStream body) {
     try {
       body.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      // It has ended.
+      // The request has ended.
     }
   }
 }

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The calls whose messages travel in turns, by user and name. Thread-safe. */
+/** The resumable calls, by user and ID. Thread-safe. */
 final class OpenCalls implements AutoCloseable {
-  /** Of the last answers of calls that have ended, which clients may have lost. */
+  /** The total size of final responses that are kept for replay. */
   private static final int MOST_KEPT = 16 << 20;
 
-  /** After such a silence the end of the server waits no longer for a client. */
+  /** During shutdown, the server waits this long for a silent client. */
   private static final long LAST_PATIENCE = TimeUnit.MINUTES.toNanos(1);
 
   private static final long PAUSE_MILLIS = 50;
@@ -31,15 +31,15 @@ final class OpenCalls implements AutoCloseable {
   private int keptBytes;
   private boolean isClosing;
 
-  /** A call that has ended, and the bytes of its last answer. */
+  /** A finished call and the size of its last response. */
   private record Ended(TurnedCall call, int keptBytes) {}
 
   /**
-   * The call that a turn belongs to.
+   * Finds or starts the call that a turn belongs to.
    *
-   * @param begin does the work of a new one, on another thread
-   * @return null if there is none
-   * @throws RefusedException if it would be a new one, and the server is stopping
+   * @param begin runs a new call on another thread
+   * @return null if the call is unknown
+   * @throws RefusedException if the call is new and the server is stopping
    */
   synchronized @Nullable TurnedCall find(
       Principal user, Turn turn, Operation operation, Consumer<TurnedCall> begin)
@@ -51,7 +51,7 @@ final class OpenCalls implements AutoCloseable {
     }
     long now = System.nanoTime();
     if (turn.isRepeated() && now - started < TurnedCall.PATIENCE) {
-      return null; // the server before this one may have done it
+      return null; // the previous server process may already have run it
     }
     if (isClosing) {
       throw new RefusedException(
@@ -67,7 +67,7 @@ final class OpenCalls implements AutoCloseable {
     return call;
   }
 
-  /** Bounds what calls take whose clients may ask for the last answer again, or not. */
+  /** Bounds the memory of finished calls that are kept for replay. */
   synchronized void hasEnded(TurnedCall call) {
     Ended newest = new Ended(call, call.keptBytes());
     ended.addLast(newest);
@@ -83,8 +83,8 @@ final class OpenCalls implements AutoCloseable {
   }
 
   /**
-   * Begins no more, and waits for those whose clients still ask. Readers of disks go on with the
-   * next server.
+   * Rejects new calls and waits for those whose clients are still polling. Disk readers reconnect
+   * to the next server.
    */
   @Override
   public void close() {

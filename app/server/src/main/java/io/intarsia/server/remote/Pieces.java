@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/** Bytes that wait for somebody, in the order in which they came. */
+/** A FIFO queue of bytes. */
 final class Pieces {
   private final Deque<byte[]> waiting = new ArrayDeque<>();
   private int usedOfFirst;
@@ -21,7 +21,7 @@ final class Pieces {
     }
   }
 
-  /** Takes up to so many; returns how many, 0 if there are none. */
+  /** Removes up to {@code length} bytes and returns how many; 0 if the queue is empty. */
   int take(byte[] target, int offset, int length) {
     int taken = 0;
     while (taken < length && size > 0) {

@@ -10,27 +10,27 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What goes to the client while a call runs: results one by one, bytes, and how far it is. */
+/** Sends a running call's items, bytes and progress to the client. */
 final class Sending {
   private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Wire wire;
   private long flushed = System.nanoTime();
 
-  /** Bytes of progress that were not sent yet. */
+  /** Progress that has not been sent yet, in bytes. */
   private long advanced;
 
   Sending(Wire wire) {
     this.wire = wire;
   }
 
-  /** Sends one of many results: what the visitor's method takes. */
+  /** Sends one item: the arguments for the visitor's method. */
   synchronized void item(List<@Nullable Object> item) throws IOException {
     wire.send(Operation.ITEM, item);
     flushAtTimes();
   }
 
-  /** What was sent is on its way within a moment, and not each piece alone. */
+  /** Flushes periodically, so that output is batched but not delayed for long. */
   private void flushAtTimes() throws IOException {
     long now = System.nanoTime();
     if (now - flushed >= PACE_NANOS) {
@@ -61,7 +61,7 @@ final class Sending {
     };
   }
 
-  /** Tells the client, as long as it listens. The work does not depend on it. */
+  /** Reports progress while the client is connected. A failure to send does not stop the work. */
   Progress progress() {
     return new Progress() {
       @Override
@@ -108,7 +108,7 @@ final class Sending {
       flushed = System.nanoTime();
       wire.flush();
     } catch (IOException e) {
-      // The next result, or the client's next answer, fails too.
+      // Sending the next result or reading the client's next reply will fail too.
     }
   }
 }

@@ -14,34 +14,34 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between the work of a call, which reads and writes messages at any time, and the requests
- * that bring and fetch them ({@link Turn}). Thread-safe.
+ * The server side of a resumable call. It buffers between the worker, which reads and writes
+ * messages at any time, and the requests that deliver and fetch them ({@link Turn}). Thread-safe.
  */
 final class TurnedCall {
-  /** Of an answer that can be given again. */
+  /** The largest response that is kept for replay. */
   private static final int MOST_KEPT = 64 << 10;
 
-  /** Of what waits for the other side. */
+  /** The buffer size in each direction. */
   private static final int MOST_WAITING = 256 << 10;
 
-  /** Proxies wait for half a minute at least. */
+  /** The long-poll timeout. Proxies wait at least 30 seconds. */
   private static final long LONGEST_SILENCE = TimeUnit.SECONDS.toNanos(10);
 
-  /** How long news wait for more of them. */
+  /** How long output is held back to batch it with more. */
   private static final long PACE = TimeUnit.SECONDS.toNanos(1);
 
-  /** After such a silence the client is given up. It tries to come back for two minutes. */
+  /** The call is abandoned after this long without a request. Clients retry for two minutes. */
   static final long PATIENCE = TimeUnit.MINUTES.toNanos(3);
 
   private final String name;
   private final boolean isDisk;
 
-  // from the client to the work
+  // from the client to the worker
   private final Pieces received = new Pieces();
   private boolean isAsking;
   private boolean hasClientEnded;
 
-  // from the work to the client
+  // from the worker to the client
   private final Pieces said = new Pieces();
   private int status = 200;
   private boolean hasWorkEnded;
@@ -52,7 +52,7 @@ final class TurnedCall {
   private int attempt;
   private long takenBytes;
 
-  /** What its answer is up to now; null once that was too long to be kept. */
+  /** The turn's response so far; null once it is too long to keep. */
   private @Nullable ByteArrayOutputStream answer = new ByteArrayOutputStream();
 
   private @Nullable State answered;
@@ -65,24 +65,24 @@ final class TurnedCall {
   private boolean isForgotten;
 
   /**
-   * @param isDisk whether the work is to answer questions about a disk
+   * @param isDisk whether the call serves reads of a disk
    */
   TurnedCall(String name, boolean isDisk) {
     this.name = name;
     this.isDisk = isDisk;
   }
 
-  /** Where an answer goes. */
+  /** Receives a response. */
   interface Reply {
     /**
-     * Says how the call stands, before anything is written.
+     * Sets the call's state before the body is written.
      *
-     * @param length of what is written; -1 if that is not known yet
+     * @param length the body's length; -1 if unknown
      */
     OutputStream begin(State state, int status, int length) throws IOException;
   }
 
-  /** What the client says, for the work. */
+  /** The worker's input from the client. */
   InputStream input() {
     return new InputStream() {
       @Override
@@ -98,7 +98,7 @@ final class TurnedCall {
     };
   }
 
-  /** What the work says, for the client. */
+  /** The worker's output to the client. */
   OutputStream output() {
     return new OutputStream() {
       @Override
@@ -158,18 +158,18 @@ final class TurnedCall {
     }
   }
 
-  /** Whether the client has asked nothing for some time. */
+  /** Whether the client has sent no request for this long. */
   synchronized boolean isSilentFor(long nanos) {
     return requests == 0 && System.nanoTime() - heard >= nanos;
   }
 
-  /** Has the work fail as soon as it reads or writes. */
+  /** Makes the worker fail at its next read or write. */
   synchronized void forget() {
     isForgotten = true;
     notifyAll();
   }
 
-  /** Closes a disk, whose reader will open it again. */
+  /** Closes a disk; its reader will reopen it. */
   void stopReading() {
     if (isDisk) {
       forget();
@@ -177,9 +177,9 @@ final class TurnedCall {
   }
 
   /**
-   * Says that the work has ended.
+   * Records that the worker has finished.
    *
-   * @param newStatus of the answer that has its end
+   * @param newStatus the HTTP status of the final response
    * @param newFailure why it failed, or null
    */
   synchronized void end(int newStatus, @Nullable Failure newFailure) {
@@ -189,7 +189,7 @@ final class TurnedCall {
     notifyAll();
   }
 
-  /** Whether nothing is left to be said, or nobody to hear it. */
+  /** Whether all output was sent, or the call was abandoned. */
   synchronized boolean isDone() {
     return isForgotten || isAllSaidBut(0);
   }
@@ -203,7 +203,7 @@ final class TurnedCall {
     return begun;
   }
 
-  /** Adds the bytes of an answer to those before it, and returns the sum. */
+  /** Adds a response's size to the call's total and returns the total. */
   synchronized long count(long bytes) {
     sentBytes += bytes;
     return sentBytes;
@@ -217,20 +217,20 @@ final class TurnedCall {
     return hasWorkEnded;
   }
 
-  /** Bytes of its last answer that are kept. */
+  /** The size of the response that is kept for replay. */
   synchronized int keptBytes() {
     return answer == null ? 0 : answer.size();
   }
 
-  /** Keeps its last answer no more. */
+  /** Drops the response that is kept for replay. */
   synchronized void dropAnswer() {
     answer = null;
   }
 
   /**
-   * Takes what a request brings, and answers it.
+   * Consumes a request and sends its response.
    *
-   * @return whether the client knows all that there was to say
+   * @return whether the client now has all of the call's output
    */
   boolean take(Turn turn, InputStream body, Reply reply) throws IOException {
     int mine = begin(turn);
@@ -251,14 +251,16 @@ final class TurnedCall {
     }
   }
 
-  /** A request that comes late, when the next one was answered already, does no harm. */
+  /** Abandons the call, unless the request is a late duplicate of an earlier turn. */
   private synchronized void forget(Turn turn) {
     if (turn.number() >= number) {
       forget();
     }
   }
 
-  /** Returns the number of this attempt; -1 if the turn is none that can be answered. */
+  /**
+   * Returns the number of this attempt; -1 if the turn is out of sequence or cannot be replayed.
+   */
   private synchronized int begin(Turn turn) {
     requests++;
     boolean isNext = turn.number() == number + 1 && turn.heardBytes() == answerBytes;
@@ -278,7 +280,7 @@ final class TurnedCall {
     return attempt;
   }
 
-  /** Hands the body to the work; what came with an earlier attempt is passed over. */
+  /** Passes the body to the worker, skipping what an earlier attempt delivered. */
   private void feed(int mine, InputStream body) throws IOException {
     long taken;
     synchronized (this) {
@@ -330,7 +332,7 @@ final class TurnedCall {
       }
       return isAllSaidBut(1);
     } catch (IOException e) {
-      forget(); // what was said is lost
+      forget(); // the streamed output is lost
       throw e;
     }
   }
@@ -340,8 +342,8 @@ final class TurnedCall {
   }
 
   /**
-   * Waits for an answer that is worth a request. It is kept, unless it grows too long: then {@link
-   * #answered} stays null.
+   * Waits until there is enough to respond with. The response is kept for replay unless it grows
+   * too long, in which case {@link #answered} stays null.
    */
   private synchronized ByteArrayOutputStream gather(int mine, Next next, long longest)
       throws IOException {
@@ -379,7 +381,7 @@ final class TurnedCall {
     }
   }
 
-  /** Whether the work goes on only when the client says more. */
+  /** Whether the worker is blocked waiting for the client. */
   private boolean isAsked() {
     return isAsking && received.size() == 0 && !hasClientEnded;
   }
@@ -392,7 +394,7 @@ final class TurnedCall {
     return all;
   }
 
-  /** What else the work says; nothing once it has ended, asks something, or is silent for long. */
+  /** The worker's next output; empty once it has finished, needs input, or the poll times out. */
   private synchronized byte[] more(int mine) throws IOException {
     long end = System.nanoTime() + LONGEST_SILENCE;
     while (said.size() == 0 && !hasWorkEnded && !isAsked() && System.nanoTime() < end) {

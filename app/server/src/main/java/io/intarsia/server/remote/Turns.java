@@ -16,8 +16,8 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /**
- * Answers requests that are a {@link Turn} of a call. The call's work has a thread of its own, and
- * goes on between them.
+ * Handles the requests of resumable calls ({@link Turn}). Each call runs on its own thread and
+ * continues between requests.
  */
 final class Turns implements AutoCloseable {
   private final Entrance entrance;
@@ -27,7 +27,6 @@ final class Turns implements AutoCloseable {
     this.entrance = entrance;
   }
 
-  /** Answers one. */
   void answer(Request request, Response response, Operation operation) throws IOException {
     Turn turn = Objects.requireNonNull(Turn.parse(request.getHeaders().get(Turn.HEADER)));
     Principal user = entrance.user(request);
@@ -88,14 +87,14 @@ final class Turns implements AutoCloseable {
       }
       wire.flush();
     } catch (IOException e) {
-      // nobody listens any more
+      // the client has disconnected
     } finally {
       call.end(status, failure);
       calls.hasEnded(call);
     }
   }
 
-  /** Waits for the work that clients still ask about, and takes no more. */
+  /** Rejects new calls and waits for those whose clients are still polling. */
   @Override
   public void close() {
     calls.close();

@@ -1,4 +1,4 @@
-/** Calls of the library by other processes. */
+/** Remote calls of the library. */
 @NullMarked
 package io.intarsia.server.remote;
 

@@ -7,12 +7,12 @@ import io.intarsia.packages.InstalledPackage;
 import java.util.List;
 
 /**
- * What a search found of one kind.
+ * The search results of one kind.
  *
- * @param best the best hits, the very best first
- * @param total how many hits there are
+ * @param best the top hits, best first
+ * @param total the number of hits
  * @param note what was not searched and why, or ""
- * @param isSearched false if the note is all that there is to say
+ * @param isSearched false if this kind could not be searched at all
  */
 public record Answer(List<? extends Hit> best, int total, String note, boolean isSearched) {
   static Answer of(List<? extends Hit> all, int most) {
@@ -24,13 +24,12 @@ public record Answer(List<? extends Hit> best, int total, String note, boolean i
     return new Answer(List.of(), 0, why, false);
   }
 
-  /** A row of an answer. */
+  /** A result row. */
   public sealed interface Hit {}
 
-  /** An image. */
   public record ImageHit(ImageSummary image) implements Hit {}
 
-  /** A version with a SHA-256. */
+  /** A version that matches a SHA-256. */
   public record VersionHit(ImageReference version) implements Hit {}
 
   /**
@@ -40,21 +39,21 @@ public record Answer(List<? extends Hit> best, int total, String note, boolean i
    * @param versions how many versions have it
    */
   public record FileHit(SearchHit first, int versions) implements Hit {
-    /** Names this row in an address, where it leads to all these versions. */
+    /** Identifies this row in the URL that lists all of its versions. */
     public String key() {
       return WantedFiles.key(first.file().path());
     }
   }
 
   /**
-   * A package in one of its versions.
+   * One version of a package.
    *
-   * @param first the first version of an image that has it
-   * @param versions how many versions of images have it
+   * @param first the first image version that has it
+   * @param versions how many image versions have it
    */
   public record PackageHit(InstalledPackage each, ImageReference first, int versions)
       implements Hit {
-    /** Names this row in an address, where it leads to all these versions. */
+    /** Identifies this row in the URL that lists all of its versions. */
     public String key() {
       return WantedPackages.key(each);
     }

@@ -3,7 +3,7 @@ package io.intarsia.server.search;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a search finds. */
+/** The kinds of search result. */
 public enum Kind {
   VERSIONS("Versions", "version"),
   IMAGES("Images", "image with that name"),
@@ -29,7 +29,7 @@ public enum Kind {
     return null;
   }
 
-  /** Its name in addresses. */
+  /** Its name in URLs. */
   public String key() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -38,7 +38,7 @@ public enum Kind {
     return title;
   }
 
-  /** What one hit is. */
+  /** The singular noun for a hit. */
   public String one() {
     return one;
   }

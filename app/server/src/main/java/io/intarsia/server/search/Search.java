@@ -8,17 +8,17 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * One search, kind by kind. Several threads may ask it at once.
+ * One search, run separately for each kind. Thread-safe.
  *
- * @param library as the user has it
- * @param images all that the user may read
- * @param row the key of a path or package that is wanted once for each version, or ""
- * @param most hits of each kind to keep
+ * @param library with the user's permissions
+ * @param images all images that the user can read
+ * @param row the key of a path or package to list for each version, or ""
+ * @param most the number of hits to keep for each kind
  */
 public record Search(
     Library library, List<ImageSummary> images, SearchText text, String row, int most) {
 
-  /** The hits of one kind. What hinders this kind is a note, so that the others still answer. */
+  /** The hits of one kind. An error becomes a note, so that other kinds still return results. */
   public Answer find(Kind kind) throws IOException {
     try {
       return switch (kind) {

@@ -6,27 +6,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What was typed into the search field, without space around it. */
+/** The trimmed search query. */
 public record SearchText(String typed) {
   /** The rank of a name that does not contain the text. */
   static final int ELSEWHERE = 3;
 
   private static final int MOST_CHARACTERS = 1000;
 
-  /** Alone, behind {@code sha256:} or in a line of {@code sha256sum}, but not in a path. */
+  /** On its own, after {@code sha256:} or in a line of {@code sha256sum}, but not in a path. */
   private static final Pattern SHA256 =
       Pattern.compile("(?:^\\\\?|[\\s:=\"'])(\\p{XDigit}{64})(?=$|[\\s\"',])");
 
   private static final Pattern BEGUN_SHA256 = Pattern.compile("(?i)sha-?256:\\s*\\p{XDigit}*");
   private static final Pattern OPEN_SET = Pattern.compile("\\[[^\\]]+$");
 
-  /** The SHA-256 in the text, in small letters, or null. */
+  /** The SHA-256 in the query, in lower case, or null. */
   public @Nullable String sha256() {
     Matcher found = SHA256.matcher(typed);
     return found.find() ? found.group(1).toLowerCase(Locale.ROOT) : null;
   }
 
-  /** The kinds that the text may mean, the likeliest first. */
+  /** The kinds that the query may refer to, most likely first. */
   public List<Kind> kinds() {
     if (isTooLong()) {
       return List.of();
@@ -42,12 +42,11 @@ public record SearchText(String typed) {
         : List.of(Kind.IMAGES, Kind.PACKAGES, Kind.FILES, Kind.WORDS);
   }
 
-  /** Whether it is not searched for. */
   public boolean isTooLong() {
     return typed.length() > MOST_CHARACTERS;
   }
 
-  /** What seems to be mistyped, or "". */
+  /** A hint about a likely typo, or "". */
   public String hint() {
     if (isTooLong()) {
       return "The query is too long: use at most 1,000 characters.";
@@ -70,7 +69,7 @@ public record SearchText(String typed) {
     return text.contains("*") || text.contains("?") || (set >= 0 && text.indexOf(']', set) > 0);
   }
 
-  /** The words, in small letters; one at least. */
+  /** The words, in lower case; at least one. */
   static List<String> words(String text) {
     return List.of(small(text).strip().split("\\s+"));
   }
@@ -84,7 +83,7 @@ public record SearchText(String typed) {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  /** 0 if a name is the text, 1 if it begins so, 2 if it contains it, else {@link #ELSEWHERE}. */
+  /** 0 for an exact match, 1 for a prefix, 2 for a substring, otherwise {@link #ELSEWHERE}. */
   static int rank(String name, String text) {
     if (name.startsWith(text)) {
       return name.length() == text.length() ? 0 : 1;

@@ -5,8 +5,8 @@ import io.intarsia.packages.InstalledPackage;
 import java.util.List;
 
 /**
- * Bounds of a version as people type them: as the authors of a program number it. Its package may
- * have an epoch before that, and a revision behind it, as in {@code 1:9.2p1-2}.
+ * Version bounds as users type them, in upstream numbering. A package's version may add an epoch
+ * and a revision, as in {@code 1:9.2p1-2}.
  */
 record TypedVersion(List<PackageCondition.Bound> bounds) {
   private static final List<String> WITH_EQUAL = List.of("=", "==", "<=", ">=");

@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The files that a text means: by their names, their contents or their words. */
+/** A file query: by name, SHA-256 or words in the content. */
 final class WantedFiles {
-  /** Stands for any byte in a key, because an address holds only UTF-8. */
+  /** Matches any byte in a key, because URLs hold only UTF-8. */
   private static final String ANY_BYTE = "\uFFFD";
 
   private final SearchQuery query;
@@ -25,7 +25,7 @@ final class WantedFiles {
     this.ranking = ranking;
   }
 
-  /** Files with a SHA-256 in all versions; else files with a name in default versions. */
+  /** Matches a SHA-256 in all versions, or else a name in default versions. */
   static WantedFiles named(SearchText text) {
     if (text.sha256() != null) {
       return new WantedFiles(new SearchQuery(null, text.sha256(), null, true), _ -> 0);
@@ -45,7 +45,10 @@ final class WantedFiles {
         byName("*" + SearchText.literal(last) + "*"), path -> rank(small(path), whole, words));
   }
 
-  /** Files of default versions that have all words; those that are named so come first. */
+  /**
+   * Matches files in default versions that contain all words; files with a matching name rank
+   * first.
+   */
   static WantedFiles withWords(SearchText text) {
     String words = Objects.requireNonNullElse(text.sha256(), text.typed());
     String wanted = SearchText.small(words);
@@ -76,7 +79,7 @@ final class WantedFiles {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  /** Each path once. */
+  /** Returns one hit for each path. */
   Answer find(Library library, int most) throws IOException {
     RankedPaths found = library.searchPaths(query, ranking, most);
     if (found.unread() > 0 && found.unread() == found.searched() && found.total() == 0) {
@@ -101,7 +104,7 @@ final class WantedFiles {
         .replaceAll("[\\x{DC80}-\\x{DCFF}]", ANY_BYTE);
   }
 
-  /** The path with that key, once for each version in which it is meant. */
+  /** Returns one hit for each version in which the path with this key matches. */
   Answer findEach(Library library, String key, int most) throws IOException {
     byte[] glob = NameBytes.encode(SearchText.literal(key).replace(ANY_BYTE, "?"));
     List<Answer.FileHit> hits = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** The images that a text means: each word is in the name, a label or the description. */
+/** An image query: each word must occur in the name, a label or the description. */
 final class WantedImages {
   private final SearchText text;
   private final List<String> words;

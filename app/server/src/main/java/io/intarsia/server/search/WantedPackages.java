@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The packages that a text means, in default versions: by name or source, and by version. */
+/** A package query on default versions: by name or source, and by version. */
 final class WantedPackages {
   private static final Pattern NAME_AND_VERSION =
       Pattern.compile("([^\\s<>=]+)(?:\\s+|@)(v?\\d[^\\s<>=]*)");
@@ -38,7 +38,7 @@ final class WantedPackages {
       this.rank = rank;
     }
 
-    /** An image may have a package for two processors, or in two places. */
+    /** An image may have a package for two architectures, or in two locations. */
     void add(ImageReference image) {
       if (images.isEmpty() || !images.getLast().equals(image)) {
         images.add(image);
@@ -47,9 +47,9 @@ final class WantedPackages {
   }
 
   /**
-   * Before a relation stands a whole name; else a part of it is enough.
+   * With a version constraint the name must match exactly; otherwise a substring is enough.
    *
-   * @throws LibraryException if a relation lacks its name or version
+   * @throws LibraryException if a constraint lacks its name or version
    */
   WantedPackages(SearchText text) throws LibraryException {
     Matcher both = NAME_AND_VERSION.matcher(text.typed());
@@ -87,7 +87,7 @@ final class WantedPackages {
     return each.manager() + ":" + each.name() + "=" + each.version();
   }
 
-  /** Each version of a package once. */
+  /** Returns one hit for each package version. */
   Answer find(Library library, int most) throws IOException {
     return Answer.of(
         rows(library).values().stream()
@@ -101,7 +101,7 @@ final class WantedPackages {
         most);
   }
 
-  /** The package with that key, once for each image that has it. */
+  /** Returns one hit for each image that has the package with this key. */
   Answer findEach(Library library, String key, int most) throws IOException {
     Row row = rows(library).get(key);
     return Answer.of(
@@ -113,7 +113,7 @@ final class WantedPackages {
 
   private Map<String, Row> rows(Library library) throws IOException {
     Map<String, Row> rows = new HashMap<>();
-    // the index hands out one object for a package, however many images have it
+    // the index returns the same object for a package, however many images have it
     IdentityHashMap<InstalledPackage, Optional<Row>> seen = new IdentityHashMap<>();
     library.searchPackages(
         new PackageQuery(List.of(named), null, false),

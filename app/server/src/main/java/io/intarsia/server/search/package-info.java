@@ -1,4 +1,4 @@
-/** What the text in the search field means, and the best images, files and packages for it. */
+/** Interprets search queries and ranks the matching images, files and packages. */
 @NullMarked
 package io.intarsia.server.search;
 

@@ -14,12 +14,11 @@ public record ConcernGroup(Concern.Kind kind, List<Concern> all) {
         .toList();
   }
 
-  /** Sums them up. */
   public String headline() {
     return kind.headline(all.size());
   }
 
-  /** Those that the start page has room for. A line that says "1 more" would save none. */
+  /** The concerns shown on the start page. A "1 more" line would save no space. */
   public List<Concern> first() {
     return all.size() <= SHOWN + 1 ? all : all.subList(0, SHOWN);
   }

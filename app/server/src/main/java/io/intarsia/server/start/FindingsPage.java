@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What scans have found in one image or in all, and which of it users have accepted. */
+/** The scan findings for one image or all, and which of them have been accepted. */
 final class FindingsPage {
   private static final int MOST = 100;
 
@@ -24,7 +24,7 @@ final class FindingsPage {
   static void show(Visit visit) throws IOException {
     String name = visit.part("image");
     if (!name.isEmpty()) {
-      visit.library().image(name); // says so if there is none
+      visit.library().image(name); // fails if the image does not exist
     }
     List<ScanFindings> all =
         Libraries.findings(visit.library()).list().stream()

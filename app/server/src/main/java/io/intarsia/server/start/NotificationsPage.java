@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Shows administrators where notifications go, and sends a test. No page sets a receiver: that
- * would let a browser choose which addresses the server contacts.
+ * Shows administrators the notification channels and sends a test. Recipients cannot be set here:
+ * that would let a browser choose which hosts the server contacts.
  */
 final class NotificationsPage {
   private NotificationsPage() {}
@@ -32,7 +32,7 @@ final class NotificationsPage {
     visit.redirect(Address.of("notifications"));
   }
 
-  /** Why notifications do not arrive. No notification can say that, so the start page does. */
+  /** Delivery errors. They cannot be reported by notification, so the start page shows them. */
   static List<String> failures(Visit visit) {
     try {
       return isFor(visit.user())

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** The first page: what needs the user's attention, or that nothing does. */
+/** The start page: what needs the user's attention. */
 final class StartPage {
   private static final int MOST_OF_ONE_KIND = 100;
 
@@ -17,7 +17,7 @@ final class StartPage {
 
   static void show(Visit visit) throws IOException {
     String kind = visit.value("kind");
-    // Addresses such as /?label=team are released, and mean the list of images.
+    // Released URLs such as /?label=team refer to the image list.
     for (String query : kind.isEmpty() ? List.of("label", "sort", "from") : List.<String>of()) {
       if (!visit.value(query).isEmpty()) {
         ImagesPage.show(visit);

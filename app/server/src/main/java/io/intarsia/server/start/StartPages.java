@@ -3,7 +3,7 @@ package io.intarsia.server.start;
 import io.intarsia.server.page.Page;
 import java.util.List;
 
-/** Pages that say whether all is well. */
+/** The routes for the start page and its detail pages. */
 public final class StartPages {
   public static final List<Page> ALL =
       List.of(

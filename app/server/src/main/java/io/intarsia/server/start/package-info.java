@@ -1,4 +1,4 @@
-/** The start page, and the pages that its lines lead to. */
+/** The start page and its detail pages. */
 @NullMarked
 package io.intarsia.server.start;
 

@@ -8,9 +8,8 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-256 in counter mode, from any byte of a file on. The key lies in the store, which encrypts it
- * if it is encrypted itself; so no disk of such a store lies open beside it. Each place of a file
- * is written once.
+ * AES-256 in counter mode, from any offset. The key is kept in the store and encrypted with it, so
+ * an encrypted store has no plaintext uploads beside it. Each file offset is written only once.
  */
 final class KeyStream {
   private static final int BLOCK_BYTES = 16;
@@ -19,7 +18,7 @@ final class KeyStream {
   private final Cipher cipher;
 
   /**
-   * @param offset in the file, of the first byte that is encrypted or decrypted
+   * @param offset the file offset of the first byte
    */
   KeyStream(byte[] key, long offset) {
     byte[] counter =

@@ -5,7 +5,7 @@ import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Free space that uploads leave to the store and to others. */
+/** The free space that uploads must leave. */
 final class Room {
   private static final long MOST_RESERVED = 10L << 30;
   private static final int SHARE = 20;
@@ -13,7 +13,7 @@ final class Room {
   private Room() {}
 
   /**
-   * Returns if so many bytes fit beside the reserve: a twentieth of the disk, 10 GiB at most.
+   * Checks that the bytes fit without using the reserve: 5% of the disk, at most 10 GiB.
    *
    * @throws RefusedException if they do not
    */

@@ -3,10 +3,10 @@ package io.intarsia.server.upload;
 import java.util.Set;
 
 /**
- * What the server keeps of an upload beside its bytes. Public for the one who writes it as JSON.
+ * An upload's stored metadata. Public for the JSON writer.
  *
- * @param key that encrypts the bytes
- * @param images that the token was for with which it began; empty for all
+ * @param key encrypts the data
+ * @param images the images that the creating token was limited to; empty for all
  */
 public record StoredUpload(
     String id, String owner, long length, String metadata, byte[] key, Set<String> images) {}

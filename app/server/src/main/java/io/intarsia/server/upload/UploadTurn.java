@@ -4,18 +4,18 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
 
-/** The turn of one request to write to an upload. */
+/** One request's lease to write to an upload. */
 record UploadTurn(UploadTurns turns, long number) {
 
-  /** What is done while no other request may write. */
+  /** Runs while no other request can write. */
   interface Action {
     void run() throws IOException;
   }
 
   /**
-   * Does it.
+   * Runs an action under the lease.
    *
-   * @throws RefusedException if another request has the turn now
+   * @throws RefusedException if another request now holds it
    */
   void run(Action action) throws IOException {
     synchronized (turns) {

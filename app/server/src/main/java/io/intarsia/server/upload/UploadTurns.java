@@ -1,13 +1,13 @@
 package io.intarsia.server.upload;
 
 /**
- * Which request goes on with an upload: the last one that came, since its client knows best whether
- * the ones before have broken off.
+ * Decides which request may write to an upload: the latest, because the client knows best whether
+ * its earlier requests were interrupted.
  */
 final class UploadTurns {
   private long last;
 
-  /** Ends the turn of the request before, as soon as it has written what it is writing. */
+  /** Takes the lease from the previous request once its current write has finished. */
   synchronized UploadTurn take() {
     last++;
     return new UploadTurn(this, last);

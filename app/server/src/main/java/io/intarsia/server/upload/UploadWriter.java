@@ -9,11 +9,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Adds to the file of an upload. */
+/** Appends to an upload's file. */
 final class UploadWriter {
   private static final int STEP_BYTES = 256 << 10;
 
-  /** Bytes between two looks at the room that is left. */
+  /** The number of bytes between checks of the free space. */
   private static final long WATCH_BYTES = 64L << 20;
 
   private final Path path;
@@ -21,7 +21,7 @@ final class UploadWriter {
   private final UploadTurn turn;
 
   /**
-   * @param turn of the request that brings the bytes
+   * @param turn the lease of the request that sends the data
    */
   UploadWriter(Path path, StoredUpload upload, UploadTurn turn) {
     this.path = path;
@@ -29,7 +29,7 @@ final class UploadWriter {
     this.turn = turn;
   }
 
-  /** Returns when all is durable. */
+  /** Returns once all data is durable. */
   void copy(long offset, InputStream body) throws IOException {
     KeyStream stream = new KeyStream(upload.key(), offset);
     byte[] step = new byte[STEP_BYTES];

@@ -20,16 +20,16 @@ import java.util.HexFormat;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Files that users send in pieces. What has come stays when a connection breaks or the server ends,
- * and goes after some days without another piece. Users see their own only. Thread-safe.
+ * Resumable uploads. Received data survives a broken connection or a server restart, and is deleted
+ * after some days of inactivity. Users see only their own uploads. Thread-safe.
  */
 public final class Uploads {
-  /** Bytes of what a client may say of a file. */
+  /** The size limit for client metadata, in bytes. */
   public static final int MOST_METADATA = 4 << 10;
 
   private static final Duration KEPT = Duration.ofDays(3);
 
-  /** So long after its last piece, room is kept for the rest of an upload. */
+  /** Space for the rest of an upload stays reserved for this long after its last write. */
   private static final Duration COMING = Duration.ofHours(1);
 
   private static final int MOST_OF_ONE_USER = 20;
@@ -41,7 +41,7 @@ public final class Uploads {
 
   /**
    * @param store the store's directory
-   * @param files keep what belongs to the bytes
+   * @param files hold the uploads' metadata
    */
   public Uploads(Path store, ServiceFiles files) {
     this.directory = store.resolve("tmp/uploads"); // gc deletes what sessions left beside it
@@ -49,10 +49,10 @@ public final class Uploads {
   }
 
   /**
-   * Begins an upload.
+   * Creates an upload.
    *
-   * @param length of the file, in bytes
-   * @throws RefusedException if there is no room for it, or the user has too many
+   * @param length the file's size in bytes
+   * @throws RefusedException if there is not enough space, or the user has too many uploads
    */
   public Upload create(Principal user, long length, String metadata) throws IOException {
     new ImageRights(user).requireSending();
@@ -80,7 +80,8 @@ public final class Uploads {
   }
 
   /**
-   * An upload as it is. A request that still sends to it has lost its client, and is ended.
+   * Returns an upload's state. A request that is still writing to it has lost its client and is
+   * ended.
    *
    * @throws RefusedException if the user has no such upload
    */
@@ -91,9 +92,9 @@ public final class Uploads {
   }
 
   /**
-   * Adds what a request brings, up to the file's length. What came before a failure stays.
+   * Appends a request's body, up to the file's length. Data received before a failure is kept.
    *
-   * @param offset in the file, where all that is here ends
+   * @param offset must equal the number of bytes received so far
    */
   public Upload append(Principal user, String id, long offset, InputStream body)
       throws IOException {
@@ -118,7 +119,7 @@ public final class Uploads {
     return turns.computeIfAbsent(id, _ -> new UploadTurns());
   }
 
-  /** The file of a whole upload, for a check-in. */
+  /** Opens a complete upload for a check-in. */
   public GivenImage open(Principal user, String id) throws IOException {
     requireWhole(user, id);
     UploadedFile file = new UploadedFile(path(id), own(user, id).key());
@@ -126,9 +127,9 @@ public final class Uploads {
   }
 
   /**
-   * Asked before an upload is checked in.
+   * Called before an upload is checked in.
    *
-   * @throws RefusedException if a part of it is missing
+   * @throws RefusedException if it is incomplete
    */
   public void requireWhole(Principal user, String id) throws IOException {
     StoredUpload upload = own(user, id);
@@ -150,7 +151,6 @@ public final class Uploads {
     delete(id);
   }
 
-  /** Deletes those of which nothing has come for some days. */
   public void deleteExpired() throws IOException {
     for (StoredUpload each : records.all()) {
       if (now(each).expires().isBefore(Instant.now())) {
@@ -185,7 +185,7 @@ public final class Uploads {
     try {
       last = Files.getLastModifiedTime(path(upload.id())).toInstant();
     } catch (NoSuchFileException e) {
-      last = Instant.EPOCH; // the server ended between the two steps of a deletion
+      last = Instant.EPOCH; // the server stopped between the two steps of a deletion
     }
     return new Upload(
         upload.id(), upload.length(), size(upload.id()), upload.metadata(), last.plus(KEPT));

@@ -1,4 +1,4 @@
-/** Image files that come to the server in pieces, until a check-in takes them. */
+/** Resumable uploads of image files, kept until they are checked in. */
 @NullMarked
 package io.intarsia.server.upload;
 

@@ -19,8 +19,8 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users whose program sends a token, as {@code Authorization: Bearer}, or as password of Basic
- * authentication; there a real password is taken, too.
+ * Authenticates by the Authorization header: a bearer token, or Basic authentication with a token
+ * or a password.
  */
 final class CredentialUsers implements Users {
   private static final String BEARER = "bearer ";
@@ -65,7 +65,7 @@ final class CredentialUsers implements Users {
     }
   }
 
-  /** Readers of feeds know only an address. */
+  /** Feed readers can pass a token only in the URL. */
   private @Nullable Principal ofFeed(Request request) throws IOException {
     if (!Request.getPathInContext(request).equals(FEED)
         || request.getHttpURI().getQuery() == null) {
@@ -106,7 +106,7 @@ final class CredentialUsers implements Users {
     try {
       book.tokens.change(all -> all.changed(token.id(), before -> before.usedAt(now)));
     } catch (IOException e) {
-      // A full disk keeps nobody from reading.
+      // A full disk must not prevent reading.
     }
   }
 }

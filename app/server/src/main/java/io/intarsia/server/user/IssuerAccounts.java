@@ -17,15 +17,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts of users whom an issuer vouches for. Each has one from the first login on. It is
- * found by the issuer's mark of the user, never by the name: that could be somebody else's here.
+ * The accounts of OpenID Connect users, created at first sign-in. They are looked up by subject,
+ * never by name, which could belong to another user here.
  */
 final class IssuerAccounts {
   private final Library library;
   private final AccountBook book;
 
   /**
-   * @param library of an administrator
+   * @param library with administrator permissions
    */
   IssuerAccounts(Library library, AccountBook book) {
     this.library = library;
@@ -33,9 +33,9 @@ final class IssuerAccounts {
   }
 
   /**
-   * The name of a user's account, which has the issuer's groups then.
+   * Finds or creates a user's account, updates its groups from the provider, and returns its name.
    *
-   * @param host of the issuer; part of names that would belong to others
+   * @param host the provider's host, which qualifies names that are taken
    * @throws UnknownUserException if the account is disabled
    */
   String account(IssuerUser user, String host) throws IOException {
@@ -45,7 +45,7 @@ final class IssuerAccounts {
       book.accounts.change(before -> {
         StoredAccounts.Entry made = find(before, user);
         return made != null || before.find(name) != null
-            ? before // another browser of the same user was faster
+            ? before // a concurrent sign-in by the same user created it
             : before.with(
                 name,
                 new StoredAccounts.Entry(
@@ -90,7 +90,7 @@ final class IssuerAccounts {
             .collect(Collectors.toSet());
   }
 
-  /** The name that the user prefers, unless it means somebody here already. */
+  /** The user's preferred name, unless it is already taken. */
   private String freeName(String preferred, String host) throws IOException {
     String name = preferred.replaceAll("[^A-Za-z0-9._@+-]", "-");
     if (Account.isName(name) && !isTaken(name)) {

@@ -16,7 +16,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
-/** Sends browsers to an issuer of OpenID Connect, and takes them back. Thread-safe. */
+/** Redirects browsers to an OpenID Connect provider and handles the callback. Thread-safe. */
 final class IssuerLogin {
   private static final String BACK = "/login/issuer/back";
   private static final Duration LIFE = Duration.ofMinutes(10);
@@ -31,10 +31,10 @@ final class IssuerLogin {
   }
 
   /**
-   * Begins a login.
+   * Starts a sign-in.
    *
-   * @param to where the user goes then
-   * @return where to send the browser
+   * @param to the page to show afterwards
+   * @return the URL to redirect to
    */
   String begin(Request request, Response response, String to) throws IOException {
     LoginAttempt attempt =
@@ -49,17 +49,17 @@ final class IssuerLogin {
     return address;
   }
 
-  /** What a login ended with: whose account it is, and where the user wanted to go. */
+  /** The result of a sign-in: the account, and the page to show. */
   record Arrival(String account, String to) {}
 
   /**
-   * Takes a browser back.
+   * Handles the callback.
    *
-   * @throws UnknownUserException if it did not leave from here, or the issuer refused
+   * @throws UnknownUserException if the sign-in did not start here, or the provider rejected it
    */
   Arrival end(Request request, Response response) throws IOException {
     Fields query = Request.extractQueryParameters(request);
-    // else others could log a browser in as themselves, and read what its user does then
+    // prevents login CSRF: an attacker could sign the browser in to the attacker's account
     LoginAttempt attempt = attempt(request);
     boolean isSame = attempt != null && attempt.state().equals(query.getValue("state"));
     String code = query.getValue("code");
@@ -74,7 +74,7 @@ final class IssuerLogin {
     return new Arrival(accounts.account(user, issuer.host()), attempt.to());
   }
 
-  /** The browser keeps its attempt itself, so that nobody can crowd it out. */
+  /** The attempt is stored in the browser, so that other clients cannot evict it. */
   private static String text(LoginAttempt attempt) {
     String to = attempt.to().length() > LONGEST_ADDRESS ? "/" : attempt.to();
     return String.join(
@@ -104,7 +104,7 @@ final class IssuerLogin {
     try {
       return new String(Base64.getUrlDecoder().decode(base64), UTF_8);
     } catch (IllegalArgumentException e) {
-      return "/"; // somebody changed it
+      return "/"; // it was tampered with
     }
   }
 

@@ -16,8 +16,8 @@ import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users of this machine. The kernel names the one at the other end of a Unix socket, and the
- * system's own look-up the groups, so that directories such as LDAP count too. Thread-safe.
+ * Authenticates local users by the peer credentials of a Unix socket. Groups come from the system's
+ * name service, so directories such as LDAP work. Thread-safe.
  */
 public final class LocalUsers implements Users {
   private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -31,7 +31,7 @@ public final class LocalUsers implements Users {
   private record Known(Set<String> groups, long since) {}
 
   /**
-   * @param administrators names of users, and {@code @NAME} for all of a group
+   * @param administrators user names, and {@code @NAME} for all members of a group
    */
   public LocalUsers(Set<String> administrators) {
     this.administrators = Set.copyOf(administrators);
@@ -46,7 +46,7 @@ public final class LocalUsers implements Users {
         : null;
   }
 
-  /** A user by name, or by number where there is no name. */
+  /** Looks up a user by name, or by UID if it has no name. */
   Principal user(String name) throws IOException {
     Set<String> groups = groups(name);
     boolean administrator =
@@ -66,8 +66,8 @@ public final class LocalUsers implements Users {
   }
 
   /**
-   * None where the system does not know the user, such as one of a container. Names may have
-   * spaces, as those of Active Directory do, so that each ends with a zero byte here.
+   * Returns no groups for a user unknown to the system, such as one in a container. Names are
+   * NUL-terminated, because Active Directory groups contain spaces.
    */
   private static Set<String> lookUp(String name) throws IOException {
     Process id =
@@ -76,7 +76,7 @@ public final class LocalUsers implements Users {
             .start();
     try (InputStream out = id.getInputStream()) {
       id.getOutputStream().close();
-      // what it says fits into the pipe: first comes the wait, which has an end
+      // the output fits in the pipe, so wait first, with a timeout
       if (!id.waitFor(LOOK_UP_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("cannot look up the groups of " + name);
       }
@@ -89,7 +89,7 @@ public final class LocalUsers implements Users {
     }
   }
 
-  /** Reads what {@code id} lists, which may name a group twice. */
+  /** Parses the output of {@code id}, which may list a group twice. */
   static Set<String> names(String listed) {
     Set<String> names = new TreeSet<>(List.of(listed.split("\0")));
     names.remove("");

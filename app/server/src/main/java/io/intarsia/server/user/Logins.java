@@ -18,7 +18,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Users with an account, who come with a token, a password, or a browser. Thread-safe. */
+/** Authenticates accounts by token, password or browser session. Thread-safe. */
 public final class Logins implements Users {
   private static final long CODE_NANOS = Duration.ofHours(1).toNanos();
 
@@ -32,8 +32,8 @@ public final class Logins implements Users {
   private record Code(String secret, long since) {}
 
   /**
-   * @param library of an administrator
-   * @param issuer whom to believe, too; null for none
+   * @param library with administrator permissions
+   * @param issuer the identity provider, or null
    */
   public Logins(Library library, @Nullable IssuerSettings issuer) throws IOException {
     this.book = new AccountBook(Libraries.serviceFiles(library));
@@ -51,32 +51,32 @@ public final class Logins implements Users {
     return all.of(request);
   }
 
-  /** Logs the user of a browser in who knows a password. */
+  /** Signs a browser in with a password. */
   public void logIn(Request request, Response response, String name, String password)
       throws IOException {
     SameOrigin.require(request);
     sessions.begin(request, response, passwords.user(request, name, password).name());
   }
 
-  /** Whether an issuer of OpenID Connect vouches for users. */
+  /** Whether an OpenID Connect provider is configured. */
   public boolean hasIssuer() {
     return issuer != null;
   }
 
   /**
-   * Begins a login at the issuer.
+   * Starts a sign-in at the identity provider.
    *
-   * @param to where the user goes then
-   * @return where to send the browser
+   * @param to the page to show afterwards
+   * @return the URL to redirect to
    */
   public String toIssuer(Request request, Response response, String to) throws IOException {
     return required().begin(request, response, to);
   }
 
   /**
-   * Logs in whom the issuer sends back.
+   * Completes a sign-in at the identity provider.
    *
-   * @return where the user wanted to go
+   * @return the page to show
    */
   public String fromIssuer(Request request, Response response) throws IOException {
     IssuerLogin.Arrival arrival = required().end(request, response);
@@ -91,18 +91,17 @@ public final class Logins implements Users {
     return issuer;
   }
 
-  /** Logs out. */
   public void logOut(Request request, Response response) throws IOException {
     SameOrigin.require(request);
     sessions.end(request, response);
   }
 
-  /** Whether nobody could log in yet to make accounts. */
+  /** Whether no administrator can sign in yet to create accounts. */
   public boolean lacksAdministrator() throws IOException {
     return book.accounts.get().all().stream().noneMatch(entry -> entry.account().administrator());
   }
 
-  /** Makes a code that whoever runs the server can log in with, once and within an hour. */
+  /** Creates a one-time code, valid for an hour, that signs in as the user who runs the server. */
   public String newCode() {
     String secret = Secrets.next();
     code.set(new Code(secret, System.nanoTime()));
@@ -110,9 +109,9 @@ public final class Logins implements Users {
   }
 
   /**
-   * Logs in by a code, as the user who runs the server.
+   * Signs in with a one-time code.
    *
-   * @throws UnknownUserException if it is none, or was used
+   * @throws UnknownUserException if it is invalid or already used
    */
   public void logInByCode(Request request, Response response, String secret) throws IOException {
     Code made = code.get();

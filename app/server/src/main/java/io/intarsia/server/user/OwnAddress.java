@@ -13,19 +13,19 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a browser reaches this server, perhaps through a proxy. All addresses that the server gives
- * out are made here.
+ * The server's URL as a browser sees it, possibly through a reverse proxy. All URLs that the server
+ * emits are built here.
  */
 public final class OwnAddress {
   private static final String PREFIX = "X-Forwarded-Prefix";
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)+");
 
-  /** The path below which the proxy of the request under way shows this server; "" for none. */
+  /** The proxy's path prefix for the current request; "" for none. */
   private static final ScopedValue<String> BELOW = ScopedValue.newInstance();
 
   private OwnAddress() {}
 
-  /** Has a handler know below which path a proxy shows this server. */
+  /** Wraps a handler so that it knows the proxy's path prefix. */
   public static Handler known(Handler handler) {
     return new Handler.Wrapper(handler) {
       @Override
@@ -44,7 +44,7 @@ public final class OwnAddress {
   }
 
   /**
-   * A path of this server as the client of the request under way has to write it.
+   * Adds the proxy's prefix to a path.
    *
    * @param path begins with {@code /}
    */
@@ -58,7 +58,7 @@ public final class OwnAddress {
         || "https".equalsIgnoreCase(first(request, HttpHeader.X_FORWARDED_PROTO));
   }
 
-  /** The address of a path here, for others to send the browser to. */
+  /** The absolute URL of a path, for redirects from other sites. */
   public static String of(Request request, String path) {
     URI page = ownPage(request);
     return (page == null
@@ -67,7 +67,9 @@ public final class OwnAddress {
         + path(path);
   }
 
-  /** The page here that led to a request: its address is right, whatever the proxy passes on. */
+  /**
+   * The referring page, if it is on this server. Its URL is correct whatever the proxy forwards.
+   */
   private static @Nullable URI ownPage(Request request) {
     String page = request.getHeaders().get(HttpHeader.REFERER);
     if (page == null || !"same-origin".equals(request.getHeaders().get(SameOrigin.SITE))) {
@@ -81,22 +83,22 @@ public final class OwnAddress {
     }
   }
 
-  /** The name of this server, and its port if the proxy says it. */
+  /** This server's host name, with the port if the proxy forwards it. */
   static String host(Request request) {
     String forwarded = first(request, HttpHeader.X_FORWARDED_HOST);
     String host = forwarded == null ? request.getHeaders().get(HttpHeader.HOST) : forwarded;
     return host == null ? String.valueOf(request.getHttpURI().getAuthority()) : host;
   }
 
-  /** What the first of several proxies says. */
+  /** The value set by the first of several proxies. */
   private static @Nullable String first(Request request, HttpHeader header) {
     String value = request.getHeaders().get(header);
     return value == null ? null : value.split(",", 2)[0].strip();
   }
 
   /**
-   * Where a request comes from, as text. A proxy on this machine says it; what others say of
-   * themselves does not count. Empty for a program of this machine.
+   * The client's address. Forwarding headers are trusted only from a local proxy. Empty for a local
+   * program.
    */
   static String ofClient(Request request) {
     SocketAddress peer = request.getConnectionMetaData().getRemoteSocketAddress();

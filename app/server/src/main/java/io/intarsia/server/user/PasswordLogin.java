@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Believes who knows the password of an account. What it says, and how long it takes, does not tell
- * which accounts there are. Thread-safe.
+ * Authenticates by password. Neither its messages nor its timing reveal which accounts exist.
+ * Thread-safe.
  */
 final class PasswordLogin {
   private static final int MANY = 20;
@@ -24,7 +24,7 @@ final class PasswordLogin {
   private final AccountBook book;
   private final FailedLogins failures = new FailedLogins(System::nanoTime);
 
-  /** One at a time, so that nobody tries many passwords before the first was found wrong. */
+  /** Serializes checks, so that many guesses cannot run before the first failure is counted. */
   private final ReentrantLock turn = new ReentrantLock(true);
 
   PasswordLogin(AccountBook book) {
@@ -32,17 +32,17 @@ final class PasswordLogin {
   }
 
   /**
-   * The user of that name and password.
+   * Checks a name and password.
    *
-   * @throws UnknownUserException if one of them is wrong
-   * @throws TryLaterException if too many were
+   * @throws UnknownUserException if either is incorrect
+   * @throws TryLaterException after too many failures
    */
   Principal user(Request request, String name, String password) throws IOException {
     String address = OwnAddress.ofClient(request);
     String pair = address + " " + name;
     failures.require(pair);
     if (failures.count(name) > MANY) {
-      pause(); // from many addresses; the user, too, may come from another one
+      pause(); // guesses from many addresses; the real user may also come from a new one
     }
     turn.lock();
     try {

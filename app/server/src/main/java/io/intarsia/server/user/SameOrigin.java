@@ -6,8 +6,8 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Tells the server's own pages from others. A browser sends its cookie with requests of any page,
- * so that another page could have something changed in the name of the user.
+ * CSRF protection. A browser sends its cookie with requests from any site, so another site could
+ * otherwise make changes on the user's behalf.
  */
 public final class SameOrigin {
   static final String SITE = "Sec-Fetch-Site";
@@ -15,10 +15,9 @@ public final class SameOrigin {
   private SameOrigin() {}
 
   /**
-   * Asked before a browser's request counts as the wish of its user.
+   * Called before a browser's request is trusted.
    *
-   * @throws NotAllowedException if it changes something, and does not come from a page of this
-   *     server
+   * @throws NotAllowedException if it changes state and does not come from this server's pages
    */
   public static void require(Request request) throws NotAllowedException {
     String method = request.getMethod();
@@ -38,10 +37,10 @@ public final class SameOrigin {
   }
 
   /**
-   * The same for passwords in a header: programs send them with no word on where they come from,
-   * and browsers with one.
+   * The check for passwords in a header. It applies only to requests that state an origin: browsers
+   * do, and other programs do not.
    *
-   * @throws NotAllowedException as above
+   * @throws NotAllowedException if the origin is foreign
    */
   static void requireOfBrowsers(Request request) throws NotAllowedException {
     if (request.getHeaders().contains(SITE) || request.getHeaders().contains(HttpHeader.ORIGIN)) {
@@ -59,8 +58,8 @@ public final class SameOrigin {
   }
 
   /**
-   * Behind a proxy with TLS the scheme is another one, and many proxies pass on the name without
-   * its port. Cookies do not tell ports apart either.
+   * Behind a TLS proxy the scheme differs, and many proxies forward the host without its port.
+   * Cookies do not distinguish ports either.
    */
   private static boolean isOwn(String origin, String host) {
     try {

@@ -13,7 +13,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
-/** Browsers that are logged in. Each has a cookie, which a restart of the server leaves valid. */
+/** Browser sessions. Each has a cookie that stays valid across server restarts. */
 final class Sessions implements Users {
   private static final Duration LIFE = Duration.ofDays(7);
   private static final int MOST = 10_000;
@@ -38,9 +38,9 @@ final class Sessions implements Users {
   }
 
   /**
-   * Logs a browser in, and out before if it was.
+   * Signs a browser in, ending its previous session.
    *
-   * @param user with an account; null for whoever runs the server
+   * @param user the account name; null for the user who runs the server
    */
   void begin(Request request, Response response, @Nullable String user) throws IOException {
     String before = cookie(request);
@@ -53,7 +53,7 @@ final class Sessions implements Users {
     send(request, response, secret, LIFE);
   }
 
-  /** Logs a browser out. */
+  /** Signs a browser out. */
   void end(Request request, Response response) throws IOException {
     String secret = cookie(request);
     if (secret != null) {
@@ -83,7 +83,7 @@ final class Sessions implements Users {
     return null;
   }
 
-  /** Browsers send cookies to all ports of a host, on which other servers may listen. */
+  /** Browsers send cookies to all ports of a host, where other servers may be listening. */
   private static String name(Request request) {
     return "intarsia-" + Request.getLocalPort(request);
   }

@@ -6,18 +6,18 @@ import java.util.List;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Says on whose behalf a server works. Implementations are thread-safe. */
+/** Authenticates requests. Implementations are thread-safe. */
 @FunctionalInterface
 public interface Users {
   /**
-   * Who sent a request.
+   * Identifies the sender of a request.
    *
-   * @return null if nothing in the request says so that these users know of
-   * @throws IOException if the request says who sent it, and that is wrong
+   * @return null if it has no credentials of a kind that this implementation handles
+   * @throws IOException if its credentials are invalid
    */
   @Nullable Principal of(Request request) throws IOException;
 
-  /** Whoever the first of several says. */
+  /** Tries several authenticators in order. */
   static Users firstOf(List<Users> all) {
     List<Users> users = List.copyOf(all);
     return request -> {

@@ -1,4 +1,4 @@
-/** Who is at the other end of a connection. */
+/** Authentication. */
 @NullMarked
 package io.intarsia.server.user;
 
