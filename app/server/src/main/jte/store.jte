@@ -1,6 +1,6 @@
 @import io.intarsia.bytes.SizeText
 @import io.intarsia.server.page.Address
-@import io.intarsia.server.page.Care
+@import io.intarsia.server.page.MaintenanceTask
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageUse
 @import io.intarsia.server.page.ShownJob
@@ -10,7 +10,7 @@
 @param StoreState store
 @param List<ShownJob> running
 @param List<ShownJob> failed
-@param List<Care> care
+@param List<MaintenanceTask> care
 @param String key
 @template.layout(frame = frame, content = @`
 @if(!store.damaged().isEmpty() || store.damagedPacks() > 0)
@@ -47,7 +47,7 @@
 <table class="cards">
 <thead><tr><th>Task</th><th>Last run</th><th><span class="hidden">Actions</span></th></tr></thead>
 <tbody>
-@for(Care each : care)
+@for(MaintenanceTask each : care)
 <tr>
 <td><code>${each.kind()}</code> <span class="muted">${each.what()}</span></td>
 <td>

@@ -11,7 +11,7 @@ import io.intarsia.server.api.ApiServices;
 import io.intarsia.server.api.CommandWork;
 import io.intarsia.server.glance.GlanceHandler;
 import io.intarsia.server.http.Answer;
-import io.intarsia.server.http.ConnectionShare;
+import io.intarsia.server.http.ClientConnectionLimit;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.RequestLines;
 import io.intarsia.server.http.SocketFile;
@@ -65,21 +65,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves a library to its users until it is closed. */
 public final class LibraryServer implements AutoCloseable {
-  private static final int MOST_CONNECTIONS = 500;
+  private static final int MAX_CONNECTIONS = 500;
 
   /**
    * A waiting request occupies a task, and so does the notification that its data has arrived. With
    * fewer tasks, they could deadlock.
    */
-  private static final int MOST_TASKS = 4 * MOST_CONNECTIONS;
+  private static final int MAX_TASKS = 4 * MAX_CONNECTIONS;
 
-  private static final int MOST_HEADER_BYTES = 16 << 10;
+  private static final int MAX_HEADER_BYTES = 16 << 10;
   private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   /** During shutdown, the server waits this long for an idle client. */
-  private static final long LAST_IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
+  private static final long SHUTDOWN_IDLE_MILLIS = TimeUnit.MINUTES.toMillis(1);
 
-  private final Server server = new Server(new VirtualThreadPool(MOST_TASKS));
+  private final Server server = new Server(new VirtualThreadPool(MAX_TASKS));
   private final GracefulHandler requests = new GracefulHandler();
   private final @Nullable Path socket;
   private @Nullable ServerConnector network;
@@ -138,8 +138,8 @@ public final class LibraryServer implements AutoCloseable {
       started.network = connector;
       started.add(connector);
     }
-    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
-    ConnectionShare share = new ConnectionShare(MOST_CONNECTIONS / 4);
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
+    ClientConnectionLimit share = new ClientConnectionLimit(MAX_CONNECTIONS / 4);
     for (Connector connector : server.getConnectors()) {
       connector.addBean(share);
     }
@@ -246,8 +246,8 @@ public final class LibraryServer implements AutoCloseable {
     configuration.setSendServerVersion(false);
     // Only PathPattern decodes paths, segment by segment: file names may contain any byte
     configuration.setUriCompliance(UriCompliance.UNSAFE);
-    configuration.setRequestHeaderSize(MOST_HEADER_BYTES);
-    configuration.setResponseHeaderSize(MOST_HEADER_BYTES);
+    configuration.setRequestHeaderSize(MAX_HEADER_BYTES);
+    configuration.setResponseHeaderSize(MAX_HEADER_BYTES);
     return configuration;
   }
 
@@ -268,7 +268,7 @@ public final class LibraryServer implements AutoCloseable {
           if (client.getIdleTimeout() == 0) {
             client.close(); // an open disk: its reader reconnects to the next server
           } else {
-            client.setIdleTimeout(LAST_IDLE_MILLIS);
+            client.setIdleTimeout(SHUTDOWN_IDLE_MILLIS);
           }
         }
       }

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Passes connections on to a port of this machine, and breaks the first ones at random places. */
 final class BreakingProxy implements AutoCloseable {
-  private static final int MOST_BYTES = 2 << 20;
+  private static final int MAX_BYTES = 2 << 20;
 
   private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final int target;
@@ -42,7 +42,7 @@ final class BreakingProxy implements AutoCloseable {
       while (true) {
         Socket client = listener.accept();
         Socket server = new Socket(InetAddress.getLoopbackAddress(), target);
-        long most = breaks.getAndDecrement() > 0 ? random.nextInt(MOST_BYTES) : Long.MAX_VALUE;
+        long most = breaks.getAndDecrement() > 0 ? random.nextInt(MAX_BYTES) : Long.MAX_VALUE;
         Thread.startVirtualThread(() -> copy(client, server, most));
         Thread.startVirtualThread(() -> copy(server, client, most));
       }

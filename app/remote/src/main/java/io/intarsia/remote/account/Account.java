@@ -21,7 +21,7 @@ public record Account(
     boolean disabled,
     @Nullable String subject,
     boolean takesOver) {
-  public static final int MOST_GROUPS = 200;
+  public static final int MAX_GROUPS = 200;
 
   private static final Pattern GROUP =
       Pattern.compile("(?!everybody$)[^\\s\\p{C}@:,](?: ?[^\\s\\p{C}:,]){0,199}");

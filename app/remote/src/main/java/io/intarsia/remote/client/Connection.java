@@ -21,7 +21,7 @@ final class Connection implements Closeable {
   private static final long SURELY_OPEN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Servers and proxies close connections that are idle for longer. */
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final InputStream in;
   private final OutputStream out;
@@ -57,7 +57,7 @@ final class Connection implements Closeable {
   }
 
   /** Sets the read timeout; 0 for none. It has no effect on Unix sockets. */
-  void patience(int millis) throws IOException {
+  void setReadTimeout(int millis) throws IOException {
     if (socket != null) {
       socket.setSoTimeout(millis);
     }
@@ -68,7 +68,7 @@ final class Connection implements Closeable {
   }
 
   /** Marks the connection as idle. */
-  void rest() {
+  void markIdle() {
     idleSince = System.nanoTime();
   }
 
@@ -78,15 +78,15 @@ final class Connection implements Closeable {
     if (idle < SURELY_OPEN_NANOS) {
       return false;
     }
-    if (idle > FRESH_NANOS) {
+    if (idle > MAX_IDLE_NANOS) {
       return true;
     }
     try {
-      patience(1);
+      setReadTimeout(1);
       in.read();
       return true; // end of stream, or unsolicited data
     } catch (SocketTimeoutException e) {
-      patience(0);
+      setReadTimeout(0);
       return false;
     } catch (IOException e) {
       return true;

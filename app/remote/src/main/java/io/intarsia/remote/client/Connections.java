@@ -35,7 +35,7 @@ final class Connections implements AutoCloseable {
   private static final int PROBE_AFTER_SECONDS = 30;
   private static final int PROBE_SECONDS = 10;
   private static final int PROBES = 3;
-  private static final int MOST_IDLE = 8;
+  private static final int MAX_IDLE = 8;
   private static final int OK = 200;
 
   /**
@@ -49,7 +49,7 @@ final class Connections implements AutoCloseable {
   private final ServerAccess access;
   private final Deque<Connection> idle = new ArrayDeque<>();
   private @Nullable Trust trust;
-  private volatile @Nullable Boolean takesTurns;
+  private volatile @Nullable Boolean supportsResumableCalls;
 
   Connections(ServerAccess access) {
     this.access = access;
@@ -60,16 +60,16 @@ final class Connections implements AutoCloseable {
   }
 
   /** Whether the server supports resumable calls ({@link Turn}); null until its first response. */
-  @Nullable Boolean takesTurns() {
-    return takesTurns;
+  @Nullable Boolean supportsResumableCalls() {
+    return supportsResumableCalls;
   }
 
   /** Records the server capabilities that a response reveals. */
   void answered(ResponseHead head) {
     if (head.turn() != null) {
-      takesTurns = true;
-    } else if (takesTurns == null && head.status() == OK) {
-      takesTurns = false;
+      supportsResumableCalls = true;
+    } else if (supportsResumableCalls == null && head.status() == OK) {
+      supportsResumableCalls = false;
     }
   }
 
@@ -98,11 +98,11 @@ final class Connections implements AutoCloseable {
 
   /** Returns a connection to the pool. */
   synchronized void giveBack(Connection connection) throws IOException {
-    if (!connection.isReusable() || idle.size() == MOST_IDLE) {
+    if (!connection.isReusable() || idle.size() == MAX_IDLE) {
       connection.close();
       return;
     }
-    connection.rest();
+    connection.markIdle();
     idle.addLast(connection);
   }
 
@@ -166,7 +166,7 @@ final class Connections implements AutoCloseable {
         failure = failure == null ? e : failure;
       }
     }
-    throw PassingException.unreachable(
+    throw TransientException.unreachable(
         address, (proxy == null ? "" : "proxy " + proxy + ": ") + reason(failure), failure);
   }
 

@@ -15,9 +15,9 @@ interface Exchange extends AutoCloseable {
   static Exchange begin(Connections connections, Operation operation) throws IOException {
     boolean isOneWay = !operation.isConversation() && !operation.sendsBytes();
     return connections.access().address().socket() == null
-            && (isOneWay || TurnExchange.isKnownTo(connections))
-        ? new TurnExchange(connections, operation)
-        : OpenExchange.begin(connections, operation);
+            && (isOneWay || ResumableExchange.isSupportedBy(connections))
+        ? new ResumableExchange(connections, operation)
+        : DuplexExchange.begin(connections, operation);
   }
 
   Wire wire();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * proxy and, in SSL_CERT_FILE, the trusted CAs. Thread-safe.
  */
 public final class OutwardConnections {
-  private static final int PATIENCE_MILLIS = 10_000;
+  private static final int TIMEOUT_MILLIS = 10_000;
 
   static {
     // by default, Java disables Basic proxy authentication for HTTPS tunnels
@@ -50,8 +50,8 @@ public final class OutwardConnections {
     if (connection instanceof HttpsURLConnection secured) {
       secured.setSSLSocketFactory(tls());
     }
-    connection.setConnectTimeout(PATIENCE_MILLIS);
-    connection.setReadTimeout(PATIENCE_MILLIS);
+    connection.setConnectTimeout(TIMEOUT_MILLIS);
+    connection.setReadTimeout(TIMEOUT_MILLIS);
     connection.setInstanceFollowRedirects(false);
     return connection;
   }

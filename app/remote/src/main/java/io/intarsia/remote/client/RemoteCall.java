@@ -61,7 +61,7 @@ final class RemoteCall {
     bind();
     Exchange exchange = Exchange.begin(connections, operation);
     boolean isOpen = false;
-    try (HeldFiles _ = askOrHear(exchange)) {
+    try (HeldFiles _ = sendRequest(exchange)) {
       if (operation.opensDisk()) {
         Object disk = new ReadFiles(exchange.wire()).disk(exchange::close);
         isOpen = true;
@@ -108,7 +108,7 @@ final class RemoteCall {
   }
 
   /** Sends the request. A server may reject it before reading all of it; that error is reported. */
-  private @Nullable HeldFiles askOrHear(Exchange exchange) throws IOException {
+  private @Nullable HeldFiles sendRequest(Exchange exchange) throws IOException {
     try {
       return ask(exchange);
     } catch (SocketException e) {
@@ -238,7 +238,7 @@ final class RemoteCall {
   private IOException failure(Exchange exchange) throws IOException {
     Failure failure = (Failure) Objects.requireNonNull(exchange.wire().value(Failure.class));
     if (exchange.head().isBusy()) {
-      return PassingException.busy(failure.message(), exchange.head().retryAfter());
+      return TransientException.busy(failure.message(), exchange.head().retryAfter());
     }
     return failure.kind() == Failure.Kind.UNKNOWN_USER
         ? unknownUser(failure.message())

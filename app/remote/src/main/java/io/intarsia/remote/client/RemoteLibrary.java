@@ -107,7 +107,7 @@ public final class RemoteLibrary implements InvocationHandler {
   /** Calls an operation on the server. */
   @Nullable Object call(Operation operation, @Nullable Object... arguments) throws IOException {
     if (operation.opensDisk()) {
-      return lasting(operation, arguments);
+      return reconnecting(operation, arguments);
     }
     Retries.Attempt<Object> call = () -> once(operation, arguments);
     return operation.sendsFiles() || operation.sendsBytes() ? call.run() : Retries.whileBusy(call);
@@ -116,7 +116,7 @@ public final class RemoteLibrary implements InvocationHandler {
   /**
    * Opens a disk pinned to one version, even if the reference resolves differently on reconnect.
    */
-  private LastingDisk lasting(Operation operation, @Nullable Object... arguments)
+  private ReconnectingDisk reconnecting(Operation operation, @Nullable Object... arguments)
       throws IOException {
     ImageReference asked = (ImageReference) Objects.requireNonNull(arguments[0]);
     VersionDetails version = proxy().show(asked);
@@ -125,7 +125,7 @@ public final class RemoteLibrary implements InvocationHandler {
     @Nullable Object[] again = arguments.clone();
     again[0] = exact;
     boolean[] isOpened = {false};
-    return new LastingDisk(() -> {
+    return new ReconnectingDisk(() -> {
       if (isOpened[0] && !proxy().show(exact).summary().id().equals(version.summary().id())) {
         throw new LibraryException(
             exact + " now refers to a version of a different image with the same name");

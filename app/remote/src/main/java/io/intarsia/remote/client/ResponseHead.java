@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param headers by lower-case name
  */
 record ResponseHead(int status, Map<String, String> headers) {
-  private static final int LONGEST_LINE = 1 << 14;
-  private static final int MOST_LINES = 200;
+  private static final int MAX_LINE = 1 << 14;
+  private static final int MAX_LINES = 200;
   private static final int NOT_FOUND = 404;
   private static final int TOO_SLOW = 408;
   private static final int TOO_LARGE = 413;
@@ -27,7 +27,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   private static final int BAD_GATEWAY = 502;
   private static final int UNAVAILABLE = 503;
   private static final int GATEWAY_TIMEOUT = 504;
-  private static final int LONGEST_WAIT_SECONDS = 3600;
+  private static final int MAX_WAIT_SECONDS = 3600;
 
   static ResponseHead read(InputStream in, ServerAddress address) throws IOException {
     String[] status = firstLine(in, address).split(" ", 3);
@@ -38,7 +38,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     Map<String, String> headers = new HashMap<>();
     for (String line = line(in); !line.isEmpty(); line = line(in)) {
       int colon = line.indexOf(':');
-      if (colon > 0 && headers.size() < MOST_LINES) {
+      if (colon > 0 && headers.size() < MAX_LINES) {
         headers.put(
             line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
       }
@@ -50,7 +50,7 @@ record ResponseHead(int status, Map<String, String> headers) {
     try {
       return line(in);
     } catch (EOFException | SocketException e) {
-      throw PassingException.unreachable(
+      throw TransientException.unreachable(
           address, "it closed the connection without a response" + otherScheme(address), e);
     }
   }
@@ -62,7 +62,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder();
     for (int b = in.read(); b != '\n'; b = in.read()) {
-      if (b < 0 || line.length() > LONGEST_LINE) {
+      if (b < 0 || line.length() > MAX_LINE) {
         throw new EOFException("the server closed the connection in the middle of its response");
       }
       line.append((char) b);
@@ -94,12 +94,12 @@ record ResponseHead(int status, Map<String, String> headers) {
     String code = " (HTTP " + status + ")";
     throw switch (status) {
       case TOO_MANY, UNAVAILABLE ->
-          PassingException.busy("the server at " + address + " is busy" + code, retryAfter());
+          TransientException.busy("the server at " + address + " is busy" + code, retryAfter());
       case BAD_GATEWAY ->
-          PassingException.unreachable(
+          TransientException.unreachable(
               address, "the server behind the proxy is not responding" + code, null);
       case GATEWAY_TIMEOUT ->
-          PassingException.unreachable(
+          TransientException.unreachable(
               address,
               "the proxy timed out waiting for the server"
                   + code
@@ -156,7 +156,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   /** The Retry-After value in seconds; 0 if it is absent or not a number. */
   int retryAfter() {
     String after = headers.getOrDefault("retry-after", "");
-    return after.matches("\\d{1,9}") ? Math.min(LONGEST_WAIT_SECONDS, Integer.parseInt(after)) : 0;
+    return after.matches("\\d{1,9}") ? Math.min(MAX_WAIT_SECONDS, Integer.parseInt(after)) : 0;
   }
 
   boolean isChunked() {

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Retries with backoff, for a bounded time, when a server is busy or a connection breaks. */
 public final class Retries {
-  private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(2);
-  private static final long LONG_ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long TIMEOUT_MILLIS = TimeUnit.MINUTES.toMillis(2);
+  private static final long RESET_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(20);
   private static final long FIRST_WAIT_MILLIS = 250;
-  private static final long LONGEST_WAIT_MILLIS = TimeUnit.SECONDS.toMillis(30);
+  private static final long MAX_WAIT_MILLIS = TimeUnit.SECONDS.toMillis(30);
 
   private Retries() {}
 
@@ -44,7 +44,7 @@ public final class Retries {
   static <T> T untilAnswered(ServerAddress server, Attempt<T> attempt) throws IOException {
     try {
       return whileBroken(attempt);
-    } catch (PassingException e) {
+    } catch (TransientException e) {
       throw new LibraryException(String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
       throw isBroken(e)
@@ -62,7 +62,7 @@ public final class Retries {
       long pause = wait;
       try {
         return attempt.run();
-      } catch (PassingException e) {
+      } catch (TransientException e) {
         pause = Math.max(wait, TimeUnit.SECONDS.toMillis(e.afterSeconds()));
         failure = e;
         if (!e.isBusy() && !mayRepeat) {
@@ -74,16 +74,16 @@ public final class Retries {
           throw e;
         }
       }
-      if (System.nanoTime() - begin > LONG_ENOUGH_NANOS) {
+      if (System.nanoTime() - begin > RESET_BACKOFF_NANOS) {
         waited = 0; // the attempt made progress: reset the backoff
         wait = FIRST_WAIT_MILLIS;
       }
       waited += pause;
-      if (waited > PATIENCE_MILLIS) {
+      if (waited > TIMEOUT_MILLIS) {
         throw failure;
       }
       pause(pause);
-      wait = Math.min(LONGEST_WAIT_MILLIS, 2 * wait);
+      wait = Math.min(MAX_WAIT_MILLIS, 2 * wait);
     }
   }
 

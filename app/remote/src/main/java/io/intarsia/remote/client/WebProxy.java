@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record WebProxy(String host, int port, @Nullable String login) {
   private static final int USUAL_PORT = 1080;
-  private static final List<String> OF_TLS =
+  private static final List<String> HTTPS_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
   /** Upper-case HTTP_PROXY is ignored, because CGI sets it from the Proxy request header. */
-  private static final List<String> OF_PLAIN = List.of("http_proxy", "all_proxy", "ALL_PROXY");
+  private static final List<String> HTTP_VARIABLES =
+      List.of("http_proxy", "all_proxy", "ALL_PROXY");
 
   /**
    * Finds the proxy for a host.
@@ -34,7 +35,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
    */
   static @Nullable WebProxy of(Map<String, String> environment, boolean tls, String host)
       throws LibraryException {
-    for (String variable : tls ? OF_TLS : OF_PLAIN) {
+    for (String variable : tls ? HTTPS_VARIABLES : HTTP_VARIABLES) {
       String named = environment.getOrDefault(variable, "").strip();
       if (!named.isEmpty()) {
         String direct = environment.getOrDefault("no_proxy", "");

@@ -15,7 +15,7 @@ import java.util.List;
  * @param bounds alternating start and end offsets of data, ascending
  */
 record Extents(long from, long to, List<Long> bounds) {
-  private static final int MOST_BOUNDS = 4000;
+  private static final int MAX_BOUNDS = 4000;
 
   static final Extents NONE = new Extents(0, 0, List.of());
 
@@ -23,7 +23,7 @@ record Extents(long from, long to, List<Long> bounds) {
   static Extents of(ByteSource source, long offset) throws IOException {
     List<Long> bounds = new ArrayList<>();
     long data = source.nextData(offset);
-    while (data < source.size() && bounds.size() < MOST_BOUNDS) {
+    while (data < source.size() && bounds.size() < MAX_BOUNDS) {
       long hole = source.nextHole(data);
       bounds.add(data);
       bounds.add(hole);

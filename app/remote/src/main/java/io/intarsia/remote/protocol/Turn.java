@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param call the call's ID, chosen at random by the client
  * @param number counts the turns of a call from 1
  * @param next what the client does next
- * @param heardBytes the length of the previous response. Some proxies pass on a truncated response
- *     as if it were complete
+ * @param receivedBytes the length of the previous response. Some proxies pass on a truncated
+ *     response as if it were complete
  * @param isRepeated whether the server may already have received this turn
  */
-public record Turn(String call, int number, Next next, long heardBytes, boolean isRepeated) {
+public record Turn(String call, int number, Next next, long receivedBytes, boolean isRepeated) {
   /** Carries a turn in requests and a {@link State} in responses. */
   public static final String HEADER = "Intarsia-Turn";
 
@@ -73,6 +73,6 @@ public record Turn(String call, int number, Next next, long heardBytes, boolean 
   /** The value of the request header. */
   @Override
   public String toString() {
-    return call + " " + number + " " + next + " " + heardBytes + (isRepeated ? " again" : "");
+    return call + " " + number + " " + next + " " + receivedBytes + (isRepeated ? " again" : "");
   }
 }

@@ -26,12 +26,12 @@ public final class Accounts implements AccountService {
   /** Makes tokens recognizable to people and secret scanners. */
   public static final String TOKEN_PREFIX = "intarsia_";
 
-  private static final int LEAST_PASSWORD = 8;
-  private static final int MOST_PASSWORD = 1000;
-  private static final int MOST_ACCOUNTS = 10_000;
-  private static final int MOST_TOKENS_OF_ONE = 50;
-  private static final int MOST_IMAGES = 50;
-  private static final int MOST_PURPOSE = 200;
+  private static final int MIN_PASSWORD_LENGTH = 8;
+  private static final int MAX_PASSWORD_LENGTH = 1000;
+  private static final int MAX_ACCOUNTS = 10_000;
+  private static final int MAX_TOKENS_PER_USER = 50;
+  private static final int MAX_IMAGES = 50;
+  private static final int MAX_PURPOSE_LENGTH = 200;
 
   private static final FailedLogins WRONG_PASSWORDS = new FailedLogins(System::nanoTime);
 
@@ -75,7 +75,7 @@ public final class Accounts implements AccountService {
     require(account);
     String hash = password == null ? null : hash(password);
     if (book.accounts.get().find(account.name()) == null) {
-      succeed(account);
+      detachPredecessor(account);
       takeOver(account);
     }
     Account added = account.withTakesOver(false);
@@ -83,8 +83,8 @@ public final class Accounts implements AccountService {
       if (before.find(account.name()) != null) {
         throw new LibraryException("account '" + account.name() + "' already exists");
       }
-      if (before.all().size() >= MOST_ACCOUNTS) {
-        throw new LibraryException("the limit of " + MOST_ACCOUNTS + " accounts has been reached");
+      if (before.all().size() >= MAX_ACCOUNTS) {
+        throw new LibraryException("the limit of " + MAX_ACCOUNTS + " accounts has been reached");
       }
       return before.with(account.name(), new StoredAccounts.Entry(added, hash));
     });
@@ -94,7 +94,7 @@ public final class Accounts implements AccountService {
    * Keeps a new account from inheriting what a removed user of the same name owned. A local user of
    * the server's host is the same person with or without an account.
    */
-  private void succeed(Account account) throws IOException {
+  private void detachPredecessor(Account account) throws IOException {
     String name = account.name();
     book.forget(
         name); // the process that removed the account may have stopped before it finished cleaning
@@ -118,7 +118,7 @@ public final class Accounts implements AccountService {
           "invalid account name '" + account.name() + "': use only letters, digits and . _ @ + -");
     }
     for (String group : account.groups()) {
-      if (!Account.isGroup(group) || account.groups().size() > Account.MOST_GROUPS) {
+      if (!Account.isGroup(group) || account.groups().size() > Account.MAX_GROUPS) {
         throw new LibraryException("invalid group '" + group + "' for this user");
       }
     }
@@ -138,9 +138,9 @@ public final class Accounts implements AccountService {
   }
 
   private static String hash(String password) throws IOException {
-    if (password.length() < LEAST_PASSWORD || password.length() > MOST_PASSWORD) {
+    if (password.length() < MIN_PASSWORD_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
       throw new LibraryException(
-          "the password must have at least " + LEAST_PASSWORD + " characters");
+          "the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
     }
     return PasswordHash.of(password);
   }
@@ -227,10 +227,10 @@ public final class Accounts implements AccountService {
     if (expires != null && !expires.isAfter(now)) {
       throw new LibraryException("the lifetime of a token must be positive");
     }
-    if (request.images().size() > MOST_IMAGES || request.purpose().length() > MOST_PURPOSE) {
+    if (request.images().size() > MAX_IMAGES || request.purpose().length() > MAX_PURPOSE_LENGTH) {
       throw new LibraryException(
           "a token can be limited to at most "
-              + MOST_IMAGES
+              + MAX_IMAGES
               + " images, and its purpose must be one short line");
     }
     String secret = TOKEN_PREFIX + Secrets.next();
@@ -248,9 +248,9 @@ public final class Accounts implements AccountService {
     book.tokens.change(before -> {
       StoredTokens valid = before.without(each -> isOver(each, now));
       if (valid.all().stream().filter(each -> each.token().user().equals(name)).count()
-          >= MOST_TOKENS_OF_ONE) {
+          >= MAX_TOKENS_PER_USER) {
         throw new LibraryException(
-            name + " already has " + MOST_TOKENS_OF_ONE + " tokens: revoke one first");
+            name + " already has " + MAX_TOKENS_PER_USER + " tokens: revoke one first");
       }
       return valid.with(new StoredTokens.Entry(token, hash));
     });

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
  */
 public final class FailedLogins {
   private static final int FREE = 5;
-  private static final long LONGEST_SECONDS = 60;
+  private static final long MAX_DELAY_SECONDS = 60;
   private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(15);
-  private static final int MOST = 10_000;
+  private static final int MAX_ENTRIES = 10_000;
 
   private final LongSupplier clock;
   private final Map<String, Failures> all = new LinkedHashMap<>();
@@ -23,7 +23,9 @@ public final class FailedLogins {
     long until() {
       int doubled = Math.clamp(count - FREE, 0, 10);
       return last
-          + (count < FREE ? 0 : TimeUnit.SECONDS.toNanos(Math.min(LONGEST_SECONDS, 1L << doubled)));
+          + (count < FREE
+              ? 0
+              : TimeUnit.SECONDS.toNanos(Math.min(MAX_DELAY_SECONDS, 1L << doubled)));
     }
   }
 
@@ -68,7 +70,7 @@ public final class FailedLogins {
     long now = clock.getAsLong();
     all.values().removeIf(failures -> now - failures.last > FORGOTTEN_NANOS);
     Failures before = all.remove(who);
-    if (all.size() >= MOST) {
+    if (all.size() >= MAX_ENTRIES) {
       all.remove(all.keySet().iterator().next());
     }
     all.put(who, new Failures(before == null ? 1 : before.count + 1, now));

@@ -21,10 +21,10 @@ public final class PasswordHash {
   private static final int PASSES = 2;
   private static final int SALT_BYTES = 16;
   private static final int KEY_BYTES = 32;
-  private static final int MOST_AT_ONCE = 2;
-  private static final long PATIENCE_SECONDS = 20;
+  private static final int MAX_CONCURRENT = 2;
+  private static final long TIMEOUT_SECONDS = 20;
   private static final String KIND = "argon2id";
-  private static final Semaphore PLACES = new Semaphore(MOST_AT_ONCE, true);
+  private static final Semaphore PLACES = new Semaphore(MAX_CONCURRENT, true);
 
   /** A dummy hash, so that checking a missing password takes just as long. */
   private static final String NONE =
@@ -71,7 +71,7 @@ public final class PasswordHash {
   private static byte[] stretch(String password, byte[] salt, int memoryKib, int passes)
       throws TryLaterException {
     try {
-      if (!PLACES.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!PLACES.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new TryLaterException("too many concurrent sign-ins: try again later");
       }
     } catch (InterruptedException e) {

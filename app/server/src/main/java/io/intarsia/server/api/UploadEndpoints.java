@@ -17,7 +17,7 @@ final class UploadEndpoints {
   private static final String LENGTH = "Upload-Length";
   private static final String OFFSET = "Upload-Offset";
   private static final String METADATA = "Upload-Metadata";
-  private static final String PIECE = "application/offset+octet-stream";
+  private static final String PATCH_TYPE = "application/offset+octet-stream";
 
   static final Endpoint OPTIONS =
       new UploadEndpoint(
@@ -42,7 +42,7 @@ final class UploadEndpoints {
         @Override
         void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
           String metadata = request.header(METADATA);
-          if (metadata != null && metadata.length() > Uploads.MOST_METADATA) {
+          if (metadata != null && metadata.length() > Uploads.MAX_METADATA) {
             throw new MalformedMessageException(METADATA + " is too large");
           }
           long length = ApiRequest.number(request.header(LENGTH), LENGTH);
@@ -69,12 +69,12 @@ final class UploadEndpoints {
   static final Endpoint APPEND =
       new UploadEndpoint(
           Description.of("Appends data at the position given in the " + OFFSET + " header.", null)
-              .taking("A part of the file, with content type " + PIECE + ".")
+              .taking("A part of the file, with content type " + PATCH_TYPE + ".")
               .answering(204)) {
         @Override
         void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
-          if (!PIECE.equals(request.header("Content-Type"))) {
-            throw new MalformedMessageException("the content type must be " + PIECE);
+          if (!PATCH_TYPE.equals(request.header("Content-Type"))) {
+            throw new MalformedMessageException("the content type must be " + PATCH_TYPE);
           }
           long offset = ApiRequest.number(request.header(OFFSET), OFFSET);
           tell(request, uploads.append(user, request.part("upload"), offset, request.body()), 204);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Definitions {
   static final String FILE = "glance-definitions";
-  private static final int LONGEST = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
   private static final String TYPES = "resource_types";
 
   /** The JSON key for the {@link #TYPES} that a namespace applies to. */
@@ -65,7 +65,7 @@ final class Definitions {
           Map<String, @Nullable Object> namespaces = parse(json);
           change.apply(namespaces);
           String changed = Json.write(namespaces);
-          if (changed.length() > LONGEST) {
+          if (changed.length() > MAX_BYTES) {
             throw new GlanceException(413, "too many definitions");
           }
           return changed;

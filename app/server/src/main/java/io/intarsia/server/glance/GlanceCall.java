@@ -30,7 +30,7 @@ record GlanceCall(
     Library library,
     Principal user,
     ImageCatalogue images) {
-  private static final int LONGEST_BODY = 1 << 20;
+  private static final int MAX_BODY = 1 << 20;
 
   /** Handles a request. */
   @FunctionalInterface
@@ -58,7 +58,7 @@ record GlanceCall(
   }
 
   @Nullable Object body() throws IOException {
-    return Json.read(Content.Source.asInputStream(request), LONGEST_BODY);
+    return Json.read(Content.Source.asInputStream(request), MAX_BODY);
   }
 
   /** The image named in the URL. */

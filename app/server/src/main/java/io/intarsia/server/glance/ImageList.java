@@ -15,7 +15,7 @@ import org.eclipse.jetty.util.Fields;
 
 /** Lists the images that a project owns or has accepted, with filters. */
 final class ImageList {
-  private static final int LONGEST = 1000;
+  private static final int MAX_LIMIT = 1000;
   private static final Set<String> CONTROLS =
       Set.of("limit", "marker", "sort", "sort_key", "sort_dir", "member_status", "visibility");
   private static final Set<String> VISIBILITIES =
@@ -104,7 +104,7 @@ final class ImageList {
   private int limit() throws GlanceException {
     String limit = query.getValue("limit");
     try {
-      return limit == null ? LONGEST : Math.min(LONGEST, Integer.parseUnsignedInt(limit));
+      return limit == null ? MAX_LIMIT : Math.min(MAX_LIMIT, Integer.parseUnsignedInt(limit));
     } catch (NumberFormatException e) {
       throw GlanceException.malformed("'limit' must be a number, not '" + limit + "'");
     }

@@ -22,7 +22,7 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   private static final Set<String> OPERATIONS = Set.of("add", "replace", "remove");
 
   /** The limit for custom properties. */
-  static final int MOST_PROPERTIES = 128;
+  static final int MAX_PROPERTIES = 128;
 
   /** Applies a PATCH request. */
   static void run(GlanceCall call) throws IOException {
@@ -92,9 +92,9 @@ record ImagePatch(String operation, String property, @Nullable Object value) {
   }
 
   static void requireFew(Map<String, @Nullable Object> properties) throws GlanceException {
-    if (properties.size() > ImageProperty.ALL.size() + MOST_PROPERTIES) {
+    if (properties.size() > ImageProperty.ALL.size() + MAX_PROPERTIES) {
       throw new GlanceException(
-          413, "an image can have at most " + MOST_PROPERTIES + " custom properties");
+          413, "an image can have at most " + MAX_PROPERTIES + " custom properties");
     }
   }
 

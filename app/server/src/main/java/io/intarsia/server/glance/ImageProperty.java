@@ -26,9 +26,9 @@ record ImageProperty(
     int longest,
     List<String> values,
     String description) {
-  private static final int LONGEST_TEXT = 255;
-  private static final int LONGEST_VALUE = 65535;
-  private static final int MOST_TAGS = 128;
+  private static final int MAX_TEXT = 255;
+  private static final int MAX_VALUE = 65535;
+  private static final int MAX_TAGS = 128;
 
   /** Properties that other implementations use or reserve. */
   private static final Set<String> RESERVED =
@@ -118,8 +118,7 @@ record ImageProperty(
       String... values) {
     ALL.put(
         name,
-        new ImageProperty(
-            name, type, optional, readOnly, LONGEST_TEXT, List.of(values), description));
+        new ImageProperty(name, type, optional, readOnly, MAX_TEXT, List.of(values), description));
   }
 
   /**
@@ -132,13 +131,9 @@ record ImageProperty(
     ImageProperty property = ALL.get(name);
     if (property != null) {
       property.check(value);
-    } else if (!(value instanceof String text) || characters(text) > LONGEST_VALUE) {
+    } else if (!(value instanceof String text) || characters(text) > MAX_VALUE) {
       throw GlanceException.malformed(
-          "the value of '"
-              + name
-              + "' must be a string of at most "
-              + LONGEST_VALUE
-              + " characters");
+          "the value of '" + name + "' must be a string of at most " + MAX_VALUE + " characters");
     }
   }
 
@@ -155,9 +150,8 @@ record ImageProperty(
     if (name.startsWith("os_glance_") || RESERVED.contains(name)) {
       throw GlanceException.forbidden("attribute '" + name + "' is reserved");
     }
-    if (name.isEmpty() || characters(name) > LONGEST_TEXT) {
-      throw GlanceException.malformed(
-          "a property name must have 1 to " + LONGEST_TEXT + " characters");
+    if (name.isEmpty() || characters(name) > MAX_TEXT) {
+      throw GlanceException.malformed("a property name must have 1 to " + MAX_TEXT + " characters");
     }
   }
 
@@ -190,14 +184,14 @@ record ImageProperty(
   }
 
   private static boolean areTags(Collection<?> elements) throws GlanceException {
-    if (elements.size() > MOST_TAGS) {
-      throw new GlanceException(413, "an image can have at most " + MOST_TAGS + " tags");
+    if (elements.size() > MAX_TAGS) {
+      throw new GlanceException(413, "an image can have at most " + MAX_TAGS + " tags");
     }
     return elements.stream().allMatch(tag -> tag instanceof String text && isTag(text));
   }
 
   private static boolean isTag(String text) {
-    return !text.isEmpty() && characters(text) <= LONGEST_TEXT;
+    return !text.isEmpty() && characters(text) <= MAX_TEXT;
   }
 
   /** Whether a string is a UUID in the API's format. */

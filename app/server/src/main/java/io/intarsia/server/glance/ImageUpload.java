@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * is checked in immediately too, so that importing it is instant.
  */
 final class ImageUpload {
-  private static final int LONGEST_NAME = 100;
+  private static final int MAX_NAME = 100;
 
   /** Images with an upload in progress. */
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
@@ -160,9 +160,7 @@ final class ImageUpload {
             .replaceAll("[^A-Za-z0-9._-]+", "-")
             .replaceAll("^[._-]+|[._-]+$", "");
     String start =
-        plain.isEmpty()
-            ? "image-"
-            : plain.substring(0, Math.min(plain.length(), LONGEST_NAME)) + "-";
+        plain.isEmpty() ? "image-" : plain.substring(0, Math.min(plain.length(), MAX_NAME)) + "-";
     String usual = start + image.id().substring(0, 8);
     return call.images().isTaken(usual) ? start + image.id() : usual;
   }

@@ -34,8 +34,8 @@ public final class KeystoneUsers implements Users {
   private static final String TOKEN = "X-Auth-Token";
   private static final String SERVICE_TOKEN = "X-Service-Token";
   private static final Duration FRESH = Duration.ofMinutes(1);
-  private static final int MOST_KNOWN = 10_000;
-  private static final int LONGEST_ANSWER = 4 << 20;
+  private static final int MAX_CACHED = 10_000;
+  private static final int MAX_RESPONSE_BYTES = 4 << 20;
   private static final String ADMINISTRATOR = "admin";
 
   /** The role of service users. In older clouds they are administrators. */
@@ -48,7 +48,7 @@ public final class KeystoneUsers implements Users {
 
   private final URI tokens;
   private final OutwardConnections outward;
-  private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MOST_KNOWN);
+  private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MAX_CACHED);
 
   /**
    * A validated token.
@@ -130,7 +130,8 @@ public final class KeystoneUsers implements Users {
         throw new IOException("it returned status " + status);
       }
       try (InputStream answer = connection.getInputStream()) {
-        return read(Json.asObject(Json.asObject(Json.read(answer, LONGEST_ANSWER)).get("token")));
+        return read(
+            Json.asObject(Json.asObject(Json.read(answer, MAX_RESPONSE_BYTES)).get("token")));
       }
     } catch (RefusedException e) {
       throw e;

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** The projects that an image is shared with. Each project accepts or rejects the image itself. */
 final class Members {
-  private static final int MOST = 128;
+  private static final int MAX_MEMBERS = 128;
   private static final Set<String> STATUSES = Set.of("pending", "accepted", "rejected");
 
   private Members() {}
@@ -47,8 +47,9 @@ final class Members {
             image,
             before -> {
               Map<String, Member> members = new LinkedHashMap<>(before.members());
-              if (members.size() >= MOST) {
-                throw new GlanceException(413, "an image can have at most " + MOST + " members");
+              if (members.size() >= MAX_MEMBERS) {
+                throw new GlanceException(
+                    413, "an image can have at most " + MAX_MEMBERS + " members");
               }
               String time = GlanceImage.now();
               if (members.putIfAbsent(project, new Member("pending", time, time)) != null) {

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
  * that others are not starved. Thread-safe.
  */
 public final class Admission {
-  private static final int MOST_OF_ONE_USER = 64;
+  private static final int MAX_PER_USER = 64;
 
   /** The heap that a check-in with few files needs. */
   private static final long WORK_BYTES = 128L << 20;
 
-  private static final long PATIENCE_MINUTES = 10;
+  private static final long TIMEOUT_MINUTES = 10;
 
   private final int places;
   private final Semaphore work;
@@ -58,7 +58,7 @@ public final class Admission {
           new Failure(Failure.Kind.TOO_MANY, "too many requests: try again in a moment"));
     }
     int before = requests.getOrDefault(user.name(), 0);
-    if (before >= MOST_OF_ONE_USER) {
+    if (before >= MAX_PER_USER) {
       throw busy("you already have " + before + " requests in progress");
     }
     requests.put(user.name(), before + 1);
@@ -75,7 +75,7 @@ public final class Admission {
    * @throws RefusedException on timeout
    */
   Place beginWork(Principal user) throws RefusedException {
-    return work(user, PATIENCE_MINUTES);
+    return work(user, TIMEOUT_MINUTES);
   }
 
   /** Waits for a slot without a timeout. */

@@ -16,7 +16,7 @@ import org.eclipse.jetty.server.Request;
  * library with the user's permissions.
  */
 public final class Entrance {
-  private static final int MOST_CAUSES = 5;
+  private static final int MAX_CAUSES = 5;
   private static final long SMALL_BODY = 64 << 10;
 
   private final Library library;
@@ -138,7 +138,7 @@ public final class Entrance {
   private static String causes(Throwable e) {
     StringBuilder text = new StringBuilder();
     Throwable cause = e;
-    for (int i = 0; i < MOST_CAUSES && cause != null; i++) {
+    for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
       StackTraceElement[] places = cause.getStackTrace();
       text.append(i == 0 ? "" : "; caused by " + cause)
           .append(places.length == 0 ? "" : " at " + places[0]);

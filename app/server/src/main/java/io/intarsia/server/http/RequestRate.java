@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 final class RequestRate {
   private static final int AT_ONCE = 1000;
   private static final double EACH_SECOND = 100;
-  private static final int MOST_REMEMBERED = 10_000;
+  private static final int MAX_REMEMBERED = 10_000;
 
-  private final RecentlyUsed<String, Left> users = new RecentlyUsed<>(MOST_REMEMBERED);
+  private final RecentlyUsed<String, Left> users = new RecentlyUsed<>(MAX_REMEMBERED);
 
   private record Left(double requests, long nanos) {}
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 /** A Unix socket's file. */
 public final class SocketFile {
   /** The kernel's limit, excluding the terminating zero. */
-  private static final int MOST_BYTES = 107;
+  private static final int MAX_BYTES = 107;
 
   private SocketFile() {}
 
@@ -22,9 +22,9 @@ public final class SocketFile {
    * @throws LibraryException if a server is listening, or the path is not a socket
    */
   public static void claim(Path socket) throws IOException {
-    if (socket.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MOST_BYTES) {
+    if (socket.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new LibraryException(
-          "the socket path '" + socket + "' is too long: the limit is " + MOST_BYTES + " bytes");
+          "the socket path '" + socket + "' is too long: the limit is " + MAX_BYTES + " bytes");
     }
     if (Files.notExists(socket, LinkOption.NOFOLLOW_LINKS)) {
       return;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** HTTP requests to an identity provider, limited in size and time. Redirects are not followed. */
 record IssuerConnection(OutwardConnections outward) implements ResourceRetriever {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   @Override
   public Resource retrieveResource(URL url) throws IOException {
@@ -77,8 +77,8 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
             "the OpenID Connect provider rejected " + url.getPath() + " with status " + status);
       }
       try (InputStream in = connection.getInputStream()) {
-        byte[] body = in.readNBytes(MOST_BYTES + 1);
-        if (body.length > MOST_BYTES) {
+        byte[] body = in.readNBytes(MAX_BYTES + 1);
+        if (body.length > MAX_BYTES) {
           throw new LibraryException("the OpenID Connect provider's response is too large");
         }
         return new String(body, StandardCharsets.UTF_8);

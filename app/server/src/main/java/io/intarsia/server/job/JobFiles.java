@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The recent job history, in a store's service files. Thread-safe. */
 final class JobFiles {
   private static final String FOLDER = "jobs/";
-  private static final int MOST = 300;
-  private static final Duration KEPT = Duration.ofDays(30);
+  private static final int MAX_JOBS = 300;
+  private static final Duration RETENTION = Duration.ofDays(30);
 
   private final ServiceFiles files;
   private final Consumer<String> log;
@@ -78,10 +78,10 @@ final class JobFiles {
 
   private void forget() throws IOException {
     List<String> names = files.list(FOLDER);
-    String oldest = FOLDER + RunningJob.time(Instant.now().minus(KEPT));
+    String oldest = FOLDER + RunningJob.time(Instant.now().minus(RETENTION));
     for (int i = 0; i < names.size(); i++) {
       String name = names.get(i);
-      if (i < names.size() - MOST || name.compareTo(oldest) < 0) {
+      if (i < names.size() - MAX_JOBS || name.compareTo(oldest) < 0) {
         files.change(name, _ -> null);
         finished.remove(name);
       }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A server's running and recent jobs. Users see their own; administrators see all. Thread-safe. */
 public final class Jobs implements AutoCloseable {
-  private static final int MOST_OF_ONE_USER = 20;
+  private static final int MAX_PER_USER = 20;
 
   private final Entrance entrance;
   private final JobFiles files;
@@ -136,7 +136,7 @@ public final class Jobs implements AutoCloseable {
       }
       own += isOwn ? 1 : 0;
     }
-    if (own >= MOST_OF_ONE_USER) {
+    if (own >= MAX_PER_USER) {
       throw new RefusedException(
           new Failure(
               Failure.Kind.BUSY,

@@ -22,10 +22,10 @@ final class RunningJob implements Progress {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  private static final int MOST_LINES = 500;
+  private static final int MAX_LINES = 500;
 
   /** The size limit for a stored result. */
-  private static final int MOST_CHARACTERS = 4 << 20;
+  private static final int MAX_CHARACTERS = 4 << 20;
 
   private final Principal user;
   private final JobWork work;
@@ -110,7 +110,7 @@ final class RunningJob implements Progress {
   }
 
   private synchronized void keep(@Nullable String document) {
-    if (document != null && document.length() > MOST_CHARACTERS) {
+    if (document != null && document.length() > MAX_CHARACTERS) {
       say("the result is too large to store");
     } else {
       result = document;
@@ -125,7 +125,7 @@ final class RunningJob implements Progress {
 
   private synchronized void say(String text) {
     lines.add(new JobLine(nextLine++, Instant.now(), text));
-    if (lines.size() > MOST_LINES) {
+    if (lines.size() > MAX_LINES) {
       lines.remove();
     }
   }

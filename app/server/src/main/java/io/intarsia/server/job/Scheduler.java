@@ -15,7 +15,7 @@ import java.util.function.Function;
  * starts with the next server.
  */
 public final class Scheduler implements AutoCloseable {
-  private static final long MOST_MILLIS = 60_000;
+  private static final long MAX_WAIT_MILLIS = 60_000;
   private static final String MARK = "schedule ";
 
   private final Jobs jobs;
@@ -61,7 +61,7 @@ public final class Scheduler implements AutoCloseable {
       ZonedDateTime now = ZonedDateTime.now(clock);
       while (now.isBefore(due)) {
         // wait in short steps, because the clock may be adjusted
-        if (waits(Math.min(MOST_MILLIS, Duration.between(now, due).toMillis() + 1))) {
+        if (waits(Math.min(MAX_WAIT_MILLIS, Duration.between(now, due).toMillis() + 1))) {
           return;
         }
         now = ZonedDateTime.now(clock);

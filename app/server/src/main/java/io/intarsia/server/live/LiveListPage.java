@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** The list of a user's live images. */
 final class LiveListPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private LiveListPage() {}
 
@@ -21,7 +21,7 @@ final class LiveListPage {
     LiveStates states = new LiveStates(visit.library());
     LiveFilter filter = LiveFilter.of(visit);
     List<LiveRecord> all = visit.library().liveRecords().list();
-    Part<LiveRecord> part = Part.of(visit, filter.choose(all, states), MOST);
+    Part<LiveRecord> part = Part.of(visit, filter.choose(all, states), PAGE_SIZE);
     List<ShownLive> rows = new ArrayList<>();
     for (LiveRecord live : part.items()) {
       rows.add(new ShownLive(states.of(live)));

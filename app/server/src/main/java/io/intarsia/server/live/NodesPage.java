@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The nodes and servers of a cluster, and the live images on each, for administrators. */
 final class NodesPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private NodesPage() {}
 
@@ -35,7 +35,7 @@ final class NodesPage {
         "live/nodes.jte",
         Map.of(
             "nodes",
-            Part.of(visit, nodes, MOST),
+            Part.of(visit, nodes, PAGE_SIZE),
             "silent",
             nodes.stream().filter(node -> !node.isActive()).count(),
             "hosted",

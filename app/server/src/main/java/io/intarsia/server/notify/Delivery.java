@@ -28,10 +28,10 @@ public record Delivery(
   static final Delivery NONE = new Delivery(Set.of(), Map.of(), null, null);
 
   /** A cause that recurs within this time is not notified again, as with a flapping node. */
-  private static final Duration MEMORY = Duration.ofMinutes(15);
+  private static final Duration REPEAT_WINDOW = Duration.ofMinutes(15);
 
   /** Free space goes up and down with each night's backups and gc. */
-  private static final Duration MEMORY_OF_DISK = Duration.ofDays(7);
+  private static final Duration DISK_REPEAT_WINDOW = Duration.ofDays(7);
 
   /** The concerns that have not been notified. */
   List<Concern> lacking(Checkup checkup, Instant now) {
@@ -54,7 +54,9 @@ public record Delivery(
     for (String key : causes) {
       String kind = key.split(" ", 2)[0];
       if (seen.contains(kind)) {
-        over.put(key, now.plus(kind.equals(Concern.Kind.DISK.word()) ? MEMORY_OF_DISK : MEMORY));
+        over.put(
+            key,
+            now.plus(kind.equals(Concern.Kind.DISK.word()) ? DISK_REPEAT_WINDOW : REPEAT_WINDOW));
       } else {
         lasting.add(key);
       }

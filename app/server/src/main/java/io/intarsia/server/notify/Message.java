@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Message(List<Concern> concerns, @Nullable String link) {
   /** The limit for each kind; the start page shows the rest. */
-  private static final int MOST = 10;
+  private static final int MAX_PER_KIND = 10;
 
   boolean isTest() {
     return concerns.isEmpty();
@@ -38,13 +38,16 @@ public record Message(List<Concern> concerns, @Nullable String link) {
     Concern.byKind(concerns)
         .forEach((kind, all) -> {
           text.append(kind.headline(all.size())).append(":\n");
-          for (Concern each : all.subList(0, Math.min(MOST, all.size()))) {
+          for (Concern each : all.subList(0, Math.min(MAX_PER_KIND, all.size()))) {
             text.append("- ")
                 .append(MessageLine.of(each.subject() + " " + each.text()))
                 .append('\n');
             text.append("  ").append(MessageLine.of(each.command())).append('\n');
           }
-          text.append(all.size() > MOST ? "- and " + (all.size() - MOST) + " more\n\n" : "\n");
+          text.append(
+              all.size() > MAX_PER_KIND
+                  ? "- and " + (all.size() - MAX_PER_KIND) + " more\n\n"
+                  : "\n");
         });
     return text.toString().strip() + "\n";
   }

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /** Sends a server's notifications every minute until it is closed. */
 public final class Notifier implements AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMinutes(1);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   /** How long shutdown waits for a message that is being sent. */
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
@@ -31,7 +31,7 @@ public final class Notifier implements AutoCloseable {
   private void run(Notifications notifications, Jobs jobs, Consumer<String> log) {
     List<String> logged = List.of();
     try {
-      while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         List<String> failures = round(notifications, jobs);
         for (String failure : failures) {
           if (!logged.contains(failure)) {
@@ -59,7 +59,7 @@ public final class Notifier implements AutoCloseable {
   public void close() {
     closed.countDown();
     try {
-      thread.join(PATIENCE);
+      thread.join(SHUTDOWN_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

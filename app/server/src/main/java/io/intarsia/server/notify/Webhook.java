@@ -24,7 +24,7 @@ import java.util.Objects;
  * @param url may contain secrets in its user info, path and query
  */
 public record Webhook(String url) implements Channel {
-  private static final int MOST_CONCERNS = 500;
+  private static final int MAX_CONCERNS = 500;
 
   /**
    * Validates the URL.
@@ -100,7 +100,7 @@ public record Webhook(String url) implements Channel {
       for (Concern each :
           message.concerns().stream()
               .sorted(Comparator.comparing(Concern::kind))
-              .limit(MOST_CONCERNS)
+              .limit(MAX_CONCERNS)
               .toList()) {
         json.object()
             .put("kind", each.kind().word())

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Compares two versions: files by directory, and packages. */
 final class ComparePage {
   /** How many images the form suggests. */
-  private static final int PROPOSED = 1000;
+  private static final int MAX_SUGGESTIONS = 1000;
 
   private ComparePage() {}
 
@@ -22,7 +22,7 @@ final class ComparePage {
       return;
     }
     List<String> names =
-        visit.library().list().stream().map(ImageSummary::name).limit(PROPOSED).toList();
+        visit.library().list().stream().map(ImageSummary::name).limit(MAX_SUGGESTIONS).toList();
     visit.show(
         "Compare two versions", "compare-form.jte", Map.of("names", names, "from", from, "to", to));
   }

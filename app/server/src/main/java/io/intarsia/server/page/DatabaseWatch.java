@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * do. Every page needs the database, if only to authenticate. Thread-safe.
  */
 final class DatabaseWatch {
-  private static final long PATIENCE_SECONDS = 2;
+  private static final long TIMEOUT_SECONDS = 2;
 
   private final StoreHosts hosts;
 
@@ -39,7 +39,7 @@ final class DatabaseWatch {
       return;
     }
     try {
-      ask().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      ask().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException e) {
       // omit the cause: it names hosts, and the user is not authenticated yet
       throw new RefusedException(

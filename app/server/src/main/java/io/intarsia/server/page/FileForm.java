@@ -18,8 +18,8 @@ import org.eclipse.jetty.server.Request;
  * request's, because only the closing boundary comes after it.
  */
 final class FileForm {
-  private static final int MOST_LINE_BYTES = 1 << 14;
-  private static final int MOST_LINES = 200;
+  private static final int MAX_LINE_BYTES = 1 << 14;
+  private static final int MAX_LINES = 200;
 
   private final InputStream in;
   private final String boundary;
@@ -107,7 +107,7 @@ final class FileForm {
   private String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
-      if (next < 0 || line.size() >= MOST_LINE_BYTES || lines >= MOST_LINES) {
+      if (next < 0 || line.size() >= MAX_LINE_BYTES || lines >= MAX_LINES) {
         throw new MalformedMessageException(
             "the form data is malformed or does not end with a file");
       }

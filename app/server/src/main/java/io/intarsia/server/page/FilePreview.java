@@ -16,10 +16,10 @@ import java.util.List;
  * @param problem why there is nothing to show, or ""
  */
 public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String problem) {
-  private static final int MOST_TEXT = 256 << 10;
-  private static final int MOST_BINARY = 1 << 10;
-  private static final int MOST_LINE = 4000;
-  private static final int MOST_LINES = 5000;
+  private static final int MAX_TEXT = 256 << 10;
+  private static final int MAX_BINARY = 1 << 10;
+  private static final int MAX_LINE = 4000;
+  private static final int MAX_LINES = 5000;
 
   public enum Kind {
     TEXT,
@@ -35,7 +35,7 @@ public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String
       return new FilePreview(Kind.NONE, List.of(), true, "");
     }
     try (ByteSource file = path.tree().open(path.entry())) {
-      byte[] start = new byte[(int) Math.min(MOST_TEXT, file.size())];
+      byte[] start = new byte[(int) Math.min(MAX_TEXT, file.size())];
       file.read(0, start, 0, start.length);
       boolean isWhole = start.length == file.size();
       if (PictureType.of(start) != null) {
@@ -43,11 +43,11 @@ public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String
       }
       if (isText(start)) {
         List<String> lines = text(start);
-        boolean isAll = isWhole && lines.size() <= MOST_LINES;
+        boolean isAll = isWhole && lines.size() <= MAX_LINES;
         return new FilePreview(
-            Kind.TEXT, lines.subList(0, Math.min(MOST_LINES, lines.size())), isAll, "");
+            Kind.TEXT, lines.subList(0, Math.min(MAX_LINES, lines.size())), isAll, "");
       }
-      return new FilePreview(Kind.BINARY, bytes(start), file.size() <= MOST_BINARY, "");
+      return new FilePreview(Kind.BINARY, bytes(start), file.size() <= MAX_BINARY, "");
     } catch (LibraryException e) {
       return new FilePreview(Kind.NONE, List.of(), true, String.valueOf(e.getMessage()));
     }
@@ -70,8 +70,8 @@ public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String
   }
 
   static String line(String line) {
-    boolean isLong = line.length() > MOST_LINE;
-    String[] cells = (isLong ? line.substring(0, MOST_LINE) : line).split("\t", -1);
+    boolean isLong = line.length() > MAX_LINE;
+    String[] cells = (isLong ? line.substring(0, MAX_LINE) : line).split("\t", -1);
     for (int i = 0; i < cells.length; i++) {
       cells[i] = Shown.name(cells[i]);
     }
@@ -79,7 +79,7 @@ public record FilePreview(Kind kind, List<String> lines, boolean isWhole, String
   }
 
   private static List<String> bytes(byte[] start) {
-    int length = Math.min(MOST_BINARY, start.length);
+    int length = Math.min(MAX_BINARY, start.length);
     List<String> lines = new ArrayList<>();
     for (int at = 0; at < length; at += 16) {
       StringBuilder hex = new StringBuilder(String.format("%06x ", at));

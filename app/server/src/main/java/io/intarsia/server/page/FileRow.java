@@ -15,7 +15,7 @@ import java.util.List;
  *     name
  */
 public record FileRow(String name, TreeEntry entry) {
-  private static final int MOST_IN_ONE = 8;
+  private static final int MAX_JOINED = 8;
 
   static FileRow of(TreeEntry entry) {
     return new FileRow(NameBytes.decode(entry.name()), entry);
@@ -25,7 +25,7 @@ public record FileRow(String name, TreeEntry entry) {
   FileRow joined(FileTree tree) throws IOException {
     StringBuilder names = new StringBuilder(name);
     TreeEntry last = entry;
-    for (int i = 1; i < MOST_IN_ONE && last.type() == FileType.DIRECTORY; i++) {
+    for (int i = 1; i < MAX_JOINED && last.type() == FileType.DIRECTORY; i++) {
       List<TreeEntry> below = new ArrayList<>(2);
       tree.directory(last)
           .list(

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The file browser: directory listings and file previews. */
 final class FilesPage {
-  private static final int MOST = 500;
+  private static final int PAGE_SIZE = 500;
 
   /** The time budget for joining single subdirectories, which is only a convenience. */
-  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long TIME_BUDGET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private FilesPage() {}
 
@@ -85,14 +85,14 @@ final class FilesPage {
             from,
             entry -> {
               entries.add(entry);
-              return entries.size() <= MOST;
+              return entries.size() <= PAGE_SIZE;
             });
     String next = null;
-    if (entries.size() > MOST) {
+    if (entries.size() > PAGE_SIZE) {
       next = visit.addressWith("from", entries.removeLast().position());
     }
     List<FileRow> rows = new ArrayList<>();
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIME_BUDGET_NANOS;
     for (TreeEntry entry : entries) {
       FileRow row = FileRow.of(entry);
       rows.add(System.nanoTime() < end ? row.joined(path.tree()) : row);

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** All images that the user may read. */
 public final class ImagesPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private ImagesPage() {}
 
@@ -30,7 +30,7 @@ public final class ImagesPage {
         "images.jte",
         Map.of(
             "images",
-            Part.of(visit, chosen, MOST),
+            Part.of(visit, chosen, PAGE_SIZE),
             "label",
             label,
             "isEmpty",

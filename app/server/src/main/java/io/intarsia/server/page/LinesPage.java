@@ -13,7 +13,7 @@ import java.util.Map;
 
 /** The line-by-line diff of a text file between two versions. */
 final class LinesPage {
-  private static final int MOST_LINES = 5000;
+  private static final int MAX_LINES = 5000;
 
   private LinesPage() {}
 
@@ -34,7 +34,7 @@ final class LinesPage {
     List<PatchLine> lines =
         patch == null || !patch.text()
             ? List.of()
-            : PatchLine.of(new String(patch.patch(), StandardCharsets.UTF_8), MOST_LINES);
+            : PatchLine.of(new String(patch.patch(), StandardCharsets.UTF_8), MAX_LINES);
     visit.show(
         named,
         "compare-lines.jte",
@@ -46,7 +46,7 @@ final class LinesPage {
             "isText",
             patch == null || patch.text(),
             "isCut",
-            lines.size() == MOST_LINES));
+            lines.size() == MAX_LINES));
   }
 
   /** Rejects directories, which would be compared recursively. */

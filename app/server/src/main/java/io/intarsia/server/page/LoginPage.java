@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * first account.
  */
 public final class LoginPage extends Handler.Abstract {
-  private static final int MOST_FIELDS = 10;
-  private static final int MOST_FORM_BYTES = 1 << 14;
+  private static final int MAX_FIELDS = 10;
+  private static final int MAX_FORM_BYTES = 1 << 14;
 
   private final Entrance entrance;
   private final Logins logins;
@@ -159,7 +159,7 @@ public final class LoginPage extends Handler.Abstract {
 
   private static Fields fields(Request request) throws MalformedMessageException {
     try {
-      return FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES);
+      return FormFields.getFields(request, MAX_FIELDS, MAX_FORM_BYTES);
     } catch (RuntimeException e) {
       throw new MalformedMessageException("cannot read the form: " + e.getMessage());
     }

@@ -15,13 +15,14 @@ import org.eclipse.jetty.io.Content;
 
 /** The user's images whose parent has a newer version, as a page and as a feed. */
 public final class OutdatedPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private OutdatedPage() {}
 
   static void show(Visit visit) throws IOException {
     List<OutdatedImage> all = Checkup.outdated(visit.user(), Libraries.overview(visit.library()));
-    visit.show("Outdated images", "outdated.jte", Map.of("outdated", Part.of(visit, all, MOST)));
+    visit.show(
+        "Outdated images", "outdated.jte", Map.of("outdated", Part.of(visit, all, PAGE_SIZE)));
   }
 
   private static List<OutdatedImage> own(Visit visit) throws IOException {
@@ -36,7 +37,7 @@ public final class OutdatedPage {
 
   static void feed(Visit visit) throws IOException {
     AtomFeed feed = new AtomFeed("Outdated images of " + visit.user().name(), Address.of("feed"));
-    for (OutdatedImage each : own(visit).stream().limit(MOST).toList()) {
+    for (OutdatedImage each : own(visit).stream().limit(PAGE_SIZE).toList()) {
       feed.add(
           each.image() + "/" + each.base() + "/" + each.newest(),
           each.image() + ": " + each.newest() + " is newer than its parent " + each.base(),

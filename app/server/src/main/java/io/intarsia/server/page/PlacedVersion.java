@@ -18,7 +18,7 @@ public record PlacedVersion(
   private static final int HEIGHT = 44;
   private static final int STEP = 58;
   private static final int SPINE = 16;
-  private static final int LONGEST = 21;
+  private static final int MAX_LABEL_LENGTH = 21;
 
   public int left() {
     return 4 + column * (WIDTH + GAP);
@@ -62,7 +62,7 @@ public record PlacedVersion(
     }
     String number = "@" + node.version();
     String name = node.image();
-    int room = LONGEST - number.length();
+    int room = MAX_LABEL_LENGTH - number.length();
     if (name.length() > room) {
       int half = (room - 1) / 2;
       name = name.substring(0, room - 1 - half) + "…" + name.substring(name.length() - half);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftOut how many versions did not fit
  */
 public record ProvenancePicture(List<PlacedVersion> versions, int width, int height, int leftOut) {
-  private static final int MOST = 1000;
+  private static final int MAX_VERSIONS = 1000;
 
   /**
    * A version whose row is assigned once everything above it has been placed.
@@ -39,7 +39,7 @@ public record ProvenancePicture(List<PlacedVersion> versions, int width, int hei
     while (!todo.isEmpty()) {
       Next next = todo.pop();
       row += next.isBeside ? 0 : 1;
-      if (placed.size() == MOST) {
+      if (placed.size() == MAX_VERSIONS) {
         leftOut++;
         next.node.derived().forEach(each -> todo.push(new Next(each, 0, null, false)));
         continue;

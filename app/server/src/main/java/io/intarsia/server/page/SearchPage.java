@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Searches all images: the top hits of each kind, or all hits of one kind. */
 final class SearchPage {
   private static final int BEST = 5;
-  private static final int MOST_ON_A_PAGE = 100;
-  private static final int MOST = 10_000;
+  private static final int PAGE_SIZE = 100;
+  private static final int MAX_HITS = 10_000;
 
   /** Leaves time to send the page within half a second. */
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(333);
@@ -59,7 +59,7 @@ final class SearchPage {
       Visit visit, SearchText text, @Nullable Kind only, String row) throws IOException {
     long endNanos = System.nanoTime() + WAIT_NANOS;
     List<ImageSummary> images = visit.library().list();
-    Search search = new Search(visit.library(), images, text, row, only == null ? BEST : MOST);
+    Search search = new Search(visit.library(), images, text, row, only == null ? BEST : MAX_HITS);
     List<Kind> kinds = only == null ? text.kinds() : List.of(only);
     List<Kind> slow = kinds.stream().filter(kind -> kind != Kind.IMAGES).toList();
     // the key includes the readable images, so no cached result outlives a permission
@@ -68,12 +68,14 @@ final class SearchPage {
         slow.stream().<Callable<Answer>>map(kind -> () -> search.find(kind)).toList();
     Answer named = kinds.contains(Kind.IMAGES) ? search.find(Kind.IMAGES) : null;
     List<Optional<Answer>> answers =
-        slow.isEmpty() ? List.of() : Patience.awaitEach(visit, Answer.class, key, pieces, endNanos);
+        slow.isEmpty()
+            ? List.of()
+            : BackgroundTasks.awaitEach(visit, Answer.class, key, pieces, endNanos);
     List<SearchFound> found = new ArrayList<>();
     for (Kind kind : kinds) {
       Answer answer = kind == Kind.IMAGES ? named : answers.get(slow.indexOf(kind)).orElse(null);
       List<? extends Answer.Hit> hits = answer == null ? List.of() : answer.best();
-      found.add(new SearchFound(text, kind, answer, Part.of(visit, hits, MOST_ON_A_PAGE)));
+      found.add(new SearchFound(text, kind, answer, Part.of(visit, hits, PAGE_SIZE)));
     }
     return found;
   }

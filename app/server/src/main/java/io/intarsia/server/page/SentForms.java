@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * already done. Forms that start jobs pass their {@link FormKey} to the job instead. Thread-safe.
  */
 public final class SentForms {
-  private static final int MOST_REMEMBERED = 100;
-  private static final RecentlyUsed<Key, Sent> SENT = new RecentlyUsed<>(MOST_REMEMBERED);
+  private static final int MAX_REMEMBERED = 100;
+  private static final RecentlyUsed<Key, Sent> SENT = new RecentlyUsed<>(MAX_REMEMBERED);
 
   private SentForms() {}
 

@@ -61,8 +61,8 @@ final class StorePage {
   }
 
   /** The last successful job of a kind. */
-  private static Care last(List<Job> jobs, String kind) {
-    return new Care(
+  private static MaintenanceTask last(List<Job> jobs, String kind) {
+    return new MaintenanceTask(
         kind,
         jobs.stream()
             .filter(job -> job.kind().equals(kind) && job.isFinished() && job.error() == null)

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UploadPage {
   /** How many images the form suggests. */
-  private static final int PROPOSED = 1000;
+  private static final int MAX_SUGGESTIONS = 1000;
 
   private static final String CHECK_IN = "checkin";
 
@@ -36,7 +36,7 @@ final class UploadPage {
         "upload.jte",
         Map.of(
             "names",
-            visit.library().list().stream().map(ImageSummary::name).limit(PROPOSED).toList(),
+            visit.library().list().stream().map(ImageSummary::name).limit(MAX_SUGGESTIONS).toList(),
             "image",
             visit.value("image"),
             "key",

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The details and packages of one version. */
 final class VersionPage {
-  private static final int MOST_PACKAGES = 200;
+  private static final int PAGE_SIZE = 200;
 
   private VersionPage() {}
 
@@ -32,7 +32,7 @@ final class VersionPage {
   private static @Nullable InstalledSoftware software(Visit visit, VersionSummary version)
       throws IOException {
     ImageReference image = new ImageReference(version.image(), version.version());
-    return Patience.await(
+    return BackgroundTasks.await(
         visit, InstalledSoftware.class, "software " + image, () -> visit.library().software(image));
   }
 
@@ -62,7 +62,7 @@ final class VersionPage {
     values.put("head", ImageHead.of(visit, ImageHead.PACKAGES, version.version()));
     values.put("software", software);
     values.put("filter", filter);
-    values.put("packages", Part.of(visit, chosen, MOST_PACKAGES));
+    values.put("packages", Part.of(visit, chosen, PAGE_SIZE));
     visit.show("Packages of " + version.image(), "packages.jte", values);
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The page of an image: its versions, the newest first. */
 final class VersionsPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private VersionsPage() {}
 
@@ -17,7 +17,7 @@ final class VersionsPage {
     visit.show(
         head.image().name(),
         "versions.jte",
-        Map.of("head", head, "versions", Part.of(visit, versions.reversed(), MOST)));
+        Map.of("head", head, "versions", Part.of(visit, versions.reversed(), PAGE_SIZE)));
   }
 
   /** Versions of other images that are derived from it. */
@@ -27,6 +27,6 @@ final class VersionsPage {
     visit.show(
         "Images derived from " + head.image().name(),
         "derived.jte",
-        Map.of("head", head, "versions", Part.of(visit, versions, MOST)));
+        Map.of("head", head, "versions", Part.of(visit, versions, PAGE_SIZE)));
   }
 }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One page request: its parameters, the library with the user's permissions, and the response. */
 public final class Visit {
-  private static final int MOST_FIELDS = 200;
-  private static final int MOST_FORM_BYTES = 1 << 16;
+  private static final int MAX_FIELDS = 200;
+  private static final int MAX_FORM_BYTES = 1 << 16;
 
   private final Request request;
   private final Response response;
@@ -134,7 +134,7 @@ public final class Visit {
   /** A trimmed form field; "" if it is absent. */
   public String form(String name) throws MalformedMessageException {
     try {
-      String value = FormFields.getFields(request, MOST_FIELDS, MOST_FORM_BYTES).getValue(name);
+      String value = FormFields.getFields(request, MAX_FIELDS, MAX_FORM_BYTES).getValue(name);
       return value == null ? "" : value.strip();
     } catch (RuntimeException e) {
       throw new MalformedMessageException("cannot read the form: " + e.getMessage());

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class Call {
   private final Operation operation;
   private final Wire wire;
-  private final Sending sending;
+  private final CallOutput sending;
 
   Call(Operation operation, Wire wire) {
     this.operation = operation;
     this.wire = wire;
-    this.sending = new Sending(wire);
+    this.sending = new CallOutput(wire);
   }
 
   Operation operation() {

@@ -34,15 +34,15 @@ import org.eclipse.jetty.util.Callback;
  */
 public final class CallHandler extends Handler.Abstract implements AutoCloseable {
   private static final String PREFIX = "/library/";
-  static final long LONGEST_MESSAGE = 1 << 20;
-  private static final int SILENT_SECONDS = 300;
+  static final long MAX_MESSAGE = 1 << 20;
+  private static final int KEEPALIVE_IDLE_SECONDS = 300;
 
   private final Entrance entrance;
-  private final Turns turns;
+  private final ResumableCallHandler turns;
 
   public CallHandler(Entrance entrance) {
     this.entrance = entrance;
-    this.turns = new Turns(entrance);
+    this.turns = new ResumableCallHandler(entrance);
   }
 
   /** Ends resumable calls; other calls end with their request. */
@@ -78,10 +78,10 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       return true;
     }
     EndPoint client = request.getConnectionMetaData().getConnection().getEndPoint();
-    long patience = client.getIdleTimeout();
+    long idleTimeout = client.getIdleTimeout();
     Answer answer = new Answer(response);
     InputStream body = Content.Source.asInputStream(request);
-    Wire wire = new Wire(body, answer, LONGEST_MESSAGE);
+    Wire wire = new Wire(body, answer, MAX_MESSAGE);
     answer.sentBy(wire);
     try {
       entrance.enter(
@@ -97,7 +97,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       answer.fail(entrance.failure(request, e));
     }
     if (operation.opensDisk()) {
-      client.setIdleTimeout(patience);
+      client.setIdleTimeout(idleTimeout);
     }
     if (operation.isConversation() || operation.sendsBytes()) {
       awaitEnd(body);
@@ -114,7 +114,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
             instanceof SocketChannel channel
         && channel.getRemoteAddress() instanceof InetSocketAddress) {
       channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-      channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, SILENT_SECONDS);
+      channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_IDLE_SECONDS);
     }
   }
 

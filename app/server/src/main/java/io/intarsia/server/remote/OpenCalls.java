@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 /** The resumable calls, by user and ID. Thread-safe. */
 final class OpenCalls implements AutoCloseable {
   /** The total size of final responses that are kept for replay. */
-  private static final int MOST_KEPT = 16 << 20;
+  private static final int MAX_REPLAY_BYTES = 16 << 20;
 
   /** During shutdown, the server waits this long for a silent client. */
-  private static final long LAST_PATIENCE = TimeUnit.MINUTES.toNanos(1);
+  private static final long SHUTDOWN_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
 
   private static final long PAUSE_MILLIS = 50;
-  private static final int MOST_ENDED = 10_000;
+  private static final int MAX_ENDED = 10_000;
 
-  private final Map<String, TurnedCall> calls = new LinkedHashMap<>();
+  private final Map<String, ResumableCall> calls = new LinkedHashMap<>();
   private final Deque<Ended> ended = new ArrayDeque<>();
   private final long started = System.nanoTime();
   private long purged = started;
@@ -32,7 +32,7 @@ final class OpenCalls implements AutoCloseable {
   private boolean isClosing;
 
   /** A finished call and the size of its last response. */
-  private record Ended(TurnedCall call, int keptBytes) {}
+  private record Ended(ResumableCall call, int keptBytes) {}
 
   /**
    * Finds or starts the call that a turn belongs to.
@@ -41,16 +41,16 @@ final class OpenCalls implements AutoCloseable {
    * @return null if the call is unknown
    * @throws RefusedException if the call is new and the server is stopping
    */
-  synchronized @Nullable TurnedCall find(
-      Principal user, Turn turn, Operation operation, Consumer<TurnedCall> begin)
+  synchronized @Nullable ResumableCall find(
+      Principal user, Turn turn, Operation operation, Consumer<ResumableCall> begin)
       throws RefusedException {
     String key = user.name() + " " + turn.call();
-    TurnedCall known = calls.get(key);
+    ResumableCall known = calls.get(key);
     if (known != null || turn.number() > 1 || turn.next() == Turn.Next.GONE) {
       return known;
     }
     long now = System.nanoTime();
-    if (turn.isRepeated() && now - started < TurnedCall.PATIENCE) {
+    if (turn.isRepeated() && now - started < ResumableCall.IDLE_TIMEOUT) {
       return null; // the previous server process may already have run it
     }
     if (isClosing) {
@@ -59,24 +59,26 @@ final class OpenCalls implements AutoCloseable {
     }
     if (now - purged > TimeUnit.SECONDS.toNanos(1)) {
       purged = now;
-      calls.values().removeIf(call -> call.hasEnded() && call.isSilentFor(TurnedCall.PATIENCE));
+      calls
+          .values()
+          .removeIf(call -> call.hasEnded() && call.isSilentFor(ResumableCall.IDLE_TIMEOUT));
     }
-    TurnedCall call = new TurnedCall(key, operation.opensDisk());
+    ResumableCall call = new ResumableCall(key, operation.opensDisk());
     calls.put(key, call);
     begin.accept(call);
     return call;
   }
 
   /** Bounds the memory of finished calls that are kept for replay. */
-  synchronized void hasEnded(TurnedCall call) {
+  synchronized void hasEnded(ResumableCall call) {
     Ended newest = new Ended(call, call.keptBytes());
     ended.addLast(newest);
     keptBytes += newest.keptBytes;
-    while (keptBytes > MOST_KEPT || ended.size() > MOST_ENDED) {
+    while (keptBytes > MAX_REPLAY_BYTES || ended.size() > MAX_ENDED) {
       Ended oldest = ended.removeFirst();
       keptBytes -= oldest.keptBytes;
       oldest.call.dropAnswer();
-      if (ended.size() >= MOST_ENDED) {
+      if (ended.size() >= MAX_ENDED) {
         calls.remove(oldest.call.name());
       }
     }
@@ -90,7 +92,7 @@ final class OpenCalls implements AutoCloseable {
   public void close() {
     synchronized (this) {
       isClosing = true;
-      calls.values().forEach(TurnedCall::stopReading);
+      calls.values().forEach(ResumableCall::stopReading);
     }
     while (isAnyLeft()) {
       try {
@@ -104,6 +106,6 @@ final class OpenCalls implements AutoCloseable {
 
   private synchronized boolean isAnyLeft() {
     return calls.values().stream()
-        .anyMatch(call -> !call.isDone() && !call.isSilentFor(LAST_PATIENCE));
+        .anyMatch(call -> !call.isDone() && !call.isSilentFor(SHUTDOWN_TIMEOUT));
   }
 }

@@ -11,7 +11,7 @@ public record SearchText(String typed) {
   /** The rank of a name that does not contain the text. */
   static final int ELSEWHERE = 3;
 
-  private static final int MOST_CHARACTERS = 1000;
+  private static final int MAX_CHARACTERS = 1000;
 
   /** On its own, after {@code sha256:} or in a line of {@code sha256sum}, but not in a path. */
   private static final Pattern SHA256 =
@@ -43,7 +43,7 @@ public record SearchText(String typed) {
   }
 
   public boolean isTooLong() {
-    return typed.length() > MOST_CHARACTERS;
+    return typed.length() > MAX_CHARACTERS;
   }
 
   /** A hint about a likely typo, or "". */

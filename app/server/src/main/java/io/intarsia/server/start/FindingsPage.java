@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** The scan findings for one image or all, and which of them have been accepted. */
 final class FindingsPage {
-  private static final int MOST = 100;
+  private static final int PAGE_SIZE = 100;
 
   private FindingsPage() {}
 
@@ -31,7 +31,7 @@ final class FindingsPage {
             .filter(each -> name.isEmpty() || each.image().equals(name))
             .sorted(Comparator.comparing(ScanFindings::isAccepted))
             .toList();
-    Part<ScanFindings> shown = Part.of(visit, all, MOST);
+    Part<ScanFindings> shown = Part.of(visit, all, PAGE_SIZE);
     ImageRights rights = new ImageRights(visit.user());
     Set<String> writable = new HashSet<>();
     for (ScanFindings each : shown.items()) {

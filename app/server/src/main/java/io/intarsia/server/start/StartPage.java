@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** The start page: what needs the user's attention. */
 final class StartPage {
-  private static final int MOST_OF_ONE_KIND = 100;
+  private static final int PAGE_SIZE = 100;
 
   private StartPage() {}
 
@@ -31,7 +31,7 @@ final class StartPage {
         visit.show(
             group.headline(),
             "concerns.jte",
-            Map.of("concerns", Part.of(visit, group.all(), MOST_OF_ONE_KIND)));
+            Map.of("concerns", Part.of(visit, group.all(), PAGE_SIZE)));
         return;
       }
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** The free space that uploads must leave. */
 final class Room {
-  private static final long MOST_RESERVED = 10L << 30;
+  private static final long MAX_RESERVED = 10L << 30;
   private static final int SHARE = 20;
 
   private Room() {}
@@ -18,7 +18,7 @@ final class Room {
    * @throws RefusedException if they do not
    */
   static void require(Path directory, long bytes) throws IOException {
-    long reserve = Math.min(MOST_RESERVED, directory.toFile().getTotalSpace() / SHARE);
+    long reserve = Math.min(MAX_RESERVED, directory.toFile().getTotalSpace() / SHARE);
     if (directory.toFile().getUsableSpace() - reserve < bytes) {
       throw new RefusedException(
           new Failure(

@@ -18,15 +18,15 @@ final class UploadWriter {
 
   private final Path path;
   private final StoredUpload upload;
-  private final UploadTurn turn;
+  private final UploadLease lease;
 
   /**
-   * @param turn the lease of the request that sends the data
+   * @param lease held by the request that sends the data
    */
-  UploadWriter(Path path, StoredUpload upload, UploadTurn turn) {
+  UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
     this.path = path;
     this.upload = upload;
-    this.turn = turn;
+    this.lease = lease;
   }
 
   /** Returns once all data is durable. */
@@ -51,7 +51,7 @@ final class UploadWriter {
         stream.apply(step, 0, n);
         int length = n;
         long place = at;
-        turn.run(() -> FullWrites.write(file, ByteBuffer.wrap(step, 0, length), place));
+        lease.run(() -> FullWrites.write(file, ByteBuffer.wrap(step, 0, length), place));
         at += n;
       }
       file.force(false);

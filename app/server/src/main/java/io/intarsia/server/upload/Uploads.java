@@ -25,19 +25,19 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Uploads {
   /** The size limit for client metadata, in bytes. */
-  public static final int MOST_METADATA = 4 << 10;
+  public static final int MAX_METADATA = 4 << 10;
 
-  private static final Duration KEPT = Duration.ofDays(3);
+  private static final Duration RETENTION = Duration.ofDays(3);
 
   /** Space for the rest of an upload stays reserved for this long after its last write. */
-  private static final Duration COMING = Duration.ofHours(1);
+  private static final Duration RESERVATION_TIME = Duration.ofHours(1);
 
-  private static final int MOST_OF_ONE_USER = 20;
+  private static final int MAX_PER_USER = 20;
 
   private final Path directory;
   private final UploadRecords records;
 
-  private final ConcurrentHashMap<String, UploadTurns> turns = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, UploadLeases> turns = new ConcurrentHashMap<>();
 
   /**
    * @param store the store's directory
@@ -58,13 +58,14 @@ public final class Uploads {
     new ImageRights(user).requireSending();
     deleteExpired();
     long count = records.all().stream().filter(each -> each.owner().equals(user.name())).count();
-    if (count >= MOST_OF_ONE_USER) {
+    if (count >= MAX_PER_USER) {
       throw busy("you already have " + count + " uploads: check them in or delete some");
     }
     DirectoryOwner.createDirectories(directory);
     long promised = 0;
     for (StoredUpload other : records.all()) {
-      boolean isComing = now(other).expires().isAfter(Instant.now().plus(KEPT).minus(COMING));
+      boolean isComing =
+          now(other).expires().isAfter(Instant.now().plus(RETENTION).minus(RESERVATION_TIME));
       promised += isComing ? other.length() - size(other.id()) : 0;
     }
     Room.require(directory, promised + length);
@@ -99,7 +100,7 @@ public final class Uploads {
   public Upload append(Principal user, String id, long offset, InputStream body)
       throws IOException {
     StoredUpload upload = own(user, id);
-    UploadTurn turn = turns(id).take();
+    UploadLease turn = turns(id).take();
     turn.run(() -> {
       if (size(id) != offset) {
         throw new RefusedException(
@@ -115,8 +116,8 @@ public final class Uploads {
     return now(upload);
   }
 
-  private UploadTurns turns(String id) {
-    return turns.computeIfAbsent(id, _ -> new UploadTurns());
+  private UploadLeases turns(String id) {
+    return turns.computeIfAbsent(id, _ -> new UploadLeases());
   }
 
   /** Opens a complete upload for a check-in. */
@@ -174,7 +175,7 @@ public final class Uploads {
               "upload '"
                   + id
                   + "' not found; uploads are deleted after "
-                  + KEPT.toDays()
+                  + RETENTION.toDays()
                   + " days of inactivity"));
     }
     return upload;
@@ -188,7 +189,7 @@ public final class Uploads {
       last = Instant.EPOCH; // the server stopped between the two steps of a deletion
     }
     return new Upload(
-        upload.id(), upload.length(), size(upload.id()), upload.metadata(), last.plus(KEPT));
+        upload.id(), upload.length(), size(upload.id()), upload.metadata(), last.plus(RETENTION));
   }
 
   private long size(String id) throws IOException {

@@ -86,7 +86,7 @@ final class IssuerAccounts {
         : told.stream()
             .map(group -> group.startsWith("/") ? group.substring(1) : group)
             .filter(Account::isGroup)
-            .limit(Account.MOST_GROUPS)
+            .limit(Account.MAX_GROUPS)
             .collect(Collectors.toSet());
   }
 

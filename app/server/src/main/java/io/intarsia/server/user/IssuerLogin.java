@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** Redirects browsers to an OpenID Connect provider and handles the callback. Thread-safe. */
 final class IssuerLogin {
   private static final String BACK = "/login/issuer/back";
-  private static final Duration LIFE = Duration.ofMinutes(10);
-  private static final int LONGEST_ADDRESS = 2000;
+  private static final Duration LIFETIME = Duration.ofMinutes(10);
+  private static final int MAX_ADDRESS = 2000;
 
   private final Issuer issuer;
   private final IssuerAccounts accounts;
@@ -45,7 +45,7 @@ final class IssuerLogin {
             OwnAddress.of(request, BACK),
             to);
     String address = issuer.address(attempt);
-    send(request, response, text(attempt), LIFE);
+    send(request, response, text(attempt), LIFETIME);
     return address;
   }
 
@@ -76,7 +76,7 @@ final class IssuerLogin {
 
   /** The attempt is stored in the browser, so that other clients cannot evict it. */
   private static String text(LoginAttempt attempt) {
-    String to = attempt.to().length() > LONGEST_ADDRESS ? "/" : attempt.to();
+    String to = attempt.to().length() > MAX_ADDRESS ? "/" : attempt.to();
     return String.join(
         ".",
         attempt.state(),

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalUsers implements Users {
   private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final int MOST_REMEMBERED = 1000;
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_REMEMBERED = 1000;
+  private static final int MAX_BYTES = 1 << 20;
   private static final long LOOK_UP_SECONDS = 10;
 
   private final Set<String> administrators;
-  private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MOST_REMEMBERED);
+  private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MAX_REMEMBERED);
 
   private record Known(Set<String> groups, long since) {}
 
@@ -80,7 +80,7 @@ public final class LocalUsers implements Users {
       if (!id.waitFor(LOOK_UP_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("cannot look up the groups of " + name);
       }
-      return names(new String(out.readNBytes(MOST_BYTES), StandardCharsets.UTF_8));
+      return names(new String(out.readNBytes(MAX_BYTES), StandardCharsets.UTF_8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while looking up the groups of " + name, e);

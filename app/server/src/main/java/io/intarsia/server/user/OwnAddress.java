@@ -21,7 +21,7 @@ public final class OwnAddress {
   private static final Pattern PATH = Pattern.compile("(/[A-Za-z0-9_~-][A-Za-z0-9._~-]*)+");
 
   /** The proxy's path prefix for the current request; "" for none. */
-  private static final ScopedValue<String> BELOW = ScopedValue.newInstance();
+  private static final ScopedValue<String> PREFIX_PATH = ScopedValue.newInstance();
 
   private OwnAddress() {}
 
@@ -31,7 +31,7 @@ public final class OwnAddress {
       @Override
       public boolean handle(Request request, Response response, Callback callback)
           throws Exception {
-        return ScopedValue.where(BELOW, below(request))
+        return ScopedValue.where(PREFIX_PATH, below(request))
             .call(() -> super.handle(request, response, callback));
       }
     };
@@ -49,7 +49,7 @@ public final class OwnAddress {
    * @param path begins with {@code /}
    */
   public static String path(String path) {
-    return BELOW.orElse("") + path;
+    return PREFIX_PATH.orElse("") + path;
   }
 
   /** Whether the browser uses TLS. */

@@ -25,7 +25,7 @@ final class PasswordLogin {
   private final FailedLogins failures = new FailedLogins(System::nanoTime);
 
   /** Serializes checks, so that many guesses cannot run before the first failure is counted. */
-  private final ReentrantLock turn = new ReentrantLock(true);
+  private final ReentrantLock lock = new ReentrantLock(true);
 
   PasswordLogin(AccountBook book) {
     this.book = book;
@@ -44,7 +44,7 @@ final class PasswordLogin {
     if (failures.count(name) > MANY) {
       pause(); // guesses from many addresses; the real user may also come from a new one
     }
-    turn.lock();
+    lock.lock();
     try {
       failures.require(pair);
       if (!address.isEmpty()) {
@@ -66,7 +66,7 @@ final class PasswordLogin {
       failures.forget(pair);
       return user;
     } finally {
-      turn.unlock();
+      lock.unlock();
     }
   }
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Browser sessions. Each has a cookie that stays valid across server restarts. */
 final class Sessions implements Users {
-  private static final Duration LIFE = Duration.ofDays(7);
-  private static final int MOST = 10_000;
+  private static final Duration LIFETIME = Duration.ofDays(7);
+  private static final int MAX_SESSIONS = 10_000;
 
   private final AccountBook book;
 
@@ -48,9 +48,9 @@ final class Sessions implements Users {
     String secret = Secrets.next();
     Instant now = Instant.now();
     StoredSessions.Entry session =
-        new StoredSessions.Entry(Secrets.hash(secret), user, now.plus(LIFE));
-    book.sessions.change(all -> all.without(old, now).newest(MOST - 1).with(session));
-    send(request, response, secret, LIFE);
+        new StoredSessions.Entry(Secrets.hash(secret), user, now.plus(LIFETIME));
+    book.sessions.change(all -> all.without(old, now).newest(MAX_SESSIONS - 1).with(session));
+    send(request, response, secret, LIFETIME);
   }
 
   /** Signs a browser out. */

@@ -4,13 +4,13 @@ import io.intarsia.library.error.LibraryException;
 import org.jspecify.annotations.Nullable;
 
 /** A failure to reach the server or start a call that may succeed if retried. */
-final class PassingException extends LibraryException {
+final class TransientException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
   private final int afterSeconds;
   private final boolean isBusy;
 
-  private PassingException(
+  private TransientException(
       String message, int afterSeconds, boolean isBusy, @Nullable Throwable cause) {
     super(message, cause);
     this.afterSeconds = afterSeconds;
@@ -22,19 +22,19 @@ final class PassingException extends LibraryException {
    *
    * @param afterSeconds its Retry-After value, or 0
    */
-  static PassingException busy(String message, int afterSeconds) {
-    return new PassingException(message, afterSeconds, true, null);
+  static TransientException busy(String message, int afterSeconds) {
+    return new TransientException(message, afterSeconds, true, null);
   }
 
-  static PassingException unreachable(
+  static TransientException unreachable(
       ServerAddress address, String reason, @Nullable Throwable cause) {
-    return new PassingException(
+    return new TransientException(
         "cannot connect to the server at " + address + ": " + reason, 0, false, cause);
   }
 
   /** The server no longer knows the call that a request belongs to. */
-  static PassingException forgotten(ServerAddress address) {
-    return new PassingException(
+  static TransientException forgotten(ServerAddress address) {
+    return new TransientException(
         "the server at "
             + address
             + " was restarted, or dropped the call after minutes without contact: check whether"

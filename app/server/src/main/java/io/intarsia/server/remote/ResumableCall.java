@@ -17,32 +17,32 @@ import org.jspecify.annotations.Nullable;
  * The server side of a resumable call. It buffers between the worker, which reads and writes
  * messages at any time, and the requests that deliver and fetch them ({@link Turn}). Thread-safe.
  */
-final class TurnedCall {
+final class ResumableCall {
   /** The largest response that is kept for replay. */
-  private static final int MOST_KEPT = 64 << 10;
+  private static final int MAX_REPLAY_BYTES = 64 << 10;
 
   /** The buffer size in each direction. */
-  private static final int MOST_WAITING = 256 << 10;
+  private static final int BUFFER_BYTES = 256 << 10;
 
   /** The long-poll timeout. Proxies wait at least 30 seconds. */
-  private static final long LONGEST_SILENCE = TimeUnit.SECONDS.toNanos(10);
+  private static final long POLL_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
   /** How long output is held back to batch it with more. */
-  private static final long PACE = TimeUnit.SECONDS.toNanos(1);
+  private static final long BATCH_DELAY = TimeUnit.SECONDS.toNanos(1);
 
   /** The call is abandoned after this long without a request. Clients retry for two minutes. */
-  static final long PATIENCE = TimeUnit.MINUTES.toNanos(3);
+  static final long IDLE_TIMEOUT = TimeUnit.MINUTES.toNanos(3);
 
   private final String name;
   private final boolean isDisk;
 
   // from the client to the worker
-  private final Pieces received = new Pieces();
-  private boolean isAsking;
+  private final ByteQueue received = new ByteQueue();
+  private boolean needsInput;
   private boolean hasClientEnded;
 
   // from the worker to the client
-  private final Pieces said = new Pieces();
+  private final ByteQueue pending = new ByteQueue();
   private int status = 200;
   private boolean hasWorkEnded;
   private @Nullable Failure failure;
@@ -59,7 +59,7 @@ final class TurnedCall {
   private long answerBytes;
 
   private final long begun = System.nanoTime();
-  private long heard = begun;
+  private long lastRequestNanos = begun;
   private int requests;
   private long sentBytes;
   private boolean isForgotten;
@@ -67,7 +67,7 @@ final class TurnedCall {
   /**
    * @param isDisk whether the call serves reads of a disk
    */
-  TurnedCall(String name, boolean isDisk) {
+  ResumableCall(String name, boolean isDisk) {
     this.name = name;
     this.isDisk = isDisk;
   }
@@ -108,36 +108,36 @@ final class TurnedCall {
 
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
-        say(bytes, offset, length);
+        send(bytes, offset, length);
       }
     };
   }
 
   private synchronized int receive(byte[] target, int offset, int length) throws IOException {
     while (received.size() == 0 && !hasClientEnded) {
-      isAsking = true;
+      needsInput = true;
       notifyAll();
       awaitClient();
     }
-    isAsking = false;
+    needsInput = false;
     int taken = received.take(target, offset, length);
     notifyAll();
     return taken == 0 ? -1 : taken;
   }
 
-  private synchronized void say(byte[] bytes, int offset, int length) throws IOException {
-    while (said.size() >= MOST_WAITING) {
+  private synchronized void send(byte[] bytes, int offset, int length) throws IOException {
+    while (pending.size() >= BUFFER_BYTES) {
       awaitClient();
     }
     requireClient();
-    said.add(bytes, offset, length);
+    pending.add(bytes, offset, length);
     notifyAll();
   }
 
   private void awaitClient() throws IOException {
     requireClient();
-    pause(PATIENCE);
-    if (isSilentFor(PATIENCE)) {
+    pause(IDLE_TIMEOUT);
+    if (isSilentFor(IDLE_TIMEOUT)) {
       forget();
     }
     requireClient();
@@ -160,7 +160,7 @@ final class TurnedCall {
 
   /** Whether the client has sent no request for this long. */
   synchronized boolean isSilentFor(long nanos) {
-    return requests == 0 && System.nanoTime() - heard >= nanos;
+    return requests == 0 && System.nanoTime() - lastRequestNanos >= nanos;
   }
 
   /** Makes the worker fail at its next read or write. */
@@ -191,7 +191,7 @@ final class TurnedCall {
 
   /** Whether all output was sent, or the call was abandoned. */
   synchronized boolean isDone() {
-    return isForgotten || isAllSaidBut(0);
+    return isForgotten || isAllSentBut(0);
   }
 
   String name() {
@@ -233,19 +233,19 @@ final class TurnedCall {
    * @return whether the client now has all of the call's output
    */
   boolean take(Turn turn, InputStream body, Reply reply) throws IOException {
-    int mine = begin(turn);
+    int thisAttempt = begin(turn);
     try {
-      if (mine < 0 || turn.next() == Next.GONE) {
+      if (thisAttempt < 0 || turn.next() == Next.GONE) {
         forget(turn);
-        reply.begin(mine < 0 ? State.UNKNOWN : State.ENDED, 200, 0);
+        reply.begin(thisAttempt < 0 ? State.UNKNOWN : State.ENDED, 200, 0);
         return true;
       }
-      feed(mine, body);
-      return answer(mine, turn.next(), reply);
+      feed(thisAttempt, body);
+      return answer(thisAttempt, turn.next(), reply);
     } finally {
       synchronized (this) {
         requests--;
-        heard = System.nanoTime();
+        lastRequestNanos = System.nanoTime();
         notifyAll();
       }
     }
@@ -263,7 +263,7 @@ final class TurnedCall {
    */
   private synchronized int begin(Turn turn) {
     requests++;
-    boolean isNext = turn.number() == number + 1 && turn.heardBytes() == answerBytes;
+    boolean isNext = turn.number() == number + 1 && turn.receivedBytes() == answerBytes;
     boolean isAgain = turn.number() == number && answer != null;
     if (isForgotten || !(isNext || isAgain)) {
       return -1;
@@ -281,19 +281,19 @@ final class TurnedCall {
   }
 
   /** Passes the body to the worker, skipping what an earlier attempt delivered. */
-  private void feed(int mine, InputStream body) throws IOException {
+  private void feed(int thisAttempt, InputStream body) throws IOException {
     long taken;
     synchronized (this) {
       taken = takenBytes;
     }
     body.skipNBytes(taken);
-    byte[] part = new byte[MOST_KEPT];
+    byte[] part = new byte[MAX_REPLAY_BYTES];
     for (int n = body.read(part); n >= 0; n = body.read(part)) {
       synchronized (this) {
-        requireLast(mine);
-        while (received.size() >= MOST_WAITING && !hasWorkEnded) {
-          pause(PATIENCE);
-          requireLast(mine);
+        requireLast(thisAttempt);
+        while (received.size() >= BUFFER_BYTES && !hasWorkEnded) {
+          pause(IDLE_TIMEOUT);
+          requireLast(thisAttempt);
         }
         if (!hasWorkEnded) {
           received.add(part, 0, n);
@@ -304,19 +304,19 @@ final class TurnedCall {
     }
   }
 
-  private void requireLast(int mine) throws EOFException {
-    if (attempt != mine) {
+  private void requireLast(int thisAttempt) throws EOFException {
+    if (attempt != thisAttempt) {
       throw new EOFException("the client has repeated the request");
     }
   }
 
-  private boolean answer(int mine, Next next, Reply reply) throws IOException {
-    long end = System.nanoTime() + LONGEST_SILENCE;
-    ByteArrayOutputStream kept = gather(mine, next, end);
+  private boolean answer(int thisAttempt, Next next, Reply reply) throws IOException {
+    long end = System.nanoTime() + POLL_TIMEOUT;
+    ByteArrayOutputStream kept = gather(thisAttempt, next, end);
     State state;
     int code;
     synchronized (this) {
-      requireLast(mine);
+      requireLast(thisAttempt);
       state = answered;
       code = state == State.ENDED ? status : 200;
     }
@@ -327,25 +327,25 @@ final class TurnedCall {
     try {
       OutputStream out = reply.begin(State.STREAMED, 200, -1);
       kept.writeTo(out);
-      for (byte[] more = more(mine); more.length > 0; more = more(mine)) {
+      for (byte[] more = more(thisAttempt); more.length > 0; more = more(thisAttempt)) {
         out.write(more);
       }
-      return isAllSaidBut(1);
+      return isAllSentBut(1);
     } catch (IOException e) {
       forget(); // the streamed output is lost
       throw e;
     }
   }
 
-  private synchronized boolean isAllSaidBut(int requestsLeft) {
-    return hasWorkEnded && said.size() == 0 && requests == requestsLeft;
+  private synchronized boolean isAllSentBut(int requestsLeft) {
+    return hasWorkEnded && pending.size() == 0 && requests == requestsLeft;
   }
 
   /**
    * Waits until there is enough to respond with. The response is kept for replay unless it grows
    * too long, in which case {@link #answered} stays null.
    */
-  private synchronized ByteArrayOutputStream gather(int mine, Next next, long longest)
+  private synchronized ByteArrayOutputStream gather(int thisAttempt, Next next, long longest)
       throws IOException {
     if (next == Next.END) {
       hasClientEnded = true;
@@ -353,7 +353,7 @@ final class TurnedCall {
     }
     long end = longest;
     while (true) {
-      requireLast(mine);
+      requireLast(thisAttempt);
       ByteArrayOutputStream own = answer;
       if (own == null) {
         throw new EOFException("the client has repeated the request");
@@ -362,18 +362,18 @@ final class TurnedCall {
         return own;
       }
       if (next != Next.MORE || hasWorkEnded) {
-        if (own.size() == 0 && said.size() > 0) {
-          end = Math.min(end, System.nanoTime() + PACE);
+        if (own.size() == 0 && pending.size() > 0) {
+          end = Math.min(end, System.nanoTime() + BATCH_DELAY);
         }
-        if (own.size() + said.size() > MOST_KEPT) {
+        if (own.size() + pending.size() > MAX_REPLAY_BYTES) {
           answer = null;
           return own;
         }
-        own.writeBytes(allSaid());
+        own.writeBytes(takePending());
       }
       if (hasWorkEnded) {
         answered = State.ENDED;
-      } else if (next == Next.MORE || isAsked() || System.nanoTime() >= end) {
+      } else if (next == Next.MORE || isWaitingForInput() || System.nanoTime() >= end) {
         answered = State.OPEN;
       } else {
         pause(end - System.nanoTime());
@@ -382,25 +382,28 @@ final class TurnedCall {
   }
 
   /** Whether the worker is blocked waiting for the client. */
-  private boolean isAsked() {
-    return isAsking && received.size() == 0 && !hasClientEnded;
+  private boolean isWaitingForInput() {
+    return needsInput && received.size() == 0 && !hasClientEnded;
   }
 
-  private synchronized byte[] allSaid() {
-    byte[] all = new byte[said.size()];
-    said.take(all, 0, all.length);
+  private synchronized byte[] takePending() {
+    byte[] all = new byte[pending.size()];
+    pending.take(all, 0, all.length);
     answerBytes += all.length;
     notifyAll();
     return all;
   }
 
   /** The worker's next output; empty once it has finished, needs input, or the poll times out. */
-  private synchronized byte[] more(int mine) throws IOException {
-    long end = System.nanoTime() + LONGEST_SILENCE;
-    while (said.size() == 0 && !hasWorkEnded && !isAsked() && System.nanoTime() < end) {
+  private synchronized byte[] more(int thisAttempt) throws IOException {
+    long end = System.nanoTime() + POLL_TIMEOUT;
+    while (pending.size() == 0
+        && !hasWorkEnded
+        && !isWaitingForInput()
+        && System.nanoTime() < end) {
       pause(end - System.nanoTime());
-      requireLast(mine);
+      requireLast(thisAttempt);
     }
-    return allSaid();
+    return takePending();
   }
 }

@@ -19,11 +19,11 @@ import org.eclipse.jetty.server.Response;
  * Handles the requests of resumable calls ({@link Turn}). Each call runs on its own thread and
  * continues between requests.
  */
-final class Turns implements AutoCloseable {
+final class ResumableCallHandler implements AutoCloseable {
   private final Entrance entrance;
   private final OpenCalls calls = new OpenCalls();
 
-  Turns(Entrance entrance) {
+  ResumableCallHandler(Entrance entrance) {
     this.entrance = entrance;
   }
 
@@ -31,13 +31,13 @@ final class Turns implements AutoCloseable {
     Turn turn = Objects.requireNonNull(Turn.parse(request.getHeaders().get(Turn.HEADER)));
     Principal user = entrance.user(request);
     String what = request.getMethod() + " " + request.getHttpURI().getPath();
-    TurnedCall call =
+    ResumableCall call =
         calls.find(
             user,
             turn,
             operation,
             begun -> Thread.ofVirtual().name(what).start(() -> work(begun, operation, user, what)));
-    TurnedCall.Reply reply =
+    ResumableCall.Reply reply =
         (state, status, length) -> {
           response.setStatus(status);
           if (length >= 0) {
@@ -68,8 +68,8 @@ final class Turns implements AutoCloseable {
     }
   }
 
-  private void work(TurnedCall call, Operation operation, Principal user, String what) {
-    Wire wire = new Wire(call.input(), call.output(), CallHandler.LONGEST_MESSAGE);
+  private void work(ResumableCall call, Operation operation, Principal user, String what) {
+    Wire wire = new Wire(call.input(), call.output(), CallHandler.MAX_MESSAGE);
     Failure failure = null;
     int status = HttpStatus.OK_200;
     try {

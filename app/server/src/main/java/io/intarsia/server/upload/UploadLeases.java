@@ -4,17 +4,17 @@ package io.intarsia.server.upload;
  * Decides which request may write to an upload: the latest, because the client knows best whether
  * its earlier requests were interrupted.
  */
-final class UploadTurns {
+final class UploadLeases {
   private long last;
 
   /** Takes the lease from the previous request once its current write has finished. */
-  synchronized UploadTurn take() {
+  synchronized UploadLease take() {
     last++;
-    return new UploadTurn(this, last);
+    return new UploadLease(this, last);
   }
 
   /** The caller holds this object's monitor. */
-  boolean isLast(UploadTurn turn) {
-    return turn.number() == last;
+  boolean isLast(UploadLease lease) {
+    return lease.number() == last;
   }
 }

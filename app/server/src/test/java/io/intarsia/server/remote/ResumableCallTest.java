@@ -19,12 +19,12 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** Requests of one call, and work that asks and answers between them. */
-class TurnedCallTest {
+class ResumableCallTest {
   private static final String NAME = "00000000-0000-0000-0000-000000000000";
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final TurnedCall call = new TurnedCall(NAME, false);
+  private final ResumableCall call = new ResumableCall(NAME, false);
 
   private String take(int number, Next next, InputStream body) throws IOException {
     return take(number, next, number == 1 ? 0 : 3, body);

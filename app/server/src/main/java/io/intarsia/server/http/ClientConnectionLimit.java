@@ -15,7 +15,7 @@ import org.eclipse.jetty.io.ssl.SslConnection;
  * Limits the connections of each IP address or local user. Loopback TCP connections are exempt,
  * because they may come from a proxy.
  */
-public final class ConnectionShare implements Connection.Listener {
+public final class ClientConnectionLimit implements Connection.Listener {
   private final int most;
   private final Map<String, Integer> open = new HashMap<>();
   private final IdentityHashMap<Connection, String> clients = new IdentityHashMap<>();
@@ -23,7 +23,7 @@ public final class ConnectionShare implements Connection.Listener {
   /**
    * @param most the connection limit for one address or user
    */
-  public ConnectionShare(int most) {
+  public ClientConnectionLimit(int most) {
     this.most = most;
   }
 

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Runs slow work for a page in the background. The page waits briefly; if the work takes longer, it
  * continues and the next request gets its result.
  */
-final class Patience {
-  private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(2);
-  private static final int MOST_OF_ONE_USER = 4;
+final class BackgroundTasks {
+  private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final int MAX_PER_USER = 4;
   private static final Map<Key, Work> UNDER_WAY = new LinkedHashMap<>();
 
-  private Patience() {}
+  private BackgroundTasks() {}
 
   /** Identifies a task and its user. */
   record Key(Path store, Principal user, Object what) {}
@@ -38,7 +38,7 @@ final class Patience {
     }
 
     boolean isOld() {
-      return isDone() && System.nanoTime() - begun > KEPT_NANOS;
+      return isDone() && System.nanoTime() - begun > RETENTION_NANOS;
     }
   }
 
@@ -117,7 +117,7 @@ final class Patience {
     Work work = UNDER_WAY.get(key);
     if (work == null) {
       makeRoom(key.user());
-      work = new Work(pieces.stream().map(Patience::start).toList(), System.nanoTime());
+      work = new Work(pieces.stream().map(BackgroundTasks::start).toList(), System.nanoTime());
       UNDER_WAY.put(key, work);
     }
     return work;
@@ -126,7 +126,7 @@ final class Patience {
   /** Evicts a result that was never fetched. */
   private static void makeRoom(Principal user) throws RefusedException {
     List<Key> own = UNDER_WAY.keySet().stream().filter(key -> key.user().equals(user)).toList();
-    if (own.size() < MOST_OF_ONE_USER) {
+    if (own.size() < MAX_PER_USER) {
       return;
     }
     for (Key key : own) {

@@ -5,7 +5,7 @@ import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
 
 /** One request's lease to write to an upload. */
-record UploadTurn(UploadTurns turns, long number) {
+record UploadLease(UploadLeases leases, long number) {
 
   /** Runs while no other request can write. */
   interface Action {
@@ -18,8 +18,8 @@ record UploadTurn(UploadTurns turns, long number) {
    * @throws RefusedException if another request now holds it
    */
   void run(Action action) throws IOException {
-    synchronized (turns) {
-      if (!turns.isLast(this)) {
+    synchronized (leases) {
+      if (!leases.isLast(this)) {
         throw new RefusedException(
             new Failure(Failure.Kind.REFUSED, "another request has resumed this upload"));
       }

@@ -15,8 +15,8 @@ import java.util.Objects;
  * Confirmation pages for discard and takeover, which state what will be lost. The form carries a
  * fingerprint of the state that it showed, and the action is refused if the state has changed.
  */
-final class LiveQuestions {
-  private LiveQuestions() {}
+final class LiveConfirmations {
+  private LiveConfirmations() {}
 
   static void askDiscard(Visit visit) throws IOException {
     ShownLive live = ShownLive.of(visit);

@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** A call in a single full-duplex HTTP request: the response may start before the request ends. */
-final class OpenExchange implements Exchange {
+final class DuplexExchange implements Exchange {
   private final Connections connections;
   private final Connection connection;
   private final ChunkedOutput request;
@@ -16,7 +16,7 @@ final class OpenExchange implements Exchange {
   private boolean requestEnded;
   private boolean closed;
 
-  private OpenExchange(Connections connections, Connection connection) {
+  private DuplexExchange(Connections connections, Connection connection) {
     this.connections = connections;
     this.connection = connection;
     this.request = new ChunkedOutput(connection.out());
@@ -29,13 +29,13 @@ final class OpenExchange implements Exchange {
    *
    * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
-  static OpenExchange begin(Connections connections, Operation operation) throws IOException {
+  static DuplexExchange begin(Connections connections, Operation operation) throws IOException {
     Connection connection = connections.take();
     try {
       connection
           .out()
           .write(RequestHead.of(connections.access(), operation, "Transfer-Encoding: chunked"));
-      return new OpenExchange(connections, connection);
+      return new DuplexExchange(connections, connection);
     } catch (IOException | RuntimeException e) {
       connection.close();
       throw e;

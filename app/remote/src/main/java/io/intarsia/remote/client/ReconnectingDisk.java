@@ -10,8 +10,8 @@ import java.util.concurrent.Semaphore;
  * A remote disk that is reopened when its connection breaks, so that a check-out resumes and a
  * mount survives a network outage.
  */
-final class LastingDisk implements ByteSource {
-  private static final int MOST_OPEN = 4;
+final class ReconnectingDisk implements ByteSource {
+  private static final int MAX_OPEN = 4;
 
   /** Opens the same disk each time. */
   @FunctionalInterface
@@ -24,12 +24,12 @@ final class LastingDisk implements ByteSource {
   private final String description;
 
   /** An open disk serves one request at a time, so concurrent readers each get their own. */
-  private final Semaphore free = new Semaphore(MOST_OPEN);
+  private final Semaphore free = new Semaphore(MAX_OPEN);
 
   private final Deque<ByteSource> resting = new ArrayDeque<>();
   private boolean closed;
 
-  LastingDisk(Opener opener) throws IOException {
+  ReconnectingDisk(Opener opener) throws IOException {
     this.opener = opener;
     ByteSource first = opener.open();
     this.size = first.size();

@@ -18,27 +18,27 @@ import org.jspecify.annotations.Nullable;
  * The client side of a resumable call ({@link Turn}). Output is buffered until the client reads or
  * the buffer is full. A request whose response is lost is sent again.
  */
-final class TurnExchange implements Exchange {
-  private static final int MOST_BYTES = 4 << 20;
+final class ResumableExchange implements Exchange {
+  private static final int MAX_TURN_BYTES = 4 << 20;
 
   private final Connections connections;
   private final Operation operation;
   private final String call = UUID.randomUUID().toString();
   private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-  private final Wire wire = new Wire(new Heard(), new Said(), Long.MAX_VALUE);
+  private final Wire wire = new Wire(new FromServer(), new ToServer(), Long.MAX_VALUE);
   private int number;
   private @Nullable Answer answer;
-  private long heardBytes;
+  private long receivedBytes;
   private @Nullable ResponseHead head;
   private boolean requestEnded;
 
   /** Whether the server may already have received the current turn. */
-  private boolean mayHaveCome;
+  private boolean mayHaveArrived;
 
   /** Whether the server has nothing more to send. */
   private boolean isOver;
 
-  TurnExchange(Connections connections, Operation operation) {
+  ResumableExchange(Connections connections, Operation operation) {
     this.connections = connections;
     this.operation = operation;
   }
@@ -51,12 +51,12 @@ final class TurnExchange implements Exchange {
   private record Answer(InputStream body, @Nullable Connection connection) {}
 
   /** Whether a server supports resumable calls. Probes it if it has not responded yet. */
-  static boolean isKnownTo(Connections connections) throws IOException {
-    if (connections.takesTurns() == null) {
+  static boolean isSupportedBy(Connections connections) throws IOException {
+    if (connections.supportsResumableCalls() == null) {
       Operation any = Objects.requireNonNull(Operations.named("chunk-size"));
       Retries.whileBusy(() -> new RemoteCall(connections, any, new Object[0], new Damages()).run());
     }
-    return Boolean.TRUE.equals(connections.takesTurns());
+    return Boolean.TRUE.equals(connections.supportsResumableCalls());
   }
 
   @Override
@@ -82,26 +82,26 @@ final class TurnExchange implements Exchange {
     byte[] body = said.toByteArray();
     said.reset();
     number++;
-    long heard = heardBytes;
-    heardBytes = 0;
-    mayHaveCome = false;
+    long received = receivedBytes;
+    receivedBytes = 0;
+    mayHaveArrived = false;
     Retries.Attempt<Turn.State> attempt =
-        () -> once(new Turn(call, number, next, heard, mayHaveCome), body);
+        () -> once(new Turn(call, number, next, received, mayHaveArrived), body);
     isOver = true; // reset below on success
     Turn.State state = answered(attempt);
     if (state == Turn.State.UNKNOWN) {
-      throw PassingException.forgotten(connections.access().address());
+      throw TransientException.forgotten(connections.access().address());
     }
     isOver = state == Turn.State.ENDED;
   }
 
   /** Does not retry if the server has never responded. */
   private Turn.State answered(Retries.Attempt<Turn.State> attempt) throws IOException {
-    if (connections.takesTurns() == null) {
+    if (connections.supportsResumableCalls() == null) {
       try {
         return Objects.requireNonNull(attempt.run());
       } catch (IOException e) {
-        if (connections.takesTurns() == null) {
+        if (connections.supportsResumableCalls() == null) {
           throw e;
         }
       }
@@ -112,7 +112,7 @@ final class TurnExchange implements Exchange {
   private Turn.State once(Turn turn, byte[] body) throws IOException {
     Connection connection = connections.take();
     boolean isRead = false;
-    mayHaveCome = true;
+    mayHaveArrived = true;
     try {
       ResponseBody response = new ResponseBody(connection.in(), connections.access().address());
       send(connection, response, turn, body);
@@ -121,15 +121,15 @@ final class TurnExchange implements Exchange {
       connections.answered(said);
       Turn.State state = said.turn();
       if (state == null && said.isBusy() && (turn.number() > 1 || turn.isRepeated())) {
-        mayHaveCome = turn.isRepeated(); // this attempt was not accepted
-        throw PassingException.busy("the server is stopping", said.retryAfter());
+        mayHaveArrived = turn.isRepeated(); // this attempt was not accepted
+        throw TransientException.busy("the server is stopping", said.retryAfter());
       }
       if (state == null || state == Turn.State.STREAMED) {
         answer = new Answer(response, connection);
         isRead = true;
         return state == null ? Turn.State.ENDED : state;
       }
-      answer = new Answer(new ByteArrayInputStream(response.readNBytes(MOST_BYTES)), null);
+      answer = new Answer(new ByteArrayInputStream(response.readNBytes(MAX_TURN_BYTES)), null);
       if (response.isDone()) {
         connections.giveBack(connection);
         isRead = true;
@@ -167,7 +167,7 @@ final class TurnExchange implements Exchange {
       if (current != null) {
         int n = current.body.read(target, offset, length);
         if (n >= 0) {
-          heardBytes += n;
+          receivedBytes += n;
           return n;
         }
         end(current);
@@ -217,7 +217,7 @@ final class TurnExchange implements Exchange {
     }
   }
 
-  private final class Said extends OutputStream {
+  private final class ToServer extends OutputStream {
     @Override
     public void write(int b) throws IOException {
       write(new byte[] {(byte) b}, 0, 1);
@@ -229,7 +229,7 @@ final class TurnExchange implements Exchange {
         return; // the server rejected the call; its response says why
       }
       said.write(bytes, offset, length);
-      if (said.size() >= MOST_BYTES && answer == null) {
+      if (said.size() >= MAX_TURN_BYTES && answer == null) {
         turn(Turn.Next.MORE);
         if (!isOver && answer != null) {
           end(answer); // the response is only an acknowledgement
@@ -238,7 +238,7 @@ final class TurnExchange implements Exchange {
     }
   }
 
-  private final class Heard extends InputStream {
+  private final class FromServer extends InputStream {
     @Override
     public int read() throws IOException {
       byte[] one = new byte[1];
@@ -247,7 +247,7 @@ final class TurnExchange implements Exchange {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-      return TurnExchange.this.read(target, offset, length);
+      return ResumableExchange.this.read(target, offset, length);
     }
   }
 }

@@ -14,16 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class PatienceTest {
-  private static Patience.Key key(String user, Object what) {
-    return new Patience.Key(Path.of("store"), new Principal(user), what);
+class BackgroundTasksTest {
+  private static BackgroundTasks.Key key(String user, Object what) {
+    return new BackgroundTasks.Key(Path.of("store"), new Principal(user), what);
   }
 
   @Test
   void whoAsksAgainGetsTheResultOfWorkThatTookLonger() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     assertThat(
-            Patience.await(
+            BackgroundTasks.await(
                 key("anna", "search"),
                 () -> {
                   end.await();
@@ -31,9 +31,9 @@ class PatienceTest {
                 }))
         .isNull();
     end.countDown();
-    assertThat(Patience.await(key("bert", "search"), () -> "other")).isEqualTo("other");
-    assertThat(Patience.await(key("anna", "search"), () -> "again")).isEqualTo("found");
-    assertThat(Patience.await(key("anna", "search"), () -> "again")).isEqualTo("again");
+    assertThat(BackgroundTasks.await(key("bert", "search"), () -> "other")).isEqualTo("other");
+    assertThat(BackgroundTasks.await(key("anna", "search"), () -> "again")).isEqualTo("found");
+    assertThat(BackgroundTasks.await(key("anna", "search"), () -> "again")).isEqualTo("again");
   }
 
   @Test
@@ -44,19 +44,19 @@ class PatienceTest {
         List.of(() -> end.await(1, TimeUnit.HOURS), runs::incrementAndGet);
     List<Optional<Object>> done;
     do {
-      done = Patience.awaitEach(key("carl", "kinds"), pieces, System.nanoTime() + 1_000_000);
+      done = BackgroundTasks.awaitEach(key("carl", "kinds"), pieces, System.nanoTime() + 1_000_000);
     } while (done.getLast().isEmpty());
     assertThat(done.getFirst()).isEmpty();
     end.countDown();
     long later = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
-    assertThat(Patience.awaitEach(key("carl", "kinds"), pieces, later))
+    assertThat(BackgroundTasks.awaitEach(key("carl", "kinds"), pieces, later))
         .containsExactly(Optional.of(true), Optional.of(1));
   }
 
   @Test
   void failuresAreThoseOfTheWork() {
     assertThatThrownBy(() ->
-            Patience.await(
+            BackgroundTasks.await(
                 key("anna", "damaged"),
                 () -> {
                   throw new IOException("lost");

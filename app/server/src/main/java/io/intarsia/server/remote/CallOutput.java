@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a running call's items, bytes and progress to the client. */
-final class Sending {
-  private static final long PACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+final class CallOutput {
+  private static final long FLUSH_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Wire wire;
   private long flushed = System.nanoTime();
@@ -20,7 +20,7 @@ final class Sending {
   /** Progress that has not been sent yet, in bytes. */
   private long advanced;
 
-  Sending(Wire wire) {
+  CallOutput(Wire wire) {
     this.wire = wire;
   }
 
@@ -33,7 +33,7 @@ final class Sending {
   /** Flushes periodically, so that output is batched but not delayed for long. */
   private void flushAtTimes() throws IOException {
     long now = System.nanoTime();
-    if (now - flushed >= PACE_NANOS) {
+    if (now - flushed >= FLUSH_INTERVAL_NANOS) {
       flushed = now;
       wire.flush();
     }
@@ -71,9 +71,9 @@ final class Sending {
 
       @Override
       public void advance(long bytes) {
-        synchronized (Sending.this) {
+        synchronized (CallOutput.this) {
           advanced += bytes;
-          if (System.nanoTime() - flushed >= PACE_NANOS) {
+          if (System.nanoTime() - flushed >= FLUSH_INTERVAL_NANOS) {
             tellAdvance();
           }
         }
@@ -86,7 +86,7 @@ final class Sending {
 
       @Override
       public void end() {
-        synchronized (Sending.this) {
+        synchronized (CallOutput.this) {
           tellAdvance();
           tell(Operation.END, null);
         }

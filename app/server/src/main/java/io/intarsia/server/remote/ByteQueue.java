@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /** A FIFO queue of bytes. */
-final class Pieces {
+final class ByteQueue {
   private final Deque<byte[]> waiting = new ArrayDeque<>();
   private int usedOfFirst;
   private int size;
