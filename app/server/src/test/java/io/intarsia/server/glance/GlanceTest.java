@@ -283,7 +283,7 @@ class GlanceTest {
     HttpResponse<byte[]> answer =
         cloud.send("p14:member", "PUT", file, "application/octet-stream", DATA);
     assertThat(answer.statusCode()).isEqualTo(400);
-    assertThat(new String(answer.body(), US_ASCII)).contains("container_format is set");
+    assertThat(new String(answer.body(), US_ASCII)).contains("set the container_format");
   }
 
   @Test
