@@ -230,7 +230,7 @@ class NetworkTest {
             SSLException.class,
             e -> assertThat(OutwardConnections.reason(health, e)).contains("set SSL_CERT_FILE"));
     Path missing = directory.resolve("missing.pem");
-    refuses(access(url(), token, missing), missing + " (set by SSL_CERT_FILE)");
+    refuses(access(url(), token, missing), missing + " (SSL_CERT_FILE)");
   }
 
   private static void refuses(ServerAccess access, String words) throws IOException {

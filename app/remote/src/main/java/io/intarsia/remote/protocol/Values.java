@@ -188,7 +188,7 @@ final class Values {
   private static void require(JsonParser in, boolean condition, Type type) throws IOException {
     if (!condition) {
       throw new MalformedMessageException(
-          "a " + type.getTypeName() + " cannot begin with " + in.currentToken());
+          "expected a " + type.getTypeName() + ", but found " + in.currentToken());
     }
   }
 

@@ -140,7 +140,10 @@ public final class Accounts implements AccountService {
   private static String hash(String password) throws IOException {
     if (password.length() < MIN_PASSWORD_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
       throw new LibraryException(
-          "the password must have at least " + MIN_PASSWORD_LENGTH + " characters");
+          "the password must have at least "
+              + MIN_PASSWORD_LENGTH
+              + " characters, and at most "
+              + MAX_PASSWORD_LENGTH);
     }
     return PasswordHash.of(password);
   }

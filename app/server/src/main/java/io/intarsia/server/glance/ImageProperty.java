@@ -175,9 +175,9 @@ record ImageProperty(
         };
     if (!good) {
       throw GlanceException.malformed(
-          "'"
+          "invalid value for '"
               + name
-              + "' cannot be "
+              + "': "
               + Json.write(value)
               + (values.isEmpty() ? "" : "; expected one of " + String.join(", ", values)));
     }
