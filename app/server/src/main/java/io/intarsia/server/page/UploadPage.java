@@ -101,6 +101,7 @@ final class UploadPage {
       try {
         CheckInResult made =
             library.checkIn(uploads.open(visit.user(), upload.id()), request, progress);
+        made.notes().forEach(progress::note);
         new DefaultVersion(library).after(made).forEach(progress::note);
       } finally {
         uploads.delete(visit.user(), upload.id());

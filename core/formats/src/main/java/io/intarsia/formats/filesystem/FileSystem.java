@@ -34,6 +34,11 @@ public interface FileSystem {
    */
   List<String> notes();
 
+  /** Whether it extends past the end of its source. Every reader says so in the same words. */
+  default boolean isTruncated() {
+    return notes().stream().anyMatch(note -> note.contains("is larger than its source"));
+  }
+
   /** The root directory. */
   Inode root() throws IOException;
 

@@ -43,6 +43,12 @@ enum ForeignSignatures {
       Pattern.compile(
           "(?i).*\\.((zip|7z|rar|tar|ova|tgz|gz|xz|zst|bz2)\\.\\d{2,3}|z\\d{2}|r\\d{2})");
 
+  /** A tag, or the status line that {@code curl -i} saves in front of it. */
+  private static final Pattern WEB_PAGE =
+      Pattern.compile("(?i)[\\s\\uFEFF]*+(<[!?a-z]|HTTP/[\\d.]++ \\d{3})");
+
+  private static final int WEB_PAGE_HEAD_BYTES = 16 << 10;
+
   private final String magic;
   private final String what;
 
@@ -68,6 +74,12 @@ enum ForeignSignatures {
       throw new UnsupportedException(
           where, "a macOS disk image (DMG); convert it with qemu-img first");
     }
+    if (isWebPage(file)) {
+      throw new UnsupportedException(
+          where,
+          "a web page (HTML or XML), not a disk image; the download may have failed: check the URL,"
+              + " or use --format raw to store the file as it is");
+    }
     if (ARCHIVE_PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where, "one part of a split archive; join the parts first; " + RAW);
@@ -79,6 +91,13 @@ enum ForeignSignatures {
               + " pass its directory to --allow-backing; "
               + RAW);
     }
+  }
+
+  /** A disk has control characters in its first sectors, whatever else it begins with. */
+  private static boolean isWebPage(ByteSource file) throws IOException {
+    byte[] head = file.read(0, (int) Math.min(WEB_PAGE_HEAD_BYTES, file.size()));
+    String text = DescriptorText.beginning(head);
+    return WEB_PAGE.matcher(text).lookingAt() && text.equals(DescriptorText.decode(head));
   }
 
   private static String text(ByteSource file, long place) throws IOException {

@@ -41,6 +41,7 @@ final class MbrReader {
         continue;
       }
       if (entry.isExtended()) {
+        reader.list.needs((entry.start() + entry.length()) * sectorSize);
         reader.followChain(entry);
       } else {
         reader.add(slot + 1, entry, 0);

@@ -10,9 +10,15 @@ final class PartitionList {
   private final long diskSize;
   private final List<Partition> partitions = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private long neededBytes;
 
   PartitionList(long diskSize) {
     this.diskSize = diskSize;
+  }
+
+  /** Records that the table refers to bytes up to this offset. */
+  void needs(long end) {
+    neededBytes = Math.max(neededBytes, end);
   }
 
   void problem(String sentence) {
@@ -31,6 +37,7 @@ final class PartitionList {
       @Nullable String uuid,
       @Nullable String label) {
     long end = offset + length;
+    needs(end);
     if (offset >= diskSize) {
       problem("Partition " + number + " lies beyond the end of the disk and was left out.");
       return;
@@ -51,7 +58,7 @@ final class PartitionList {
     partitions.sort(
         Comparator.comparingLong(Partition::offset).thenComparingInt(Partition::number));
     noteOverlaps();
-    return new PartitionTable(scheme, partitions, problems, sectorBytes);
+    return new PartitionTable(scheme, partitions, problems, sectorBytes, neededBytes);
   }
 
   private void noteOverlaps() {

@@ -10,11 +10,22 @@ import java.util.List;
  *     (none for an empty disk)
  * @param problems what was wrong with the table, one sentence each; empty for a sound one
  * @param sectorBytes size of the sectors that the table counts in; 0 without a table
+ * @param neededBytes where the last partition ends according to the table, which may be past the
+ *     end of the disk; 0 without a table
  */
 public record PartitionTable(
-    String scheme, List<Partition> partitions, List<String> problems, int sectorBytes) {
+    String scheme,
+    List<Partition> partitions,
+    List<String> problems,
+    int sectorBytes,
+    long neededBytes) {
   public PartitionTable {
     partitions = List.copyOf(partitions);
     problems = List.copyOf(problems);
+  }
+
+  public PartitionTable(
+      String scheme, List<Partition> partitions, List<String> problems, int sectorBytes) {
+    this(scheme, partitions, problems, sectorBytes, 0);
   }
 }

@@ -68,6 +68,14 @@ public record CheckInResult(
   public CheckInResult withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
+    return with(understood, all);
+  }
+
+  CheckInResult withUnderstood(List<Understood> places) {
+    return with(places, notes);
+  }
+
+  private CheckInResult with(List<Understood> places, List<String> all) {
     return new CheckInResult(
         image,
         version,
@@ -82,7 +90,7 @@ public record CheckInResult(
         droppedBytes,
         dropped,
         seconds,
-        understood,
+        places,
         leftOut,
         all);
   }

@@ -85,11 +85,12 @@ final class ImageCheckIn {
       VersionId derivedFrom = derivedFrom();
       workspace.rights().requireCheckIn(request.name(), workspace.catalog().image(request.name()));
       workspace.store();
+      Truncation truncation = planning.truncation();
       CheckInResult same =
           base == null && options.equals(PlanOptions.exact()) && image.attachments().isEmpty()
               ? takeSame(planning, derivedFrom)
               : null;
-      return same != null ? same : store(planning, derivedFrom);
+      return truncation.explain(same != null ? same : store(planning, derivedFrom));
     } finally {
       if (base != null) {
         DiskSession.endTask();

@@ -1,6 +1,8 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.partition.PartitionTable;
+import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Keeping;
 import io.intarsia.library.checkin.plan.PlacePlan;
@@ -9,6 +11,7 @@ import io.intarsia.library.checkin.plan.PlanStoppedException;
 import io.intarsia.library.checkin.plan.Planner;
 import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -57,6 +60,16 @@ final class Planning implements AutoCloseable {
   /** What the disks hold; no file is listed. */
   List<PlacePlan> survey() throws IOException {
     return Threads.await(survey);
+  }
+
+  /** Which disks end too early. */
+  Truncation truncation() throws IOException {
+    List<PlacePlan> places = survey();
+    List<PartitionTable> tables = new ArrayList<>(planner.tables());
+    for (int i = 0; !options.index() && i < disks.size(); i++) {
+      tables.set(i, PartitionTables.read(disks.get(i)));
+    }
+    return new Truncation(disks, tables, places);
   }
 
   /** The plan; made anew, by this thread, where it was stopped. */

@@ -40,7 +40,8 @@ final class IsoDisks {
     }
     List<Partition> partitions = new ArrayList<>(whole(disk).partitions());
     partitions.addAll(table.partitions());
-    return new PartitionTable(table.scheme(), partitions, table.problems(), table.sectorBytes());
+    return new PartitionTable(
+        table.scheme(), partitions, table.problems(), table.sectorBytes(), table.neededBytes());
   }
 
   /** The disk as its only partition. */

@@ -125,6 +125,11 @@ public final class Planner {
     totals.stop();
   }
 
+  /** The partition table of each disk, after the survey. */
+  public List<PartitionTable> tables() {
+    return disks.stream().map(ImagePlan.Disk::table).toList();
+  }
+
   private void addPartitions(long diskStart, PartitionTable table) throws IOException {
     PlacePlan.FilePlan ofDisk = null;
     for (Partition partition : table.partitions()) {

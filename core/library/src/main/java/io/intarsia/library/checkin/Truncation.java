@@ -1,0 +1,68 @@
+package io.intarsia.library.checkin;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.SizeText;
+import io.intarsia.formats.partition.PartitionTable;
+import io.intarsia.library.checkin.plan.Place;
+import io.intarsia.library.checkin.plan.PlacePlan;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Detects disks that end before their partitions do, as after an interrupted download. */
+final class Truncation {
+  private static final String ADVICE = "; it was stored as it is, but may be an incomplete copy";
+  private static final String PROBLEM = "truncated: data past the end of the disk is missing";
+
+  private final List<String> warnings = new ArrayList<>();
+  private final Set<String> truncatedPlaces = new HashSet<>();
+
+  /**
+   * @param tables one for each disk
+   * @param places of all disks
+   */
+  Truncation(List<ByteSource> disks, List<PartitionTable> tables, List<PlacePlan> places) {
+    for (int number = 0; number < disks.size(); number++) {
+      String disk = disks.size() == 1 ? "the disk" : "disk d" + number;
+      long size = disks.get(number).size();
+      long needed = tables.get(number).neededBytes();
+      if (needed > size) {
+        warnings.add(
+            "%s ends before its partitions do: %s of %s are missing%s"
+                .formatted(disk, SizeText.of(needed - size), SizeText.of(needed), ADVICE));
+      }
+      for (PlacePlan plan : places) {
+        if (plan.place() instanceof Place.OfPartition at
+            && at.disk() == number
+            && at.partition().offset() + at.partition().length() == size
+            && plan.files() != null
+            && plan.files().fileSystem().isTruncated()) {
+          if (needed > size || at.partition().number() == 0) {
+            truncatedPlaces.add(at.name());
+          }
+          if (needed <= size && at.partition().number() == 0) {
+            warnings.add(disk + " ends before its file system does" + ADVICE);
+          }
+        }
+      }
+    }
+  }
+
+  /** Adds the warnings, and names the cause instead of the errors that follow from it. */
+  CheckInResult explain(CheckInResult result) {
+    CheckInResult explained =
+        result.withUnderstood(result.understood().stream().map(this::explain).toList());
+    for (String warning : warnings) {
+      explained = explained.withNote(warning);
+    }
+    return explained;
+  }
+
+  private Understood explain(Understood was) {
+    return truncatedPlaces.contains(was.place())
+        ? new Understood(
+            was.disk(), was.partition(), was.place(), was.filesystem(), was.files(), PROBLEM)
+        : was;
+  }
+}
