@@ -16,16 +16,12 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Stands in for S3 and PostgreSQL on the loopback address, so that rehearse.sh needs neither. The
- * bucket accepts every request. The database finds no rows and refuses changes of rows. Prints the
- * file of this cluster, and ends with the process that started it.
- */
+/** A mock S3 and PostgreSQL on the loopback address, so that rehearse.sh needs neither. The bucket accepts every request; the database returns no rows and rejects writes. Prints the cluster file, and exits when its parent process does. */
 final class EmptyCluster {
   private static final String PASSWORD = "rehearsal";
   private static final int ITERATIONS = 4096;
 
-  /** Describes rows of one column of text. */
+  /** A row description with a single text column. */
   private static final String ONE_COLUMN = "\0\1a\0" + "\0".repeat(9) + "\31" + "\0".repeat(8);
 
   private final DataInputStream in;
@@ -80,7 +76,7 @@ final class EmptyCluster {
     }
   }
 
-  /** Declines TLS, and takes any proof of SCRAM-SHA-256 (RFC 5802). */
+  /** Declines TLS and accepts any SCRAM-SHA-256 proof (RFC 5802). */
   private void logIn() throws IOException, GeneralSecurityException {
     receive();
     out.write('N');
@@ -109,7 +105,7 @@ final class EmptyCluster {
     return mac.doFinal(text.getBytes(ISO_8859_1));
   }
 
-  /** The letters are those of PostgreSQL's manual, chapter "Message Formats". */
+  /** The message type letters are from the "Message Formats" chapter of the PostgreSQL manual. */
   private void answer() throws IOException {
     String statement = "";
     for (int kind = in.read(); kind != 'X' && kind >= 0; kind = in.read()) {

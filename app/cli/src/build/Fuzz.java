@@ -8,10 +8,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
- * Runs one fuzz test until it has used so much processor time, whatever else the machine does:
- * Jazzer itself can only be told a time by the clock.
+ * Runs one fuzz test for a given amount of CPU time. Jazzer's own limit is wall-clock time, which depends on the load of the machine.
  *
- * <p>{@code Fuzz SECONDS CLASS#METHOD}; prints how it ended and kills itself at the end of the time.
+ * <p>Usage: {@code Fuzz SECONDS CLASS#METHOD}. Prints the result and kills itself when time is up.
  */
 final class Fuzz {
   private static final long NANOS = 1_000_000_000;
@@ -35,7 +34,7 @@ final class Fuzz {
     System.exit(1);
   }
 
-  /** With the types of its parameters, as JUnit wants it. */
+  /** Appends the parameter types, as JUnit requires. */
   private static String method(String name) {
     try {
       for (var method : Class.forName(name.substring(0, name.indexOf('#'))).getDeclaredMethods()) {
@@ -55,7 +54,7 @@ final class Fuzz {
         Thread.sleep(1000);
       }
       System.out.println(name + ": nothing found in " + cpuSeconds() + " s of processor time");
-      // Any other end would pass for a finding: libFuzzer watches exits and signals.
+      // libFuzzer would report any other exit or signal as a finding.
       String self = Long.toString(ProcessHandle.current().pid());
       new ProcessBuilder("kill", "-KILL", self).start().waitFor();
     } catch (InterruptedException | IOException e) {

@@ -23,31 +23,21 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Makes one jar of some: a class that is not in the JVM's AOT cache is sought in every jar, and all
- * are opened for that. Run by app.sh as {@code java MergeJars.java OUT.jar IN.jar...}.
+ * Merges jars into one, because the JVM opens and searches every jar for a class that is not in the AOT cache. Run by app.sh as {@code java MergeJars.java OUT.jar IN.jar...}.
  *
- * <p>Classes for the old verifier get a current version and the stack maps that this asks for, and
- * signatures are left out: the JVM's AOT cache takes neither old classes nor signed jars. Maven has
- * checked the jars' checksums. Native libraries lie beside the jar.
+ * <p>The AOT cache accepts neither old class files nor signed jars, so old classes are upgraded and given stack maps, and signatures are dropped. Maven has already verified the jars' checksums. Native libraries are installed next to the jar.
  */
 final class MergeJars {
-  /** The first version whose classes have to have stack maps. */
+  /** The first class file version that requires stack maps. */
   private static final int JAVA_7 = 51;
 
-  /**
-   * Manifests, signatures, classes for other versions of Java, modules, which a class path has none
-   * of, and native libraries.
-   */
+  /** Manifests, signatures, multi-release classes, module descriptors and native libraries. */
   private static final Pattern LEFT_OUT =
       Pattern.compile(
           "META-INF/MANIFEST\\.MF|META-INF/[^/]*\\.(SF|RSA|DSA|EC)|META-INF/versions/.*|module-info\\.class"
               + "|.*\\.(so|dll|dylib|jnilib|a)");
 
-  /**
-   * A class of Groovy that picocli asks for at each start, only to see whether a value is of it. An
-   * empty one in the AOT cache answers that; to learn that there is none, the jar would be opened,
-   * which takes 20 ms.
-   */
+  /** A Groovy class that picocli looks up on every start, only for a type check. An empty stub in the AOT cache satisfies the lookup; a failed lookup would open the jar, which takes 20 ms. */
   private static final ClassDesc ASKED_FOR = ClassDesc.of("groovy.lang.Closure");
 
   private static final String ASKING = "picocli/CommandLine.class";
@@ -95,14 +85,14 @@ final class MergeJars {
       if (entries.containsKey(name) && name.endsWith(".class")) {
         throw new IOException(in.getName() + " has " + name + ", as another jar does");
       }
-      // Of licences and the like of one name the first is kept.
+      // For duplicate names, such as licence files, the first entry wins.
       entries.putIfAbsent(name, name.endsWith(".class") ? current(classFile, bytes) : bytes);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** The providers of a service that several jars have, each on a line. */
+  /** Concatenates the provider lists of a service that several jars implement. */
   private static byte[] together(byte[] some, byte[] others) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(some);
@@ -124,7 +114,7 @@ final class MergeJars {
             builder.with(element);
           }
         };
-    // The bodies go through the writer too, else they would be copied without stack maps.
+    // Method bodies must be rewritten too, or they are copied without stack maps.
     var bodies = ClassTransform.transformingMethodBodies(CodeBuilder::with);
     return classFile.transformClass(model, version.andThen(bodies));
   }

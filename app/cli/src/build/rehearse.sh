@@ -99,7 +99,7 @@ rehearse() {
   # Methods compiled here are compiled early in every command (see compiler.options). Only G1 can archive heap objects as well as classes.
   (jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" \
     -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
-    io.intarsia.cli.Rehearsal "$1/script")
+    io.intarsia.cli.TrainingRun "$1/script")
   [ -s "$app/$2" ]
 }
 

@@ -12,8 +12,8 @@ import picocli.CommandLine.RunLast;
 import tools.jackson.core.exc.JacksonIOException;
 
 /**
- * Does what a command line asks for once it is read: runs the command, or prints help or version.
- * These picocli would print too, but not notice when they cannot be written.
+ * Executes a parsed command line: runs the command, or prints the help or version. Picocli could
+ * print those itself, but it ignores write errors.
  */
 final class Execution implements IExecutionStrategy {
   private final Intarsia program;

@@ -26,13 +26,13 @@ import java.util.Objects;
 import picocli.CommandLine.ParameterException;
 import tools.jackson.core.exc.JacksonIOException;
 
-/** What went wrong, as one line for people and as an exit status. */
+/** Turns an exception into a one-line message and an exit status. */
 final class Failures {
   private static final String TRACE = "INTARSIA_TRACE";
 
   private Failures() {}
 
-  /** Says on {@code err} what went wrong, and returns the exit status. */
+  /** Prints the error to {@code err} and returns the exit status. */
   static int report(Exception e, Streams streams) {
     if (e instanceof ParameterException wrongUsage) {
       throw wrongUsage;
@@ -43,10 +43,10 @@ final class Failures {
     if (e instanceof StandardOutput.Failure failure && failure.isBrokenPipe()) {
       return ExitStatus.FAILED;
     }
-    return say(e, streams);
+    return print(e, streams);
   }
 
-  static int say(Throwable e, Streams streams) {
+  static int print(Throwable e, Streams streams) {
     streams
         .err()
         .println(
@@ -84,8 +84,7 @@ final class Failures {
               + MessageLine.printable(String.valueOf(e.getMessage()))
               + "': local file names must be valid UTF-8";
       case OutOfMemoryError _ -> "out of memory: " + e.getMessage();
-      // what the JVM says where the disk cannot read a mapped file: segments of the index are
-      // mapped
+      // The JVM throws this on an I/O error in a memory-mapped file, such as an index segment.
       case InternalError _ ->
           "the index is unreadable or was truncated while in use; run 'intarsia verify' to"
               + " check for damage";

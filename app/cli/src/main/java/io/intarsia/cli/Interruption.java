@@ -3,10 +3,9 @@ package io.intarsia.cli;
 import io.intarsia.cli.terminal.Signals;
 
 /**
- * Ctrl-C and a polite kill: the command's thread is interrupted and gets a moment to remove its
- * temporary files on its way out, or all the time that it asked for. The JVM then ends with the
- * status of the signal, 130 or 143. A command that waits for signals ends as it likes ({@link
- * Signals}).
+ * Handles Ctrl-C and SIGTERM. The command's thread is interrupted and gets a grace period to delete
+ * its temporary files, or unlimited time if it asked for that. The JVM then exits with the signal's
+ * status, 130 or 143. Commands that wait for a signal choose their own status ({@link Signals}).
  */
 final class Interruption {
   private static final long GRACE_MILLIS = 3000;
@@ -21,7 +20,7 @@ final class Interruption {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(command), "interruption"));
   }
 
-  /** Whether a signal has broken the command off. */
+  /** Whether a signal has aborted the command. */
   static boolean isUnderWay() {
     return underWay && !Signals.areAwaited();
   }

@@ -1,7 +1,7 @@
 package io.intarsia.cli;
 
 import io.intarsia.cli.command.ProgramCommands;
-import io.intarsia.cli.command.StorePlace;
+import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.HostFiles;
@@ -25,23 +25,25 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** One command line, from its words to the exit status. */
+/** Parses and runs one command line. */
 final class Invocation {
   private Invocation() {}
 
-  /** Runs a command and returns its exit status; whatever goes wrong is one line on {@code err}. */
+  /**
+   * Runs a command and returns its exit status. Any failure is reported as one line on {@code err}.
+   */
   static int run(String[] args, Streams streams) {
     try {
       CommandLine line = commandLine(args, streams);
       return line.execute(args);
     } catch (Error e) {
-      // Out of memory or stack: the one line that the user needs, as for every failure.
-      return Failures.say(e, streams);
+      // Out of memory or stack overflow: report it in one line, like any other failure.
+      return Failures.print(e, streams);
     }
   }
 
   private static CommandLine commandLine(String[] args, Streams streams) {
-    Intarsia program = new Intarsia(streams, StorePlace::of);
+    Intarsia program = new Intarsia(streams, StoreLocator::of);
     CommandLine line = ProgramCommands.ALL.line(program, args);
     line.setErr(writer(streams.err()));
     line.setExpandAtFiles(false);
@@ -106,7 +108,7 @@ final class Invocation {
     return e.getMessage();
   }
 
-  /** What to answer to the first word that means nothing; those after it may be its values. */
+  /** Describes the first unrecognized argument. Later ones may just be its values. */
   private static String unknown(String word, CommandLine command) {
     if (word.startsWith("-")) {
       String name = word.split("=", 2)[0];

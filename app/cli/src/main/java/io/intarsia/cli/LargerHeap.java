@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Runs this process's command once more in a JVM with a larger heap. The usual heap is small, so
- * that ordinary commands take little memory; only images with millions of files need more.
+ * Reruns the current command in a JVM with a larger heap. The default heap is small so that
+ * ordinary commands use little memory; only images with millions of files need more.
  */
 final class LargerHeap {
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
@@ -20,10 +20,10 @@ final class LargerHeap {
 
   private LargerHeap() {}
 
-  /** Lets commands ask for it, where the command line can be given to another process. */
+  /** Allows a restart if the command line can be passed on to another process. */
   static void allow(String[] args) {
     for (String arg : args) {
-      // Pipes cannot be read twice, and what is no UTF-8 cannot be given again.
+      // Pipes cannot be read twice, and arguments that are not UTF-8 cannot be passed on.
       boolean pipe = arg.equals("-") || arg.startsWith("/dev/fd/") || arg.equals("/dev/stdin");
       if (pipe || arg.indexOf('\uFFFD') >= 0) {
         return;
@@ -50,7 +50,7 @@ final class LargerHeap {
       Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
       return process.waitFor();
     } catch (IOException failure) {
-      return Failures.say(failure, streams);
+      return Failures.print(failure, streams);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return ExitStatus.FAILED;
@@ -58,9 +58,9 @@ final class LargerHeap {
   }
 
   /**
-   * A process's command with another size of the heap, right before the name of the class.
+   * Inserts a heap size option into a command line, just before the main class.
    *
-   * @param commandLine words that each end in a zero
+   * @param commandLine NUL-terminated arguments
    */
   static List<String> command(String commandLine, long mebibytes) {
     List<String> command = new ArrayList<>();

@@ -14,8 +14,8 @@ public final class Main {
     LargerHeap.allow(args);
     int status = run(args, Streams.ofProcess());
     if (!Interruption.isUnderWay()) {
-      // Whatever the command opened it has closed; exit would first start the logging of exits, for
-      // a tenth of a start.
+      // The command has closed all its resources. System.exit would initialize logging first, which
+      // adds a tenth to the start-up time.
       Runtime.getRuntime().halt(status);
     }
   }

@@ -7,15 +7,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose a store is. Root may write in all of them, and what it writes there belongs to root: the
- * store's owner may then be kept out of it.
+ * Diagnoses permission errors caused by files in a store that belong to someone other than the
+ * store's owner, typically because root wrote them.
  */
 final class StoreOwner {
   private StoreOwner() {}
 
-  /**
-   * What to do about a file that may not be used; empty unless it is somebody else's in a store.
-   */
+  /** Returns advice for an inaccessible file, or "" unless it is in a store with another owner. */
   static String remedy(Path denied) {
     Path store = storeOf(denied);
     if (store == null) {
@@ -38,7 +36,7 @@ final class StoreOwner {
       }
       return "";
     } catch (IOException e) {
-      return ""; // not even that may be seen
+      return ""; // the owners cannot be read either
     }
   }
 

@@ -1,4 +1,4 @@
-/** The start of the program: one command line, from its words to the exit status. */
+/** The entry point: parses and runs one command line. */
 @NullMarked
 package io.intarsia.cli;
 

@@ -245,7 +245,7 @@ class FailuresTest {
             false,
             false,
             Map.of());
-    Failures.say(new InternalError("a fault occurred in an unsafe memory access"), streams);
+    Failures.print(new InternalError("a fault occurred in an unsafe memory access"), streams);
     assertThat(err.toString(StandardCharsets.UTF_8))
         .startsWith("intarsia: the index is unreadable");
   }

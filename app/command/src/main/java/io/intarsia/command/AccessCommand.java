@@ -69,7 +69,7 @@ final class AccessCommand extends LibraryCommand {
     if (!changes.isEmpty()) {
       library.changeAccess(name.get(), changes);
     }
-    // before the change of owner, after which this user may not see the image any more
+    // Read this first: after a change of owner, the image may be invisible to this user.
     ImageSummary image = library.image(name.get());
     String ownerNow = image.owner();
     if (!owner.isAbsent()) {

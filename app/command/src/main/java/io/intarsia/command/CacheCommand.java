@@ -17,7 +17,7 @@ import java.util.List;
 
 /** {@code intarsia cache}. */
 final class CacheCommand extends LibraryCommand {
-  private final Word<What> what = parameter("fill", What.class, "The action to perform.");
+  private final Word<Action> action = parameter("fill", Action.class, "The action to perform.");
   private final Word<String> directory =
       optionalParameter(
           "DIR",
@@ -31,8 +31,7 @@ final class CacheCommand extends LibraryCommand {
           "The maximum amount of data to prefetch, such as 10GiB. Use 0 to release the space."
               + " Required.");
 
-  /** The words. */
-  enum What {
+  enum Action {
     fill
   }
 
@@ -58,7 +57,7 @@ final class CacheCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    return switch (what.get()) {
+    return switch (action.get()) {
       case fill -> fill(library);
     };
   }

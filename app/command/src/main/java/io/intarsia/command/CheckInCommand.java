@@ -160,17 +160,17 @@ public class CheckInCommand extends LibraryCommand {
     return keepFile.get() ? request.withFileKept() : request;
   }
 
-  /** The image file; null where the bytes come from elsewhere. */
+  /** The image file, or null if the data comes from a stream. */
   protected @Nullable Path path() throws IOException {
     return file.get().equals("-") ? null : HostFiles.imageFile(file.get());
   }
 
-  /** The container that is given; null where the content tells. */
+  /** The format given by the user, or null to detect it. */
   protected @Nullable String format() {
     return format.orNull();
   }
 
-  /** Checks in what FILE names. */
+  /** Checks in FILE. */
   protected CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
     return program.checkIn(library, request);
   }
@@ -220,7 +220,6 @@ public class CheckInCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  /** The option's words. */
   enum FreeSpaceOption {
     keep,
     drop

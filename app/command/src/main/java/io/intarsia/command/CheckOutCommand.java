@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia checkout}. */
 final class CheckOutCommand extends LibraryCommand {
-  /** What the end of a file's name says of its format. */
+  /** Maps file extensions to formats. */
   private static final Map<String, String> CONTAINER_SUFFIXES =
       Map.of(
           "qcow2", "qcow2", "qcow", "qcow2", "vmdk", "vmdk", "vdi", "vdi", "vhd", "vhd", "vhdx",
@@ -129,7 +129,7 @@ final class CheckOutCommand extends LibraryCommand {
       throw program.wrongUsage(contradiction);
     }
     checkOutput();
-    noteUnmeantFormat();
+    warnAboutExtension();
   }
 
   private void checkOutput() {
@@ -163,18 +163,18 @@ final class CheckOutCommand extends LibraryCommand {
     return format.orElse("raw");
   }
 
-  /** Programs that go by a file's name fail on a raw disk under the name of a container. */
-  private void noteUnmeantFormat() {
+  /** Warns about a raw disk with a container's extension, which confuses other programs. */
+  private void warnAboutExtension() {
     String name = file.get().toLowerCase(Locale.ROOT);
-    String meant = CONTAINER_SUFFIXES.get(name.substring(name.lastIndexOf('.') + 1));
-    if (format.isAbsent() && meant != null) {
+    String implied = CONTAINER_SUFFIXES.get(name.substring(name.lastIndexOf('.') + 1));
+    if (format.isAbsent() && implied != null) {
       program.note(
           "writing '"
               + file.get()
               + "' as a raw disk; for a "
-              + meant
+              + implied
               + " image, add --format "
-              + meant);
+              + implied);
     }
   }
 
@@ -272,7 +272,6 @@ final class CheckOutCommand extends LibraryCommand {
     return new Qcow2StreamWriter.Backing(name, name.endsWith(".qcow2") ? "qcow2" : "raw");
   }
 
-  /** The option's words. */
   enum CompressOption {
     zlib(Qcow2StreamWriter.Compression.ZLIB),
     zstd(Qcow2StreamWriter.Compression.ZSTD);

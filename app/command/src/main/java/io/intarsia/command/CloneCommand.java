@@ -47,7 +47,7 @@ public class CloneCommand extends LibraryCommand {
         "intarsia clone --empty --size 20GiB vm3");
   }
 
-  /** The new name: the only parameter of an empty one. */
+  /** The name of the new live image. With --empty, it is the only parameter. */
   private String name() {
     return empty.get() ? image.get() : live.get();
   }
@@ -78,9 +78,9 @@ public class CloneCommand extends LibraryCommand {
   }
 
   /**
-   * Asked before a store is opened.
+   * Called before the store is opened.
    *
-   * @throws LibraryException if no live image can have the name
+   * @throws LibraryException if the name is not valid for a live image
    */
   protected void checkName(String name) throws LibraryException {
     ImageReference.checkName(name);

@@ -13,9 +13,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * A command: what it is called, which words it takes, what its help says, and what it does. It
- * tells picocli so by calls, in the order in which its fields are declared. Annotations would say
- * the same, but to read them the JVM writes classes at every start, for 0.05 s and more.
+ * Base class of all commands. A command declares its parameters and options as fields, which are
+ * registered with picocli in declaration order. Annotations are avoided because reading them makes
+ * the JVM generate classes, which adds at least 50 ms to every start.
  */
 public abstract class Command implements Callable<Integer> {
   public static final String JSON = "--json";
@@ -38,14 +38,13 @@ public abstract class Command implements Callable<Integer> {
   private boolean offersJson = true;
 
   /**
-   * @param description the help's first lines
+   * @param description the paragraphs of the help; the first is a one-line summary
    */
   protected Command(String name, String... description) {
     spec.name(name);
     spec.usageMessage().description(description);
   }
 
-  /** What picocli knows of it. */
   final CommandSpec spec() {
     return spec;
   }
@@ -62,49 +61,41 @@ public abstract class Command implements Callable<Integer> {
     spec.usageMessage().customSynopsis(arguments);
   }
 
-  /** The next parameter, which must be there. */
+  /** Declares a required parameter. */
   protected final Word<String> parameter(String label, String... description) {
     return parameter(label, String.class, description);
   }
 
-  /** The next parameter, of a type that picocli reads, which must be there. */
+  /** Declares a required parameter of a type that picocli converts. */
   protected final <T> Word<T> parameter(String label, Class<T> type, String... description) {
     return word(nextParameter(ONE, label, description).type(type));
   }
 
-  /** The next parameter, which must be there. */
+  /** Declares a required parameter with a custom converter. */
   protected final <T> Word<T> parameter(
       String label, ITypeConverter<T> reader, String... description) {
     return word(nextParameter(ONE, label, description).converters(reader));
   }
 
-  /**
-   * The next parameter, which must be there.
-   *
-   * @param candidates what a shell completes it with
-   */
+  /** Declares a required parameter with candidates for shell completion. */
   protected final <T> Word<T> parameter(
       String label, ITypeConverter<T> reader, List<String> candidates, String... description) {
     return word(
         nextParameter(ONE, label, description).converters(reader).completionCandidates(candidates));
   }
 
-  /** The next parameter, which may be left out. */
+  /** Declares an optional parameter. */
   protected final Word<String> optionalParameter(String label, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).type(String.class));
   }
 
-  /** The next parameter, of a type that picocli reads, which may be left out. */
+  /** Declares an optional parameter of a type that picocli converts. */
   protected final <T> Word<T> optionalParameter(
       String label, Class<T> type, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).type(type));
   }
 
-  /**
-   * The next parameter, which may be left out.
-   *
-   * @param candidates what a shell completes it with
-   */
+  /** Declares an optional parameter with candidates for shell completion. */
   protected final Word<String> optionalParameter(
       String label, List<String> candidates, String... description) {
     return word(
@@ -113,13 +104,13 @@ public abstract class Command implements Callable<Integer> {
             .completionCandidates(candidates));
   }
 
-  /** The next parameter, which may be left out. */
+  /** Declares an optional parameter with a custom converter. */
   protected final <T> Word<T> optionalParameter(
       String label, ITypeConverter<T> reader, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).converters(reader));
   }
 
-  /** All parameters, any number of them. */
+  /** Declares a list of zero or more parameters. */
   protected final <T> Word<List<T>> parameters(
       String label, ITypeConverter<T> reader, String... description) {
     PositionalParamSpec.Builder builder =
@@ -127,7 +118,7 @@ public abstract class Command implements Callable<Integer> {
     return new Word<>(add(builder), List.of());
   }
 
-  /** All parameters that follow, at least one. */
+  /** Declares a list of all remaining parameters; at least one is required. */
   protected final Word<List<String>> furtherParameters(String label, String... description) {
     PositionalParamSpec.Builder builder = nextParameter("1..*", label, description);
     return new Word<>(
@@ -154,44 +145,44 @@ public abstract class Command implements Callable<Integer> {
     return new Word<>(add(parameter), null);
   }
 
-  /** An option without a value: true where it is said. */
+  /** Declares an option without a value. */
   protected final Word<Boolean> flag(String name, String... description) {
     return flag(OptionSpec.builder(name).description(description));
   }
 
-  /** An option without a value that is more than that. */
+  /** Declares a flag from a custom specification. */
   protected final Word<Boolean> flag(OptionSpec.Builder option) {
     return new Word<>(add(option.type(boolean.class)), false);
   }
 
-  /** An option. */
+  /** Declares an option with a string value. */
   protected final Word<String> option(String name, String label, String... description) {
     return option(name, label, String.class, description);
   }
 
-  /** An option of a type that picocli reads. */
+  /** Declares an option of a type that picocli converts. */
   protected final <T> Word<T> option(
       String name, String label, Class<T> type, String... description) {
     return option(described(name, label, description).type(type));
   }
 
-  /** An option. */
+  /** Declares an option with a custom converter. */
   protected final <T> Word<T> option(
       String name, String label, ITypeConverter<T> reader, String... description) {
     return option(described(name, label, description).converters(reader));
   }
 
-  /** An option that is more than that. */
+  /** Declares an option from a custom specification. */
   protected final <T> Word<T> option(OptionSpec.Builder option) {
     return new Word<>(add(option), null);
   }
 
-  /** An option that may be said again. */
+  /** Declares a repeatable option. */
   protected final <T> Word<List<T>> options(OptionSpec.Builder option) {
     return new Word<>(add(option.type(List.class)), List.of());
   }
 
-  /** Begins an option that has one value. */
+  /** Starts the specification of an option that takes one value. */
   protected static OptionSpec.Builder described(String name, String label, String... description) {
     return OptionSpec.builder(name)
         .arity(ONE)
@@ -200,12 +191,12 @@ public abstract class Command implements Callable<Integer> {
         .description(description);
   }
 
-  /** Says that it never prints JSON: its help does not offer {@code --json}. */
+  /** Hides {@code --json} from the help of a command that never prints JSON. */
   protected final void withoutJson() {
     offersJson = false;
   }
 
-  /** Makes it a command of the program, whose inherited options it takes then. */
+  /** Registers this as a subcommand, which inherits the global options. */
   final void joinTo(CommandLine program) {
     program.addSubcommand(spec.name(), spec);
     if (!offersJson) {
@@ -227,7 +218,7 @@ public abstract class Command implements Callable<Integer> {
     return argument;
   }
 
-  /** Texts as what picocli takes them for: formats of {@link String#format}. */
+  /** Escapes percent signs, because picocli treats descriptions as format strings. */
   private static String[] literal(String... texts) {
     String[] formats = new String[texts.length];
     for (int i = 0; i < texts.length; i++) {

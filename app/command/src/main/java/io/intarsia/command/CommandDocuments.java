@@ -20,19 +20,20 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
-/** Runs commands for a server, which sends what they print with {@code --json}. */
+/** Runs commands on behalf of the server, which returns their {@code --json} output. */
 public final class CommandDocuments {
   private CommandDocuments() {}
 
   /**
    * Runs a command.
    *
-   * @param given what it works on; stays open
-   * @param command its words, without {@code --json}
-   * @throws IOException what the command failed with
+   * @param given the library and input to use; not closed
+   * @param command the arguments, without {@code --json}
+   * @throws IOException if the command fails
    */
-  public static void write(Given given, List<String> command, OutputStream out) throws IOException {
-    List<String> words = new ArrayList<>(said(command));
+  public static void write(ServerContext given, List<String> command, OutputStream out)
+      throws IOException {
+    List<String> words = new ArrayList<>(normalizeFlags(command));
     if (!command.getFirst().equals("cat") && !command.getFirst().equals("extract")) {
       words.addFirst(Command.JSON);
     }
@@ -42,7 +43,7 @@ public final class CommandDocuments {
             new Streams(InputStream.nullInputStream(), out, silent, false, false, Map.of()), given);
     String[] args = words.toArray(String[]::new);
     CommandLine line = LibraryCommands.ALL.line(program, args);
-    line.setExpandAtFiles(false); // no word of a request names a file
+    line.setExpandAtFiles(false); // a request must never name a file on the server
     try {
       line.parseArgs(args);
       int status = ((Command) program.running().getCommandSpec().userObject()).call();
@@ -60,8 +61,8 @@ public final class CommandDocuments {
     }
   }
 
-  /** Flags have no value on the command line; in an address they may be true or false. */
-  private static List<String> said(List<String> command) {
+  /** Converts {@code --flag=true} and {@code --flag=false} from a URL into plain flags. */
+  private static List<String> normalizeFlags(List<String> command) {
     List<String> words = new ArrayList<>();
     boolean areOptions = true;
     for (String word : command) {
@@ -79,7 +80,7 @@ public final class CommandDocuments {
     return words;
   }
 
-  /** What the help of a command says. */
+  /** Returns the help text of a command. */
   public static CommandHelp help(String command) {
     PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
     Streams none =

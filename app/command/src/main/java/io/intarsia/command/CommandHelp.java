@@ -3,7 +3,7 @@ package io.intarsia.command;
 import java.util.List;
 
 /**
- * What the help of a command says.
+ * The help text of a command, for the API description.
  *
  * @param summary its first sentence
  */
@@ -22,7 +22,7 @@ public record CommandHelp(String summary, List<Option> options) {
     return option(name).isFlag();
   }
 
-  /** What it says of an option. */
+  /** Returns the option with this name, or one with an empty description if there is none. */
   public Option option(String name) {
     return options.stream()
         .filter(option -> option.name().equals(name))

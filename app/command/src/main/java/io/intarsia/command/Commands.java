@@ -9,35 +9,35 @@ import java.util.function.Function;
 import picocli.CommandLine;
 
 /**
- * Commands by name, in the order of the manual page. Only the one that a command line names is
- * made, which halves the time that a start takes; all are where help or completion asks for them.
+ * A table of commands by name. Only the command named on the command line is instantiated, which
+ * halves the start-up time. Help and completion instantiate all of them.
  */
 public final class Commands {
-  private final Map<String, Function<Intarsia, Command>> makers = new LinkedHashMap<>();
+  private final Map<String, Function<Intarsia, Command>> factories = new LinkedHashMap<>();
 
   /** Adds a command. */
-  public Commands with(String name, Function<Intarsia, Command> maker) {
-    makers.put(name, maker);
+  public Commands with(String name, Function<Intarsia, Command> factory) {
+    factories.put(name, factory);
     return this;
   }
 
-  /** Adds some of other commands. */
+  /** Adds the named commands from another table. */
   public Commands with(Commands others, String... names) {
     for (String name : names) {
-      makers.put(name, Objects.requireNonNull(others.makers.get(name)));
+      factories.put(name, Objects.requireNonNull(others.factories.get(name)));
     }
     return this;
   }
 
   public List<String> names() {
-    return List.copyOf(makers.keySet());
+    return List.copyOf(factories.keySet());
   }
 
-  /** The command line with the command that the words name, or with all. */
+  /** Builds a parser for the command named in the arguments, or for all commands. */
   public CommandLine line(Intarsia program, String[] args) {
     String name = name(args);
     Function<Intarsia, Command> one =
-        name.equals("help") || name.equals("completion") ? null : makers.get(name);
+        name.equals("help") || name.equals("completion") ? null : factories.get(name);
     if (one != null) {
       Libraries.prepare(name.equals("checkin") || name.equals("commit"));
     }
@@ -46,12 +46,12 @@ public final class Commands {
     if (one != null) {
       one.apply(program).joinTo(line);
     } else if (args.length != 1 || !args[0].equals("--version")) {
-      makers.values().forEach(maker -> maker.apply(program).joinTo(line));
+      factories.values().forEach(factory -> factory.apply(program).joinTo(line));
     }
     return line;
   }
 
-  /** The first word that is no option, or "". */
+  /** Returns the first argument that is not an option, or "". */
   private static String name(String[] args) {
     for (int i = 0; i < args.length; i++) {
       if (args[i].equals("--store") || args[i].equals("--key-file")) {

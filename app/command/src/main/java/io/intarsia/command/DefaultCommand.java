@@ -41,7 +41,7 @@ final class DefaultCommand extends LibraryCommand {
     chosen();
   }
 
-  /** The version that is named; null for whichever is the newest. */
+  /** The specified version, or null for 'newest'. */
   private @Nullable ImageReference chosen() {
     String word = version.orNull();
     if (word == null || word.equals(NEWEST)) {
@@ -65,8 +65,8 @@ final class DefaultCommand extends LibraryCommand {
       library.unsetDefault(name);
       number = library.versions(name).getLast().version();
     } else {
-      Integer said = chosen.version();
-      number = said != null ? said : library.show(chosen).summary().version();
+      Integer specified = chosen.version();
+      number = specified != null ? specified : library.show(chosen).summary().version();
       library.setDefault(name, number);
     }
     if (program.json()) {

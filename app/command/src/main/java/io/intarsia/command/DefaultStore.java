@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Where the store lies if nobody says so: in the user's home. */
+/** The default store location, in the user's home directory. */
 final class DefaultStore {
   private static final String NAME = ".intarsia";
   private static final int HOME_FIELD = 5;
 
   private DefaultStore() {}
 
-  /** With sudo, the store of the user who called it counts, unless root has one. */
+  /** Under sudo, the invoking user's store is used unless root has its own. */
   static Path of(Map<String, String> environment) {
     Path own = Path.of(environment.getOrDefault("HOME", "/"), NAME);
     String caller = environment.get("SUDO_USER");
@@ -29,7 +29,7 @@ final class DefaultStore {
         }
       }
     } catch (IOException e) {
-      return own; // the message about a missing store names the place
+      return own; // the "no store" error will show this path
     }
     return own;
   }

@@ -5,10 +5,10 @@ import java.io.IOException;
 
 /** {@code intarsia demo}. */
 final class DemoCommand extends Command {
-  /** The script, as the launcher names it. */
+  /** System property with the path of the demo script. */
   private static final String SCRIPT = "intarsia.demo";
 
-  /** The command with which the script starts the program for each step. */
+  /** System property with the launcher that the script runs for each step. */
   private static final String LAUNCHER = "intarsia.launcher";
 
   private final Intarsia program;

@@ -7,7 +7,7 @@ public final class ExitStatus {
   public static final int WRONG_USAGE = 2;
   public static final int DAMAGE_FOUND = 3;
 
-  /** A scan found nothing to report with another status, and did not look at everything. */
+  /** The scan was incomplete, and {@code --exit-code} did not apply. */
   public static final int SCAN_INCOMPLETE = 5;
 
   private ExitStatus() {}

@@ -61,7 +61,7 @@ final class ExtractCommand extends LibraryCommand {
     paths();
   }
 
-  /** The paths as they were said. */
+  /** The paths before wildcard expansion. */
   private List<PathReference> paths() {
     List<PathReference> paths = new ArrayList<>(List.of(path.get()));
     for (String other : others.get().subList(0, others.get().size() - 1)) {

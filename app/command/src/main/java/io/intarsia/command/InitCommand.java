@@ -29,7 +29,7 @@ final class InitCommand extends LibraryCommand {
               + " are prompted for a passphrase. A recovery key that also unlocks the store is"
               + " printed once.");
 
-  private static final int FETCHED_FRAME = 1 << 20;
+  private static final int CLUSTER_FRAME_SIZE = 1 << 20;
 
   private @Nullable String recoveryKey;
 
@@ -74,9 +74,11 @@ final class InitCommand extends LibraryCommand {
     return Libraries.create(program.place(), options());
   }
 
-  /** A start of a VM reads a little of many frames; larger ones would make it fetch more. */
-  private int usualFrameSize(StoreOptions base) throws IOException {
-    return program.isCluster() ? Math.max(chunkSize.get(), FETCHED_FRAME) : base.frameSize();
+  /**
+   * Clusters use smaller frames: a booting VM reads a little from many, and each is fetched whole.
+   */
+  private int defaultFrameSize(StoreOptions base) throws IOException {
+    return program.isCluster() ? Math.max(chunkSize.get(), CLUSTER_FRAME_SIZE) : base.frameSize();
   }
 
   private StoreOptions options() throws IOException {
@@ -84,7 +86,7 @@ final class InitCommand extends LibraryCommand {
       StoreOptions base = StoreOptions.ofChunkSize(chunkSize.get());
       return new StoreOptions(
           chunkSize.get(),
-          frameSize.orElse(usualFrameSize(base)),
+          frameSize.orElse(defaultFrameSize(base)),
           base.packSize(),
           compressionLevel.orElse(base.compressionLevel()));
     } catch (IllegalArgumentException e) {

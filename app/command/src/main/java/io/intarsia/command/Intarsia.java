@@ -38,7 +38,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
-/** The program's own options, and what they give to every command. */
+/** The top-level command: the global options, and the services that all commands share. */
 public final class Intarsia extends Command {
   /** Bytes; measured in docs/internals/decisions. */
   static final int DEFAULT_CHUNK_SIZE = 64 << 10;
@@ -80,28 +80,28 @@ public final class Intarsia extends Command {
               .scopeType(ScopeType.INHERIT));
 
   private final Streams streams;
-  private final Places places;
-  private final @Nullable Given given;
+  private final Locator locator;
+  private final @Nullable ServerContext given;
   private @Nullable CommandLine line;
   private @Nullable Messages messages;
 
-  /** Finds stores in directories only. */
+  /** Supports stores in directories, but not clusters. */
   public Intarsia(Streams streams) {
     this(streams, (named, _) -> StoreLocation.of(named));
   }
 
-  public Intarsia(Streams streams, Places places) {
-    this(streams, places, null);
+  public Intarsia(Streams streams, Locator locator) {
+    this(streams, locator, null);
   }
 
   /**
-   * @param given what all commands work on, whatever is said of a store
+   * @param given the context for all commands; overrides {@code --store}
    */
-  Intarsia(Streams streams, Given given) {
+  Intarsia(Streams streams, ServerContext given) {
     this(streams, (named, _) -> StoreLocation.of(named), given);
   }
 
-  private Intarsia(Streams streams, Places places, @Nullable Given given) {
+  private Intarsia(Streams streams, Locator locator, @Nullable ServerContext given) {
     super(
         "intarsia",
         "Intarsia is a deduplicating library for virtual machine images. It stores shared"
@@ -122,7 +122,7 @@ public final class Intarsia extends Command {
         "intarsia checkout debian@1 debian.raw  # Write version 1 to a file");
     synopsis("COMMAND [ARGUMENT...]");
     this.streams = streams;
-    this.places = places;
+    this.locator = locator;
     this.given = given;
   }
 
@@ -131,23 +131,23 @@ public final class Intarsia extends Command {
     throw wrongUsage("missing command");
   }
 
-  /** Says which command line this is of; once, before it is read. */
+  /** Attaches the parser. Called once, before parsing. */
   void runBy(CommandLine whole) {
     line = whole;
   }
 
-  /** The whole command line. */
+  /** The top-level parser. */
   public CommandLine line() {
     return Objects.requireNonNull(line);
   }
 
-  /** The part of it that says what is being done: that of the command, if it names one. */
+  /** The parser of the running command, or the top-level one if no command was given. */
   public CommandLine running() {
     ParseResult parsed = line().getParseResult();
     return parsed.hasSubcommand() ? parsed.subcommand().commandSpec().commandLine() : line();
   }
 
-  /** What to throw for words that do not go together. */
+  /** Creates the exception for a usage error. */
   public ParameterException wrongUsage(String why) {
     return new ParameterException(running(), why);
   }
@@ -161,9 +161,9 @@ public final class Intarsia extends Command {
   }
 
   /**
-   * Refuses {@code --json} where nothing has it written.
+   * Rejects {@code --json} for a command that cannot print JSON.
    *
-   * @param otherwise who writes what instead
+   * @param otherwise what is printed instead, such as "help prints text"
    */
   public void refuseJson(String otherwise) {
     if (json()) {
@@ -209,17 +209,17 @@ public final class Intarsia extends Command {
     return messages().warnings();
   }
 
-  /** Whether reports of work that went well are left out. */
+  /** Whether success messages are suppressed. */
   public boolean isQuiet() {
     return quiet.get();
   }
 
-  /** Whether steps are named. With {@code -q} they are all that is printed. */
+  /** Whether steps are logged. They are logged even with {@code -q}. */
   public boolean isVerbose() {
     return verbose.get();
   }
 
-  /** Names the store, if {@code -v} asks for it. */
+  /** With {@code -v}, logs which store is used. */
   void nameStore() {
     if (isVerbose()) {
       ServerAddress server = server();
@@ -227,20 +227,20 @@ public final class Intarsia extends Command {
     }
   }
 
-  /** Where a report of work goes: standard output, or nowhere with {@code -q}. */
+  /** The output for success messages: standard output, or discarded with {@code -q}. */
   public TextOutput report() {
     OutputStream out = isQuiet() ? OutputStream.nullOutputStream() : streams.out();
     return new TextOutput(out, streams.outIsTerminal());
   }
 
-  /** A note that is no warning, so {@code -q} leaves it out. */
+  /** Prints an informational message, unless {@code -q} is given. */
   public void hint(String message) {
     if (!isQuiet()) {
       messages().inform(message);
     }
   }
 
-  /** Checks in the file that the request names, or what a server was given instead. */
+  /** Checks in the file named in the request, or the image that the server supplied. */
   CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
     return given == null
         ? library.checkIn(request, progress())
@@ -253,9 +253,9 @@ public final class Intarsia extends Command {
   }
 
   /**
-   * The directory of the store.
+   * The store's directory.
    *
-   * @throws ParameterException if a server has the store
+   * @throws ParameterException if the store is accessed through a server
    */
   public Path storeDirectory() {
     if (server() != null) {
@@ -276,7 +276,7 @@ public final class Intarsia extends Command {
         : DefaultStore.of(streams.environment());
   }
 
-  /** The server that has the store; null for a store of which the files are here. */
+  /** The server's address, or null for a store that is accessed directly. */
   public @Nullable ServerAddress server() {
     try {
       ServerAddress server = ServerAddress.parse(named().toString());
@@ -289,7 +289,7 @@ public final class Intarsia extends Command {
     }
   }
 
-  /** Opens the store that exists. */
+  /** Opens an existing store. */
   Library open() throws IOException {
     if (given != null) {
       return given.library();
@@ -308,32 +308,32 @@ public final class Intarsia extends Command {
     return Libraries.open(place, keys(), Principal.ofProcess());
   }
 
-  /** Where the store lies. */
+  /** The location of the store. */
   StoreLocation place() throws IOException {
     return place(storeDirectory());
   }
 
-  /** Where another store lies. */
+  /** The location of another store. */
   public StoreLocation place(Path named) throws IOException {
-    return places.find(named, this);
+    return locator.find(named, this);
   }
 
-  /** Whether the store is one for many hosts, which a file describes. */
+  /** Whether {@code --store} names a cluster file. */
   public boolean isCluster() {
     return Files.isRegularFile(storeDirectory());
   }
 
   /** Opens the library of a server. */
   public Library open(ServerAddress server) throws IOException {
-    return RemoteLibrary.open(new KeptTokens(streams.environment()).access(server));
+    return RemoteLibrary.open(new SavedTokens(streams.environment()).access(server));
   }
 
-  /** Where the store's key comes from, should one be needed. */
+  /** The source of the store's key, used only if it is encrypted. */
   public KeyInput keys() {
     return new KeyInput(keyFile.orNull(), streams);
   }
 
-  /** What {@code --key-file} names; null without it. */
+  /** The value of {@code --key-file}, or null. */
   public @Nullable Path keyFile() {
     return keyFile.orNull();
   }
@@ -383,26 +383,29 @@ public final class Intarsia extends Command {
       try {
         return Libraries.create(directory, DEFAULT_CHUNK_SIZE);
       } catch (StoreExistsException e) {
-        return open(); // another first check-in was faster, or the header is lost
+        return open(); // a concurrent check-in created it, or the header is lost
       }
     }
     return open();
   }
 
-  /** An existing directory may be an empty mount point, unless a creation was interrupted there. */
+  /**
+   * Leaves an existing directory alone, since it may be a mount point, unless it is a partial
+   * store.
+   */
   private static boolean mayCreate(Path directory) {
     return !Files.exists(directory, LinkOption.NOFOLLOW_LINKS)
         || Files.isDirectory(directory.resolve("packs"));
   }
 
-  /** Finds the files of stores. */
+  /** Resolves store locations. */
   @FunctionalInterface
-  public interface Places {
+  public interface Locator {
 
     /**
-     * What {@code --store} names, other than a server.
+     * Resolves a {@code --store} value that is not a server.
      *
-     * @param program has the secrets in its environment that the store may need
+     * @param program its environment provides any credentials that the store needs
      */
     StoreLocation find(Path named, Intarsia program) throws IOException;
   }

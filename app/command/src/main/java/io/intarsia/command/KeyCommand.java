@@ -17,8 +17,8 @@ import java.util.List;
 
 /** {@code intarsia key}. */
 final class KeyCommand extends LibraryCommand {
-  private final Word<What> what =
-      parameter("list|add|remove|rotate", What.class, "The action to perform.");
+  private final Word<Action> action =
+      parameter("list|add|remove|rotate", Action.class, "The action to perform.");
   private final Word<Integer> id =
       optionalParameter(
           "ID",
@@ -40,8 +40,7 @@ final class KeyCommand extends LibraryCommand {
           "With --reencrypt: resume an interrupted re-encryption instead of creating another"
               + " data key.");
 
-  /** The words. */
-  enum What {
+  enum Action {
     list,
     add,
     remove,
@@ -69,16 +68,16 @@ final class KeyCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (id.isAbsent() == (what.get() == What.remove)) {
+    if (id.isAbsent() == (action.get() == Action.remove)) {
       throw program.wrongUsage(
-          what.get() == What.remove
+          action.get() == Action.remove
               ? "specify the ID of the key to remove"
               : "only 'remove' takes an ID");
     }
-    if (!newKeyFile.isAbsent() && what.get() != What.add) {
+    if (!newKeyFile.isAbsent() && action.get() != Action.add) {
       throw program.wrongUsage("--new-key-file requires 'add'");
     }
-    if (reencrypt.get() && what.get() != What.rotate) {
+    if (reencrypt.get() && action.get() != Action.rotate) {
       throw program.wrongUsage("--reencrypt requires 'rotate'");
     }
     if (resume.get() && !reencrypt.get()) {
@@ -88,13 +87,13 @@ final class KeyCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    return switch (what.get()) {
+    return switch (action.get()) {
       case list -> list(library.keys());
-      case add -> say("added key", "id", library.addKey(KeyInput.another(newKeyFile.orNull())));
+      case add -> print("added key", "id", library.addKey(KeyInput.another(newKeyFile.orNull())));
       case remove -> {
         int gone = id.get();
         library.removeKey(gone);
-        yield say("removed key", "removed", gone);
+        yield print("removed key", "removed", gone);
       }
       case rotate -> rotate(library);
     };
@@ -127,7 +126,7 @@ final class KeyCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private int say(String words, String jsonKey, int number) throws IOException {
+  private int print(String words, String jsonKey, int number) throws IOException {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.object().put(jsonKey, number).endObject();

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A command that works on a store that exists. */
+/** Base class of commands that open a library. */
 public abstract class LibraryCommand extends Command {
-  /** Commands that change a store, which must not happen on two hosts at once. */
+  /** Commands that modify a store, and so must not run on two hosts at once. */
   private static final Set<String> WRITING =
       Set.of(
           "init",
@@ -60,7 +60,7 @@ public abstract class LibraryCommand extends Command {
     this.program = program;
   }
 
-  /** A version, which must be named. */
+  /** Declares a required version parameter. */
   protected final Word<ImageReference> imageParameter() {
     return parameter(
         "NAME[@V]",
@@ -71,7 +71,7 @@ public abstract class LibraryCommand extends Command {
             + " works, and may be abbreviated.");
   }
 
-  /** A file inside a version. */
+  /** Declares a parameter for a path in a version. */
   protected final Word<PathReference> pathParameter() {
     return parameter(
         "NAME[@V]:[PART:]/path",
@@ -80,19 +80,19 @@ public abstract class LibraryCommand extends Command {
             + " root file system.");
   }
 
-  /** The name of an image. */
+  /** Declares an image name parameter. */
   protected final Word<String> nameParameter() {
     return parameter("NAME", Arguments::name, "The image name.");
   }
 
-  /** Whether a new version leaves the bare name its meaning. */
+  /** Declares {@code --keep-default}. */
   protected final Word<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
         "Keep the current default version. Use 'intarsia default' to switch to the new one later.");
   }
 
-  /** Which versions stay; {@link Retention#NOTHING} where no option says so. */
+  /** Declares the retention options, which yield {@link Retention#NOTHING} if none is given. */
   protected final Supplier<Retention> retentionOptions() {
     Word<Integer> last =
         keep("--keep-last", "Keep the newest N versions. The default version is always kept.");
@@ -118,7 +118,7 @@ public abstract class LibraryCommand extends Command {
         name, "N", Arguments.number(1, "a number of versions to keep, at least 1"), description);
   }
 
-  /** The versions are removed, whatever becomes of gc. */
+  /** Runs automatic gc. A failure is only reported, because the removal has already succeeded. */
   protected final @Nullable GcResult gcIfDue(Library library) {
     try {
       return library.gcIfDue(program.progress());
@@ -171,9 +171,9 @@ public abstract class LibraryCommand extends Command {
   }
 
   /**
-   * Refuses words that contradict each other, before a store is opened.
+   * Validates the arguments before the store is opened.
    *
-   * @throws picocli.CommandLine.ParameterException then
+   * @throws picocli.CommandLine.ParameterException if they are inconsistent
    */
   protected void check() {}
 
@@ -193,17 +193,17 @@ public abstract class LibraryCommand extends Command {
         });
   }
 
-  /** For a report of work that went well, which {@code -q} leaves out. */
+  /** The output for success messages, which {@code -q} suppresses. */
   protected final TextOutput report() {
     return program.report();
   }
 
-  /** For a report that {@code -q} leaves out only under a condition. */
+  /** An output that {@code -q} suppresses only if the argument is true. */
   protected final TextOutput report(boolean isDispensable) {
     return isDispensable ? report() : text();
   }
 
-  /** For what was asked for. */
+  /** The output for results, which is never suppressed. */
   protected final TextOutput text() {
     return new TextOutput(program.streams().out(), program.streams().outIsTerminal());
   }

@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-/** The commands that need no more than a library. A server runs them, too. */
+/** The commands that need only a library. The server runs these too. */
 public final class LibraryCommands {
   public static final Commands ALL =
       new Commands()

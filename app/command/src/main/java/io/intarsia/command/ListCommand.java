@@ -45,7 +45,7 @@ final class ListCommand extends LibraryCommand {
     }
   }
 
-  private boolean isAsked(ImageSummary image) {
+  private boolean matchesLabels(ImageSummary image) {
     Map<String, String> has = image.details().labels();
     for (String label : labels.get()) {
       int equals = label.indexOf('=');
@@ -76,7 +76,7 @@ final class ListCommand extends LibraryCommand {
     if (removed.get()) {
       return listRemoved(library);
     }
-    List<ImageSummary> images = library.list().stream().filter(this::isAsked).toList();
+    List<ImageSummary> images = library.list().stream().filter(this::matchesLabels).toList();
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
@@ -119,7 +119,7 @@ final class ListCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  /** What is special about an image, and then what people say of it. */
+  /** An image's lock and damage status, followed by its labels and description. */
   private static String remark(ImageSummary image) {
     List<String> remarks = new ArrayList<>();
     if (image.locked()) {

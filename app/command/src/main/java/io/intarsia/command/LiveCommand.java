@@ -56,7 +56,7 @@ final class LiveCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  /** The host that has it, if there are several, and the process that has it open. */
+  /** The owning host in a cluster, and the process that has the image open. */
   private static String place(LiveImage image) {
     String host = image.host();
     String state =

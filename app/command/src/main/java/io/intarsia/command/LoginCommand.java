@@ -33,16 +33,16 @@ final class LoginCommand extends Command {
   @Override
   public Integer call() throws IOException {
     ServerAddress address = server.get();
-    KeptTokens tokens = new KeptTokens(program.streams().environment());
+    SavedTokens tokens = new SavedTokens(program.streams().environment());
     String token =
-        KeptTokens.requireToken(
+        SavedTokens.requireToken(
             TypedSecret.ask("Token for " + address + ": ", program.streams()).strip());
     try (Library library = RemoteLibrary.open(tokens.access(address, token))) {
       library.list();
     } catch (LibraryException e) {
       throw new LibraryException("token not saved: " + e.getMessage(), e);
     }
-    tokens.keep(address, token);
+    tokens.save(address, token);
     program.hint("token saved in " + tokens.file() + "; run 'intarsia logout' to delete it");
     return ExitStatus.DONE;
   }

@@ -23,7 +23,7 @@ final class LogoutCommand extends Command {
 
   @Override
   public Integer call() throws IOException {
-    if (!new KeptTokens(program.streams().environment()).forget(server.get())) {
+    if (!new SavedTokens(program.streams().environment()).delete(server.get())) {
       throw new LibraryException("no saved token for " + server.get());
     }
     return ExitStatus.DONE;

@@ -14,8 +14,8 @@ final class PictureCommand extends Command {
   private static final String SAMPLES = ".samples";
   private static final String ANSWER = ".answer";
 
-  private final Word<What> what =
-      parameter("keygen|sense|solve|recover", What.class, "The step to perform.");
+  private final Word<Step> what =
+      parameter("keygen|sense|solve|recover", Step.class, "The step to perform.");
   private final Word<Path> file =
       parameter(
           "FILE",
@@ -49,8 +49,7 @@ final class PictureCommand extends Command {
 
   private final Intarsia program;
 
-  /** The words. */
-  enum What {
+  enum Step {
     keygen,
     sense,
     solve,
@@ -90,31 +89,31 @@ final class PictureCommand extends Command {
     Path from = file.get();
     switch (what.get()) {
       case keygen -> steps.makeKey(from);
-      case sense -> steps.sense(from, key.get(), samples.get(), output.orElse(behind(from)));
-      case solve -> steps.solve(from, output.orElse(instead(from)));
+      case sense -> steps.sense(from, key.get(), samples.get(), output.orElse(samplesFile(from)));
+      case solve -> steps.solve(from, output.orElse(answerFile(from)));
       case recover -> steps.recover(from, answer.orNull(), key.get(), output.get());
     }
     return ExitStatus.DONE;
   }
 
-  private static Path behind(Path picture) {
+  private static Path samplesFile(Path picture) {
     return picture.resolveSibling(picture.getFileName() + SAMPLES);
   }
 
-  private static Path instead(Path samples) {
+  private static Path answerFile(Path samples) {
     String name = String.valueOf(samples.getFileName());
     int end = name.endsWith(SAMPLES) ? name.length() - SAMPLES.length() : name.length();
     return samples.resolveSibling(name.substring(0, end) + ANSWER);
   }
 
-  /** Refuses what is missing or means nothing to this step. */
+  /** Rejects missing arguments, and arguments that do not apply to this step. */
   private void check() {
-    What step = what.get();
-    boolean keyed = step == What.sense || step == What.recover;
+    Step step = what.get();
+    boolean keyed = step == Step.sense || step == Step.recover;
     require("--key KEY", key, keyed, keyed);
-    require("--samples 10, 25, 50 or 100", samples, step == What.sense, step == What.sense);
-    require("-o PICTURE.png or .jpg", output, step == What.recover, step != What.keygen);
-    require("an ANSWER", answer, false, step == What.recover);
+    require("--samples 10, 25, 50 or 100", samples, step == Step.sense, step == Step.sense);
+    require("-o PICTURE.png or .jpg", output, step == Step.recover, step != Step.keygen);
+    require("an ANSWER", answer, false, step == Step.recover);
   }
 
   private void require(String words, Word<?> word, boolean needed, boolean allowed) {

@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of {@code intarsia picture}: reads files, writes one, and says so. */
+/** Implements the steps of {@code intarsia picture}. Each writes one file and reports it. */
 final class PictureSteps {
   private static final double NANOS = 1e9;
 
@@ -79,7 +79,7 @@ final class PictureSteps {
     report(output, picture, null);
   }
 
-  /** Reads something; if it is refused, the message begins with the file's name. */
+  /** Reads from a file, and prefixes any error with the file's name. */
   private static <T> T of(Path file, Source<T> source) throws IOException {
     if (!Files.exists(file)) {
       throw new NoSuchFileException(file.toString());
@@ -94,7 +94,7 @@ final class PictureSteps {
     }
   }
 
-  /** Writes a file that gets its name only when it is whole. */
+  /** Writes a file atomically. */
   private static void write(Path target, Sink sink) throws IOException {
     if (Files.exists(target) && !Files.isRegularFile(target)) {
       throw new LibraryException(target + ": exists and is not a regular file");
@@ -151,12 +151,10 @@ final class PictureSteps {
     }
   }
 
-  /** Where something is read from. */
   private interface Source<T> {
     T read() throws IOException;
   }
 
-  /** What fills a file. */
   private interface Sink {
     void write(OutputStream out) throws IOException;
   }

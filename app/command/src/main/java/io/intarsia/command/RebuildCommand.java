@@ -7,7 +7,7 @@ import java.io.IOException;
 
 /** {@code intarsia rebuild}. */
 final class RebuildCommand extends LibraryCommand {
-  private final Word<What> what = parameter("index|catalog", What.class, "What to rebuild.");
+  private final Word<Target> target = parameter("index|catalog", Target.class, "What to rebuild.");
 
   RebuildCommand(Intarsia program) {
     super(
@@ -20,20 +20,19 @@ final class RebuildCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    switch (what.get()) {
+    switch (target.get()) {
       case index -> library.rebuildIndex(program.progress());
       case catalog -> library.rebuildCatalog();
     }
     if (program.json()) {
       try (JsonOutput json = json()) {
-        json.object().put("rebuilt", what.get().name()).endObject();
+        json.object().put("rebuilt", target.get().name()).endObject();
       }
     }
     return ExitStatus.DONE;
   }
 
-  /** The words. */
-  enum What {
+  enum Target {
     index,
     catalog
   }

@@ -19,7 +19,7 @@ import java.util.List;
 
 /** {@code intarsia reindex}. */
 public final class ReindexCommand extends LibraryCommand {
-  /** What was read is kept after so many bytes. */
+  /** The index is committed after each batch of this many bytes. */
   private static final long STEP_BYTES = 1L << 30;
 
   private final Word<ImageReference> image =
@@ -105,7 +105,7 @@ public final class ReindexCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  /** Leaves out what somebody removes meanwhile. */
+  /** Skips versions that are removed concurrently. */
   public List<CheckInResult> reindexAll(Library library, List<ImageReference> versions)
       throws IOException {
     List<CheckInResult> results = new ArrayList<>();

@@ -84,7 +84,7 @@ final class RemoveCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  /** Says nothing where it cannot be found out, such as of a store that may only be read. */
+  /** Estimates what gc would free. Returns null if that fails, for example on a read-only store. */
   private @Nullable GcResult forecast(Library library, RemoveResult result) {
     try {
       return library.gcWithout(result.image(), result.versions(), program.progress());

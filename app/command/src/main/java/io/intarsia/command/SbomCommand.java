@@ -26,7 +26,6 @@ final class SbomCommand extends LibraryCommand {
 
   private final Word<ImageReference> image = imageParameter();
 
-  /** The standards. */
   private enum Format {
     cyclonedx,
     spdx

@@ -110,34 +110,35 @@ public final class SearchCommand extends LibraryCommand {
     ImageReference named = image.orNull();
     Integer only =
         named != null && named.hasVersion() ? library.show(named).summary().version() : null;
-    Predicate<@Nullable Integer> isAsked = version -> only == null || only.equals(version);
+    Predicate<@Nullable Integer> isSelected = version -> only == null || only.equals(version);
     return packages.get().isEmpty()
-        ? searchFiles(library, isAsked)
-        : searchPackages(library, isAsked);
+        ? searchFiles(library, isSelected)
+        : searchPackages(library, isSelected);
   }
 
   private @Nullable String imageName() {
     return image.isAbsent() ? null : image.get().name();
   }
 
-  private void search(Library library, Predicate<@Nullable Integer> isAsked, SearchVisitor visitor)
+  private void search(
+      Library library, Predicate<@Nullable Integer> isSelected, SearchVisitor visitor)
       throws IOException {
     library.search(
         query(),
         hit -> {
-          if (isAsked.test(hit.version())) {
+          if (isSelected.test(hit.version())) {
             visitor.hit(hit);
           }
         });
   }
 
-  private int searchPackages(Library library, Predicate<@Nullable Integer> isAsked)
+  private int searchPackages(Library library, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     PackagesReport report = new PackagesReport(true);
     library.searchPackages(
         new PackageQuery(packages.get(), imageName(), !defaultOnly.get()),
         (version, installed) -> {
-          if (isAsked.test(version.version())) {
+          if (isSelected.test(version.version())) {
             report.add(version, installed);
           }
         });
@@ -161,19 +162,19 @@ public final class SearchCommand extends LibraryCommand {
     }
   }
 
-  private int searchFiles(Library library, Predicate<@Nullable Integer> isAsked)
+  private int searchFiles(Library library, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     SearchQuery query = query();
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        search(library, isAsked, hit -> putHit(json, hit));
+        search(library, isSelected, hit -> putHit(json, hit));
         json.endArray();
       }
     } else {
       try (TextOutput text = text();
           SearchReport report = new SearchReport(text)) {
-        search(library, isAsked, report::add);
+        search(library, isSelected, report::add);
         if (report.isEmpty() && !glob.isAbsent() && glob.get().indexOf('*') < 0) {
           program.note(
               "no file is named '%1$s'; try '*%1$s*' to match part of a name, or -i to ignore case"
@@ -184,7 +185,7 @@ public final class SearchCommand extends LibraryCommand {
     if (query.text() != null) {
       noteUnread(
           library.withUnreadText(query).stream()
-              .filter(each -> isAsked.test(each.version()))
+              .filter(each -> isSelected.test(each.version()))
               .toList());
     }
     return ExitStatus.DONE;
@@ -219,16 +220,16 @@ public final class SearchCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    boolean isAny =
+    boolean hasNoFileCondition =
         Stream.of(glob, sha256, text, size, changed, owner, mode).allMatch(Word::isAbsent)
             && !setuid.get();
     if (!packages.get().isEmpty()) {
-      if (!isAny) {
+      if (!hasNoFileCondition) {
         throw program.wrongUsage("--package cannot be combined with conditions on files");
       }
       return;
     }
-    if (isAny) {
+    if (hasNoFileCondition) {
       throw program.wrongUsage(
           "specify what to search for: a GLOB, --sha256, --text, --package or a file attribute");
     }
@@ -242,7 +243,7 @@ public final class SearchCommand extends LibraryCommand {
     beginHit(json, hit).endObject();
   }
 
-  /** Writes an object with a file, to which more may be added. */
+  /** Writes a search hit as a JSON object, and leaves it open for more keys. */
   public static JsonOutput beginHit(JsonOutput json, SearchHit hit) {
     json.object()
         .put("image", hit.image())

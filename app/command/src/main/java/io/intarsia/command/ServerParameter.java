@@ -4,7 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAddress;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the address of a server that has users of its own. */
+/** Parses the URL argument of {@code login} and {@code logout}. */
 final class ServerParameter {
   static final String LABEL = "URL";
   static final String DESCRIPTION = "The server's URL, such as https://images.example.org.";

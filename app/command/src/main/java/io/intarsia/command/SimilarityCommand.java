@@ -90,7 +90,7 @@ final class SimilarityCommand extends LibraryCommand {
     json.endArray().endObject();
   }
 
-  /** What each has in common with any other, and which one is nearest. */
+  /** For each image, the data shared with any other, and the most similar image. */
   private List<String[]> overview(List<SharedBytes> all) {
     List<String[]> rows = new ArrayList<>();
     rows.add(
@@ -108,7 +108,7 @@ final class SimilarityCommand extends LibraryCommand {
     return rows;
   }
 
-  /** What any two have in common, each pair once. */
+  /** The data shared by each pair of images. */
   private static List<String[]> pairs(List<SharedBytes> all) {
     List<String[]> rows = new ArrayList<>();
     rows.add(new String[] {"IMAGE", "FILES", "SHARED", "", "WITH"});

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia token}. */
 final class TokenCommand extends LibraryCommand {
-  private final Word<What> what =
+  private final Word<Action> action =
       optionalParameter(
-          "create|revoke", What.class, "The action to perform. Default: list the tokens.");
+          "create|revoke", Action.class, "The action to perform. Default: list the tokens.");
   private final Word<String> word =
       optionalParameter(
           "ID|PURPOSE",
@@ -60,8 +60,7 @@ final class TokenCommand extends LibraryCommand {
           "The user that the token belongs to. Only administrators can create tokens for other"
               + " users.");
 
-  /** The words. */
-  enum What {
+  enum Action {
     create,
     revoke
   }
@@ -83,12 +82,13 @@ final class TokenCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (what.orNull() == What.revoke && word.isAbsent()) {
+    if (action.orNull() == Action.revoke && word.isAbsent()) {
       throw program.wrongUsage("specify the ID of the token to revoke");
     }
     boolean isLimited = readOnly.get() || writing.get() || feed.get();
     boolean isDescribed = isLimited || !images.get().isEmpty();
-    if (what.orNull() != What.create && (isDescribed || !expires.isAbsent() || !user.isAbsent())) {
+    if (action.orNull() != Action.create
+        && (isDescribed || !expires.isAbsent() || !user.isAbsent())) {
       throw program.wrongUsage("these options require 'token create'");
     }
     if ((readOnly.get() ? 1 : 0) + (writing.get() ? 1 : 0) + (feed.get() ? 1 : 0) > 1) {
@@ -99,11 +99,11 @@ final class TokenCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     try (AccountService accounts = Accounts.of(library)) {
-      What done = what.orNull();
+      Action done = action.orNull();
       if (done == null) {
         list(accounts.tokens());
-      } else if (done == What.create) {
-        tell(accounts.createToken(request()));
+      } else if (done == Action.create) {
+        print(accounts.createToken(request()));
       } else {
         accounts.revokeToken(word.get());
         revoked(word.get());
@@ -113,15 +113,15 @@ final class TokenCommand extends LibraryCommand {
   }
 
   private TokenRequest request() {
-    Duration life = expires.orNull();
+    Duration lifetime = expires.orNull();
     String purpose = word.orNull();
     return new TokenRequest(
         user.orNull(),
         purpose == null ? "" : purpose,
         rights(),
         Set.copyOf(images.get()),
-        life == null ? null : Instant.now().plus(life).truncatedTo(ChronoUnit.SECONDS),
-        life == null ? null : life.toSeconds());
+        lifetime == null ? null : Instant.now().plus(lifetime).truncatedTo(ChronoUnit.SECONDS),
+        lifetime == null ? null : lifetime.toSeconds());
   }
 
   private TokenRights rights() {
@@ -134,7 +134,7 @@ final class TokenCommand extends LibraryCommand {
     return writing.get() ? TokenRights.WRITE : TokenRights.ALL;
   }
 
-  private void tell(NewToken made) throws IOException {
+  private void print(NewToken made) throws IOException {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json(json, made.token()).put("token", made.secret()).endObject();

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia user}. */
 final class UserCommand extends LibraryCommand {
-  private final Word<What> what =
+  private final Word<Action> action =
       optionalParameter(
           "add|change|password|disable|enable|remove",
-          What.class,
+          Action.class,
           "The action to perform. Default: list the accounts.");
   private final Word<String> name = optionalParameter("NAME", "The user name.");
   private final Word<List<String>> groups =
@@ -37,7 +37,7 @@ final class UserCommand extends LibraryCommand {
               .auxiliaryTypes(String.class));
   private final Word<Boolean> administrator =
       flag("--administrator", "With 'add' or 'change': make the user an administrator.");
-  private final Word<Boolean> ordinary =
+  private final Word<Boolean> noAdministrator =
       flag("--no-administrator", "With 'change': revoke administrator status.");
   private final Word<String> sameAs =
       option(
@@ -57,8 +57,7 @@ final class UserCommand extends LibraryCommand {
           Path.class,
           "With 'add' or 'password': read the new password from FILE. Default: prompt.");
 
-  /** The words. */
-  enum What {
+  enum Action {
     add,
     change,
     password,
@@ -86,23 +85,23 @@ final class UserCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    What done = what.orNull();
-    if (done != null && name.isAbsent()) {
+    Action chosen = action.orNull();
+    if (chosen != null && name.isAbsent()) {
       throw program.wrongUsage("specify a user name");
     }
-    boolean isDescribed = done == What.add || done == What.change;
+    boolean isDescribed = chosen == Action.add || chosen == Action.change;
     if (!isDescribed && (!groups.get().isEmpty() || administrator.get() || takeOver.get())) {
       throw program.wrongUsage(
           "--group, --administrator and --take-over require 'add' or 'change'");
     }
-    if (ordinary.get() && (done != What.change || administrator.get())) {
+    if (noAdministrator.get() && (chosen != Action.change || administrator.get())) {
       throw program.wrongUsage(
           "--no-administrator requires 'change' and cannot be used with --administrator");
     }
-    if (!sameAs.isAbsent() && done != What.change) {
+    if (!sameAs.isAbsent() && chosen != Action.change) {
       throw program.wrongUsage("--same-as requires 'change'");
     }
-    if (!passwordFile.isAbsent() && done != What.add && done != What.password) {
+    if (!passwordFile.isAbsent() && chosen != Action.add && chosen != Action.password) {
       throw program.wrongUsage("--password-file requires 'add' or 'password'");
     }
   }
@@ -110,21 +109,21 @@ final class UserCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     try (AccountService accounts = Accounts.of(library)) {
-      What done = what.orNull();
-      if (done == null) {
+      Action chosen = action.orNull();
+      if (chosen == null) {
         list(accounts.accounts());
       } else {
-        say(done, change(accounts, done, name.get()));
-        if (done == What.add) {
-          tellOfNamesake(library);
+        print(chosen, change(accounts, chosen, name.get()));
+        if (chosen == Action.add) {
+          warnAboutExistingPermissions(library);
         }
       }
     }
     return ExitStatus.DONE;
   }
 
-  private Account change(AccountService accounts, What done, String user) throws IOException {
-    if (done == What.add) {
+  private Account change(AccountService accounts, Action chosen, String user) throws IOException {
+    if (chosen == Action.add) {
       Account added =
           new Account(user, Set.copyOf(groups.get()), administrator.get())
               .withTakesOver(takeOver.get());
@@ -133,13 +132,13 @@ final class UserCommand extends LibraryCommand {
     }
     Account before = find(accounts, user);
     Account after =
-        switch (done) {
+        switch (chosen) {
           case change -> joined(accounts, changed(before)).withTakesOver(takeOver.get());
           case disable -> before.withDisabled(true);
           case enable -> before.withDisabled(false);
           case add, password, remove -> before;
         };
-    switch (done) {
+    switch (chosen) {
       case password -> {
         boolean isAsked = program.server() != null && passwordFile.isAbsent();
         @Nullable String current = isAsked ? PasswordInput.current() : null;
@@ -154,20 +153,20 @@ final class UserCommand extends LibraryCommand {
     return after;
   }
 
-  /** Says what the name had in the library before the account. */
-  private void tellOfNamesake(Library library) throws IOException {
+  /** Warns if the name of a new account already has permissions, or had them in the past. */
+  private void warnAboutExistingPermissions(Library library) throws IOException {
     String user = name.get();
     int own = 0;
-    int apart = 0;
+    int former = 0;
     for (ImageSummary image : library.list()) {
       own += has(image, user) ? 1 : 0;
-      apart += has(image, Account.former(user)) ? 1 : 0;
+      former += has(image, Account.former(user)) ? 1 : 0;
     }
-    if (apart > 0) {
+    if (former > 0) {
       program.note(
           "a removed user with this name had permissions on "
-              + apart
-              + (apart == 1 ? " image" : " images")
+              + former
+              + (former == 1 ? " image" : " images")
               + "; the new user does not inherit them unless you run 'intarsia user change "
               + user
               + " --take-over'");
@@ -184,7 +183,7 @@ final class UserCommand extends LibraryCommand {
 
   private Account changed(Account before) {
     Account after = groups.get().isEmpty() ? before : before.withGroups(Set.copyOf(groups.get()));
-    return administrator.get() || ordinary.get()
+    return administrator.get() || noAdministrator.get()
         ? after.withAdministrator(administrator.get())
         : after;
   }
@@ -212,7 +211,7 @@ final class UserCommand extends LibraryCommand {
             + "' not found; run 'intarsia user' to list the accounts that you can see");
   }
 
-  private void say(What done, Account account) throws IOException {
+  private void print(Action chosen, Account account) throws IOException {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json(json, account);
@@ -221,7 +220,7 @@ final class UserCommand extends LibraryCommand {
     }
     try (TextOutput text = report()) {
       text.line(
-          switch (done) {
+          switch (chosen) {
             case add -> "added " + account.name();
             case change -> "changed " + account.name();
             case password -> "changed the password of " + account.name();
@@ -244,12 +243,12 @@ final class UserCommand extends LibraryCommand {
     List<String[]> rows = new ArrayList<>();
     rows.add(new String[] {"USER", "GROUPS", ""});
     for (Account account : accounts) {
-      String office = account.administrator() ? "administrator" : "";
+      String role = account.administrator() ? "administrator" : "";
       rows.add(
           new String[] {
             account.name(),
             String.join(", ", new TreeSet<>(account.groups())),
-            account.disabled() ? "disabled" : office
+            account.disabled() ? "disabled" : role
           });
     }
     try (TextOutput text = text()) {

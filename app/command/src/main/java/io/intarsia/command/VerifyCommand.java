@@ -69,7 +69,7 @@ final class VerifyCommand extends LibraryCommand {
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }
 
-  /** {@code 10%}. */
+  /** Parses {@code 10} or {@code 10%}. */
   private static double percentage(String text) {
     try {
       double percent =
@@ -78,7 +78,7 @@ final class VerifyCommand extends LibraryCommand {
         return percent;
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new TypeConversionException(
         "invalid percentage '" + text + "': expected a number greater than 0 and at most 100");

@@ -1,4 +1,4 @@
-/** The commands that work on a library: their options and their work. */
+/** The commands that work on a library. */
 @NullMarked
 package io.intarsia.command;
 

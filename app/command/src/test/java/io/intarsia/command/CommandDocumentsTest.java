@@ -31,7 +31,7 @@ class CommandDocumentsTest {
                     });
     assertThatThrownBy(() ->
             CommandDocuments.write(
-                new Given(damaged, null, null),
+                new ServerContext(damaged, null, null),
                 List.of("extract", "--", "web@1:/", "-"),
                 OutputStream.nullOutputStream()))
         .hasMessageContaining("damaged files were omitted");
@@ -50,7 +50,7 @@ class CommandDocumentsTest {
                 });
     assertThatThrownBy(() ->
             CommandDocuments.write(
-                new Given(unused, null, null),
+                new ServerContext(unused, null, null),
                 List.of(command.split(" ")),
                 OutputStream.nullOutputStream()))
         .isInstanceOf(MalformedMessageException.class)

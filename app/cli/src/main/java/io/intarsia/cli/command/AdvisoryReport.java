@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Advisories, each once for each package that it hits, with the versions of images that have it;
- * then what was not compared with any.
+ * Lists each advisory once per affected package, with the versions that contain the package,
+ * followed by anything that could not be checked.
  */
 final class AdvisoryReport {
   private static final Comparator<Hit> ORDER =
@@ -36,7 +36,7 @@ final class AdvisoryReport {
   private record Hit(InstalledPackage software, Advisory advisory) {}
 
   /**
-   * @param file of advisories that could not be read; "" where packages were not compared
+   * @param file an unreadable advisory file, or "" if the gap concerns packages
    */
   private record Gap(String file, String reason) {}
 
@@ -48,12 +48,12 @@ final class AdvisoryReport {
     }
   }
 
-  /** Notes what no advisory could hit in a version. */
+  /** Records a part of a version that could not be checked. */
   void addGap(ImageReference image, String reason) {
     gaps.computeIfAbsent(new Gap("", reason), _ -> new ArrayList<>()).add(image);
   }
 
-  /** Notes a file that may have more advisories. */
+  /** Records an advisory file that could not be read. */
   void addGap(AdvisoryFiles.Unread file) {
     gaps.put(new Gap(file.name(), file.reason()), List.of());
   }
@@ -63,7 +63,7 @@ final class AdvisoryReport {
   }
 
   /** Whether all packages were compared with all advisories. */
-  boolean isWhole() {
+  boolean isComplete() {
     return gaps.isEmpty();
   }
 
@@ -102,7 +102,7 @@ final class AdvisoryReport {
   }
 
   /**
-   * @param withImages whether to say which images have each
+   * @param withImages whether to list the affected images
    */
   void text(TextOutput text, boolean withImages) throws IOException {
     if (!hits.isEmpty()) {

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia checkin} of a terminal, which also reads disks that an NBD server exports. */
+/** The command-line variant of {@code checkin}, which can also read from an NBD server. */
 final class CheckInDiskCommand extends CheckInCommand {
 
   CheckInDiskCommand(Intarsia program) {
@@ -39,7 +39,9 @@ final class CheckInDiskCommand extends CheckInCommand {
     return isServed() ? null : super.path();
   }
 
-  /** A guest may write anything to its disk, also what looks like a container. */
+  /**
+   * Never probe the format: a guest can write anything to its disk, including a container header.
+   */
   @Override
   protected @Nullable String format() {
     return isServed() && format.isAbsent() ? "raw" : super.format();

@@ -10,7 +10,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImage;
 import java.io.IOException;
 
-/** {@code intarsia clone} of a terminal, which also makes files of a live directory. */
+/** The command-line variant of {@code clone}, which can also create files in a live directory. */
 final class CloneFileCommand extends CloneCommand {
 
   CloneFileCommand(Intarsia program) {

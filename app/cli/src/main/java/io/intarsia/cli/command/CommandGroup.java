@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine;
 
-/** The headings under which the help lists commands, the common ones first. Each has one group. */
+/** The headings under which the help lists commands. Each command is in exactly one group. */
 public enum CommandGroup {
   COMMON("Common commands", "checkin checkout list versions show ls cat remove"),
   INSIDE("Inspect images", "extract mount umount compare search digest similarity"),

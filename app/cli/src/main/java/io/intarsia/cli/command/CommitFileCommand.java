@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** {@code intarsia commit} of a terminal, which also takes files of a live directory. */
+/** The command-line variant of {@code commit}, which also accepts files in a live directory. */
 final class CommitFileCommand extends CommitCommand {
 
   CommitFileCommand(Intarsia program) {

@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What may stand as the last word of a command line. The label that the help gives a word says
- * whether it is a file, an image or a live image, so a new command needs nothing here.
+ * Computes completions for the last word of a command line. An argument's label determines whether
+ * it is a file, an image or a live image, so new commands need no changes here.
  */
 final class Completion {
   private static final Pattern FILE = Pattern.compile("\\b(FILE|DIR|PATH|STORE|ANSWER)\\b| -- ");
@@ -30,7 +30,7 @@ final class Completion {
   private String typed;
 
   /**
-   * @param words of the line, the program's name first
+   * @param words the command line, starting with the program name
    */
   Completion(CommandSpec program, List<String> words, Map<String, String> environment) {
     this.environment = environment;
@@ -70,12 +70,12 @@ final class Completion {
     }
   }
 
-  /** What is there of the last word, without an option before its {@code =}. */
+  /** The word being completed, without any {@code --option=} prefix. */
   String typed() {
     return typed;
   }
 
-  /** Whether the shell is to offer files where no word fits. */
+  /** Whether the shell should offer file names if no candidate matches. */
   boolean takesFiles() {
     ArgSpec word = word();
     return word != null
@@ -85,7 +85,7 @@ final class Completion {
             || isPath());
   }
 
-  /** The words that may stand there, also those that begin otherwise. */
+  /** All candidates for this position, not yet filtered by prefix. */
   List<String> words() {
     if (isOption(typed)) {
       return command.options().stream()
@@ -105,7 +105,7 @@ final class Completion {
     return words;
   }
 
-  /** No name begins so; a disk in a live directory does. */
+  /** Image names never start with these characters, but paths in a live directory do. */
   private boolean isPath() {
     return typed.matches("[./~].*");
   }

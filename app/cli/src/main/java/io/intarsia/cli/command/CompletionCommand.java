@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** {@code intarsia completion}: prints a script, and answers the questions of that script. */
+/** {@code intarsia completion}: prints a completion script, and answers that script's queries. */
 final class CompletionCommand extends Command {
   /** The command line up to the cursor. */
   private static final String LINE = "INTARSIA_COMPLETE";
 
-  /** The end of its last word, which the shell replaces: bash also parts words at = : and @. */
+  /** The part of the last word that the shell replaces. Bash also splits words at =, : and @. */
   private static final String END = "INTARSIA_COMPLETE_END";
 
-  /** Words that mean nothing to a shell. A server could send any other as a name. */
+  /** Words without shell metacharacters. Names come from a server and cannot be trusted. */
   private static final Pattern PLAIN = Pattern.compile("[\\w.@:/-]+");
 
   private final Word<Shell> shell =
@@ -71,7 +71,6 @@ final class CompletionCommand extends Command {
     }
   }
 
-  /** The words. */
   enum Shell {
     bash,
     zsh

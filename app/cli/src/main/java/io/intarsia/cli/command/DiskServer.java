@@ -3,16 +3,16 @@ package io.intarsia.cli.command;
 import io.intarsia.fuse.kernel.ServerProcess;
 import java.io.IOException;
 
-/** A command whose process serves disks that the kernel mounts. */
+/** Prepares a process to serve disks that the kernel mounts. */
 final class DiskServer {
-  /** What the JVM was started with; a test's JVM runs other programs. */
+  /** The JVM's main class and arguments. In tests, the main class is not ours. */
   private static final String COMMAND = System.getProperty("sun.java.command", "");
 
   private static final String PROGRAM = "io.intarsia.cli.Main ";
 
   private DiskServer() {}
 
-  /** Makes the whole process fit for it, before it opens anything. */
+  /** Must be called before the process opens any files. */
   static void prepare() throws IOException {
     if (COMMAND.startsWith(PROGRAM)) {
       ServerProcess.becomeServer();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia edit}. */
 final class EditCommand extends LibraryCommand {
-  /** What parts the images from the command. */
+  /** Separates the image names from the command. */
   private static final String END_OF_NAMES = "--";
 
   private final Word<List<String>> words =
@@ -77,7 +77,7 @@ final class EditCommand extends LibraryCommand {
             + " telnetd");
   }
 
-  /** Where the command begins among the words. */
+  /** The index of the command's first word among the positional arguments. */
   private int commandStart() {
     List<String> given = program.line().getParseResult().originalArgs();
     int end = given.indexOf(END_OF_NAMES);
@@ -91,7 +91,7 @@ final class EditCommand extends LibraryCommand {
     return words.get().subList(0, commandStart());
   }
 
-  /** Whether options say which images. */
+  /** Whether the images are selected by an option rather than by name. */
   private boolean isChosen() {
     return all.get() || !derivedFrom.isAbsent();
   }
@@ -117,7 +117,7 @@ final class EditCommand extends LibraryCommand {
             .skip(given.indexOf("edit"))
             .dropWhile(word -> !word.equals(words.get().get(commandStart())))
             .anyMatch(word -> word.matches("-[qv]+|--quiet|--verbose"))) {
-      // 'grep -v' without its option would do the opposite.
+      // We would consume the option, and 'grep -v' without it does the opposite.
       throw program.wrongUsage("put '--' before a command that has options");
     }
     if (retry.get() && !isOfMany()) {
@@ -138,7 +138,7 @@ final class EditCommand extends LibraryCommand {
     return references;
   }
 
-  /** This process serves the disk that the kernel mounts, so it must be fit for that. */
+  /** This process will serve a disk that the kernel mounts. */
   @Override
   protected Library open() throws IOException {
     DiskServer.prepare();
@@ -163,7 +163,8 @@ final class EditCommand extends LibraryCommand {
         return runMany(new EditMany(library, edit), request);
       }
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
-      if (result == null && program.streams().errIsTerminal()) { // scripts read images this way
+      if (result == null
+          && program.streams().errIsTerminal()) { // scripts use edit just to read images
         program.note("the command changed nothing; no version was created");
       }
       print(result);

@@ -15,20 +15,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a scanner has found, one line for each file of an image, whichever versions have it. */
+/** A scanner's findings: one line per file of an image, covering all versions that contain it. */
 final class FindingReport implements ScanVisitor {
-  private final Map<Same, List<Integer>> files = new LinkedHashMap<>();
+  private final Map<Key, List<Integer>> files = new LinkedHashMap<>();
 
   /**
-   * @param path its bytes as characters
+   * @param path the path's bytes, decoded as ISO 8859-1
    */
-  private record Same(String image, String partition, String path, String finding) {}
+  private record Key(String image, String partition, String path, String finding) {}
 
   boolean isEmpty() {
     return files.isEmpty();
   }
 
-  /** Writes files as they come, and notes only that there were some. */
+  /** Streams findings as JSON, and also records them in this report. */
   ScanVisitor to(JsonOutput json) {
     return new ScanVisitor() {
       @Override
@@ -52,12 +52,12 @@ final class FindingReport implements ScanVisitor {
     String path = new String(hit.file().path(), StandardCharsets.ISO_8859_1);
     files
         .computeIfAbsent(
-            new Same(hit.image(), hit.partition(), path, finding), _ -> new ArrayList<>())
+            new Key(hit.image(), hit.partition(), path, finding), _ -> new ArrayList<>())
         .add(hit.version());
   }
 
   /** The findings of each version that was scanned. */
-  ScanTally tally(List<ImageReference> scanned, boolean isWhole) {
+  ScanTally tally(List<ImageReference> scanned, boolean isComplete) {
     Map<ImageReference, List<String>> found = new HashMap<>();
     files.forEach((file, versions) -> {
       String path =
@@ -69,13 +69,14 @@ final class FindingReport implements ScanVisitor {
               .add(text));
     });
     ScanTally tally = new ScanTally();
-    scanned.forEach(version -> tally.add(version, found.getOrDefault(version, List.of()), isWhole));
+    scanned.forEach(
+        version -> tally.add(version, found.getOrDefault(version, List.of()), isComplete));
     return tally;
   }
 
   void text(TextOutput text) throws IOException {
-    for (Map.Entry<Same, List<Integer>> each : files.entrySet()) {
-      Same file = each.getKey();
+    for (Map.Entry<Key, List<Integer>> each : files.entrySet()) {
+      Key file = each.getKey();
       List<Integer> versions = each.getValue();
       List<Integer> others = versions.subList(0, versions.size() - 1);
       text.print(file.image + "@" + versions.getLast() + ":" + file.partition + ":")

@@ -5,35 +5,35 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The words with which {@code mount} starts this program for a line of fstab: {@code [SOURCE] DIR
- * -o OPTIONS}. The source is the directory of a store, or what lists of mounts show.
+ * Translates the arguments that mount(8) passes for an fstab entry: {@code [SOURCE] DIR -o
+ * OPTIONS}. The source is a store directory, or the name shown in the mount table.
  */
 public final class FstabLine {
   private static final String OPTIONS = "-o";
-  private static final int MOST_WORDS = 4;
+  private static final int MAX_WORDS = 4;
 
   private FstabLine() {}
 
-  /** Returns the words of the command that does it; other words as they are. */
+  /** Returns the equivalent {@code mount} command. Other command lines are returned unchanged. */
   public static String[] command(String[] args) {
     int options = args.length - 2;
     if (options < 1
-        || args.length > MOST_WORDS
+        || args.length > MAX_WORDS
         || !args[options].equals(OPTIONS)
         || args[0].startsWith("-")
         || ProgramCommands.ALL.names().contains(args[0])) {
       return args;
     }
     List<String> words = new ArrayList<>(List.of("mount", "--background"));
-    List<String> ofMount = new ArrayList<>();
+    List<String> mountOptions = new ArrayList<>();
     for (String option : args[options + 1].split(",", -1)) {
       if (MountOptions.isKnown(option)) {
-        ofMount.add(option);
+        mountOptions.add(option);
       } else {
         words.add("--" + option.replace("allow_other", "allow-other"));
       }
     }
-    words.addAll(List.of(OPTIONS, String.join(",", ofMount)));
+    words.addAll(List.of(OPTIONS, String.join(",", mountOptions)));
     if (options > 1) {
       words.addAll(source(args[0], words));
     }

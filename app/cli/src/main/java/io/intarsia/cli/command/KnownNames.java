@@ -21,16 +21,16 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import picocli.CommandLine;
 
-/** The names in a store, for a shell that completes a word. Any failure means no names. */
+/** Looks up image names for shell completion. Any failure yields an empty list. */
 final class KnownNames {
   private static final String SECONDS = "INTARSIA_COMPLETE_SECONDS";
-  private static final int USUAL_SECONDS = 3;
+  private static final int DEFAULT_SECONDS = 3;
 
   private final List<String> storeOptions;
   private final Map<String, String> environment;
 
   /**
-   * @param storeOptions {@code --store} and {@code --key-file}, as far as the line has them
+   * @param storeOptions {@code --store} and {@code --key-file}, if present on the command line
    */
   KnownNames(List<String> storeOptions, Map<String, String> environment) {
     this.storeOptions = storeOptions;
@@ -38,43 +38,44 @@ final class KnownNames {
     this.environment.remove("INTARSIA_KEY_COMMAND"); // it may ask for a passphrase
   }
 
-  /** Names of images; with versions where {@code typed} has an {@code @}. */
+  /** Returns image names, with versions if {@code typed} contains an {@code @}. */
   List<String> images(String typed) {
     int at = typed.indexOf('@');
     if (at < 0) {
-      return ask(library -> library.list().stream().map(ImageSummary::name).toList());
+      return lookUp(library -> library.list().stream().map(ImageSummary::name).toList());
     }
-    return ask(library ->
+    return lookUp(library ->
         library.versions(typed.substring(0, at)).stream()
             .map(version -> version.image() + "@" + version.version())
             .toList());
   }
 
   List<String> liveImages() {
-    return ask(library -> {
+    return lookUp(library -> {
       try (LiveService live = LiveService.of(library)) {
         return live.list().stream().map(LiveImage::name).toList();
       }
     });
   }
 
-  /** A server that does not answer is left behind; the process ends soon. */
-  private List<String> ask(Question question) {
+  /** On timeout the lookup thread is abandoned; the process is about to exit anyway. */
+  private List<String> lookUp(Query query) {
     List<String> names = new CopyOnWriteArrayList<>();
     try {
-      Thread.ofPlatform().daemon().name("names").start(() -> run(question, names)).join(patience());
+      Thread.ofPlatform().daemon().name("names").start(() -> run(query, names)).join(timeout());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     return List.copyOf(names);
   }
 
-  private Duration patience() {
-    String said = environment.getOrDefault(SECONDS, "");
-    return Duration.ofSeconds(said.matches("\\d{1,4}") ? Integer.parseInt(said) : USUAL_SECONDS);
+  private Duration timeout() {
+    String value = environment.getOrDefault(SECONDS, "");
+    return Duration.ofSeconds(
+        value.matches("\\d{1,4}") ? Integer.parseInt(value) : DEFAULT_SECONDS);
   }
 
-  private void run(Question question, List<String> names) {
+  private void run(Query query, List<String> names) {
     OutputStream nowhere = OutputStream.nullOutputStream();
     Streams silent =
         new Streams(
@@ -89,32 +90,32 @@ final class KnownNames {
     String[] args = words.toArray(String[]::new);
     CommandLine line =
         new Commands()
-            .with("names", program -> new Asking(program, question, names))
-            .line(new Intarsia(silent, StorePlace::of), args);
+            .with("names", program -> new QueryCommand(program, query, names))
+            .line(new Intarsia(silent, StoreLocator::of), args);
     line.setExpandAtFiles(false);
     line.setExecutionExceptionHandler((_, _, _) -> ExitStatus.FAILED);
     line.setParameterExceptionHandler((_, _) -> ExitStatus.WRONG_USAGE);
     line.execute(args);
   }
 
-  private interface Question {
-    List<String> answer(Library library) throws IOException;
+  private interface Query {
+    List<String> run(Library library) throws IOException;
   }
 
-  /** Opens the store as every command does. */
-  private static final class Asking extends LibraryCommand {
-    private final Question question;
+  /** A command, so that the store is opened in the usual way. */
+  private static final class QueryCommand extends LibraryCommand {
+    private final Query query;
     private final List<String> names;
 
-    Asking(Intarsia program, Question question, List<String> names) {
+    QueryCommand(Intarsia program, Query query, List<String> names) {
       super(program, "names");
-      this.question = question;
+      this.query = query;
       this.names = names;
     }
 
     @Override
     protected int run(Library library) throws IOException {
-      names.addAll(question.answer(library));
+      names.addAll(query.run(library));
       return ExitStatus.DONE;
     }
   }

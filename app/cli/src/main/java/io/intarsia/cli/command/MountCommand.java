@@ -32,13 +32,13 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Shows the library, or one file system, as a directory. */
+/** {@code intarsia mount}. */
 final class MountCommand extends LibraryCommand {
   /** Set for the process that serves in the background. */
   private static final String IN_BACKGROUND = "INTARSIA_IN_BACKGROUND";
 
-  /** Files that somebody else may have made get no rights of root's. */
-  private static final Set<MountFlag> OF_OTHERS =
+  /** Files that other users may have created must not confer root privileges. */
+  private static final Set<MountFlag> UNTRUSTED =
       EnumSet.of(MountFlag.NO_SETUID, MountFlag.NO_DEVICES);
 
   private final Word<String> first =
@@ -48,7 +48,7 @@ final class MountCommand extends LibraryCommand {
               + " default is the root file system. Omit this argument to mount the whole library.");
   private final Word<String> second =
       optionalParameter("DIR", "The mount point, an empty directory.");
-  private final Word<Boolean> forOthers =
+  private final Word<Boolean> allowOther =
       flag(
           "--allow-other",
           "Allow access by other users, subject to file modes and image permissions. Without"
@@ -119,11 +119,11 @@ final class MountCommand extends LibraryCommand {
         "intarsia umount /mnt  # Unmount");
   }
 
-  /** Live disks can be mounted themselves, by root: then the whole process must be fit for it. */
+  /** Root can loop-mount the live disks, in which case this process serves disks to the kernel. */
   @Override
   protected Library open() throws IOException {
     boolean showsDisks = second.isAbsent() || writable.get();
-    if (showsDisks && !startsAnother()) {
+    if (showsDisks && !mustFork()) {
       DiskServer.prepare();
     }
     return super.open();
@@ -145,12 +145,12 @@ final class MountCommand extends LibraryCommand {
     }
   }
 
-  private boolean startsAnother() {
+  private boolean mustFork() {
     return background.get() && !program.streams().environment().containsKey(IN_BACKGROUND);
   }
 
-  /** Starts the same command as a process of its own; returns when it has mounted or failed. */
-  private int startAnother() throws IOException {
+  /** Reruns this command as a background process, and waits until it has mounted or failed. */
+  private int fork() throws IOException {
     ServerProcess.servesDisks();
     String[] words = Files.readString(Path.of("/proc/self/cmdline")).split("\0", -1);
     ProcessBuilder builder = new ProcessBuilder(Arrays.copyOf(words, words.length - 1));
@@ -174,8 +174,8 @@ final class MountCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    if (startsAnother()) {
-      return startAnother();
+    if (mustFork()) {
+      return fork();
     }
     Path directory = directory(library);
     if (writable.get()) {
@@ -204,13 +204,13 @@ final class MountCommand extends LibraryCommand {
               directory.resolve("live"),
               made -> said.afterCommit(made).forEach(program::note));
       Node top = what == null ? folder.all(live, flush::run) : files(folder, what);
-      Set<MountFlag> flags = flags(OF_OTHERS);
+      Set<MountFlag> flags = flags(UNTRUSTED);
       if (what != null) {
         flags.add(MountFlag.READ_ONLY);
       }
       Mount.Options how =
           new Mount.Options(
-              what == null ? "intarsia" : what, flags, forOthers.get(), forOthers.get());
+              what == null ? "intarsia" : what, flags, allowOther.get(), allowOther.get());
       try (Mount mount = Mount.of(directory, top, how, this::report)) {
         serve(mount::awaitEnd, directory);
       }
@@ -223,13 +223,13 @@ final class MountCommand extends LibraryCommand {
         new Storing.Limits(
             Duration.ofSeconds(storeAfter.isAbsent() ? 300 : storeAfter.get()),
             storeOver.isAbsent() ? 8L << 30 : storeOver.get());
-    boolean isOfRoot =
+    boolean isRootOwned =
         own("uid") == 0 && Files.getAttribute(library.directory(), "unix:uid").equals(0);
     Mount.Options how =
         new Mount.Options(
             LiveDirectory.MOUNT_SOURCE,
-            flags(isOfRoot ? Set.of() : OF_OTHERS),
-            forOthers.get(),
+            flags(isRootOwned ? Set.of() : UNTRUSTED),
+            allowOther.get(),
             true);
     try (LiveDirectory files =
             LiveDirectory.open(library, own("uid"), own("gid"), limits, program::note);
@@ -240,9 +240,9 @@ final class MountCommand extends LibraryCommand {
   }
 
   /**
-   * What the options say.
+   * Returns the flags given with {@code -o}.
    *
-   * @param always what they cannot undo
+   * @param always flags that the user cannot turn off
    */
   private Set<MountFlag> flags(Set<MountFlag> always) {
     Set<MountFlag> flags = EnumSet.noneOf(MountFlag.class);
@@ -265,7 +265,7 @@ final class MountCommand extends LibraryCommand {
         ImageReference.parse(colon < 0 ? what : what.substring(0, colon)), partition);
   }
 
-  /** The mount point; the store must stay in sight. */
+  /** Returns the mount point, which must not hide the store. */
   private Path directory(Library library) throws IOException {
     Path directory = Path.of(second.isAbsent() ? first.get() : second.get());
     Path real = directory.toRealPath();
@@ -289,7 +289,7 @@ final class MountCommand extends LibraryCommand {
   }
 
   private void serve(Signals.Waiting end, Path directory) throws IOException {
-    // In the background, this line tells the starting process that the mount is there.
+    // In the background, this line tells the parent process that the mount is ready.
     try (TextOutput text = report(!background.get())) {
       text.line(
           "mounted on "

@@ -8,9 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of {@code mount -o} and fstab, separated by commas. The last word counts. */
+/**
+ * The comma-separated options of {@code mount -o} and fstab. Later options override earlier ones.
+ */
 final class MountOptions {
-  /** What {@code mount} itself does, and what is always so here. */
+  /** Options that mount(8) handles itself, or that are always in effect here. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(
           "defaults",
@@ -34,9 +36,7 @@ final class MountOptions {
   }
 
   /**
-   * Reads them.
-   *
-   * @throws TypeConversionException for a word that is none of them
+   * @throws TypeConversionException if an option is unknown
    */
   static MountOptions parse(String text) {
     List<String> words = List.of(text.split(",", -1));
@@ -49,7 +49,7 @@ final class MountOptions {
     return new MountOptions(words);
   }
 
-  /** Whether {@code -o} takes a word. */
+  /** Whether {@code -o} accepts this option. */
   static boolean isKnown(String word) {
     return word.isEmpty()
         || WITHOUT_EFFECT.contains(word)
@@ -70,7 +70,7 @@ final class MountOptions {
     return flag == MountFlag.READ_ONLY ? "rw" : flag.option().substring("no".length());
   }
 
-  /** What they keep from a mount. */
+  /** The restrictions that these options impose. */
   Set<MountFlag> flags() {
     Set<MountFlag> flags = EnumSet.noneOf(MountFlag.class);
     for (String word : words) {

@@ -139,7 +139,7 @@ final class NbdCommand extends LibraryCommand {
       LibraryExports offered =
           new LibraryExports(library, live, exports.get(), readOnly.get(), single.get());
       for (String name : exports.get()) {
-        offered.open(name).close(); // a wrong name is told to the user, not to the first client
+        offered.open(name).close(); // report a wrong name now, not to the first client
       }
       if (program.server() == null) {
         try (BootedExports booted =
@@ -185,7 +185,7 @@ final class NbdCommand extends LibraryCommand {
     }
   }
 
-  /** Says so where all users of this machine can read and write the disks. */
+  /** Warns if every local user can read and write the disks. */
   static void tellWhoCanConnect(Intarsia program, ListenAddress address) throws IOException {
     if (address.isOpenToAllUsers()) {
       program.note(

@@ -85,7 +85,7 @@ final class NodeCommand extends Command {
 
   @Override
   public Integer call() throws IOException {
-    ClusterSettings settings = StorePlace.cluster(program);
+    ClusterSettings settings = StoreLocator.cluster(program);
     if (!cacheSize.isAbsent()) {
       settings = settings.withCacheBytes(cacheSize.get());
     }
@@ -123,14 +123,15 @@ final class NodeCommand extends Command {
         NbdServer _ = NbdServer.start(listener, offered, null, program::note)) {
       ListenAddress bound = new ListenAddress(listener.getLocalAddress());
       NbdCommand.tellWhoCanConnect(program, bound);
-      tell(node, bound, offered.names());
+      printAddresses(node, bound, offered.names());
       Signals.await();
     } finally {
       address.remove();
     }
   }
 
-  private void tell(Node node, ListenAddress address, List<String> names) throws IOException {
+  private void printAddresses(Node node, ListenAddress address, List<String> names)
+      throws IOException {
     if (program.json()) {
       try (JsonOutput json = program.jsonOutput()) {
         json.object()

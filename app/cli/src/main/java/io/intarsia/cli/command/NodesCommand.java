@@ -16,7 +16,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** {@code intarsia nodes}. */
 final class NodesCommand extends Command {
-  private static final double MOST_PERCENT = 50;
+  private static final double MAX_PERCENT = 50;
 
   private final Word<Long> filterCacheSize =
       option(
@@ -24,7 +24,7 @@ final class NodesCommand extends Command {
           "SIZE",
           Sizes::parseLong,
           "Size the filters for caches of this size. Applies to all nodes. Initial value: 100GiB.");
-  private final Word<Double> wrongAnswers =
+  private final Word<Double> falsePositives =
       option(
           "--filter-errors",
           "PERCENT",
@@ -49,11 +49,11 @@ final class NodesCommand extends Command {
   private static double percent(String text) {
     try {
       double percent = Double.parseDouble(text.replaceFirst(" ?%$", ""));
-      if (percent > 0 && percent <= MOST_PERCENT) {
+      if (percent > 0 && percent <= MAX_PERCENT) {
         return percent;
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new TypeConversionException(
         "invalid percentage '" + text + "': expected a number greater than 0 and at most 50");
@@ -62,10 +62,11 @@ final class NodesCommand extends Command {
   @Override
   public Integer call() throws IOException {
     List<NodeRows.Row> nodes;
-    try (Node own = new Node(StorePlace.cluster(program))) {
-      if (!filterCacheSize.isAbsent() || !wrongAnswers.isAbsent()) {
+    try (Node own = new Node(StoreLocator.cluster(program))) {
+      if (!filterCacheSize.isAbsent() || !falsePositives.isAbsent()) {
         own.setFilters(
-            filterCacheSize.orNull(), wrongAnswers.isAbsent() ? null : wrongAnswers.get() / 100);
+            filterCacheSize.orNull(),
+            falsePositives.isAbsent() ? null : falsePositives.get() / 100);
       }
       nodes = own.nodes();
       if (!own.isConnected()) {

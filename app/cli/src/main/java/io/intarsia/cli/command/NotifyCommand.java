@@ -115,7 +115,9 @@ final class NotifyCommand extends LibraryCommand {
         .toString();
   }
 
-  /** What is not said stays, but a password never goes to another server. */
+  /**
+   * Keeps settings that are not specified, except that a password is dropped if the server changes.
+   */
   private @Nullable Mail mail(@Nullable Mail before) throws IOException {
     if (!changesMail() || to.get().equals(List.of(OFF))) {
       return changesMail() ? null : before;

@@ -5,8 +5,8 @@ import io.intarsia.command.LibraryCommands;
 import io.intarsia.library.reference.NearestName;
 
 /**
- * All commands of the program. Some take paths here, which a server must not know. Each needs a
- * {@link CommandGroup}.
+ * All commands of the program, including variants that accept local paths and so must not run on a
+ * server. Every command must also be listed in a {@link CommandGroup}.
  */
 public final class ProgramCommands {
   public static final Commands ALL =
@@ -80,9 +80,9 @@ public final class ProgramCommands {
 
   private ProgramCommands() {}
 
-  /** What to answer to a word that is none of them. */
+  /** Returns the error message for an unknown command, with a suggestion if there is one. */
   public static String unknown(String word) {
-    String meant = OtherNames.command(word);
+    String meant = CommandSynonyms.command(word);
     return "unknown command '"
         + word
         + "'"

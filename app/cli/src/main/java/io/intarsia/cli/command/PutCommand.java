@@ -43,7 +43,7 @@ final class PutCommand extends LibraryCommand {
     }
   }
 
-  /** This process serves the disk that the kernel mounts, so it must be fit for that. */
+  /** This process will serve a disk that the kernel mounts. */
   @Override
   protected Library open() throws IOException {
     DiskServer.prepare();

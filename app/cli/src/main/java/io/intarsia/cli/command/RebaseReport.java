@@ -25,7 +25,7 @@ final class RebaseReport {
     json.endObject();
   }
 
-  /** One of many images, which may have failed. */
+  /** Writes the outcome for one of several images, which may be a failure. */
   static void json(JsonOutput json, DerivedImages.Outcome outcome) {
     RebaseResult result = outcome.result();
     json.object();

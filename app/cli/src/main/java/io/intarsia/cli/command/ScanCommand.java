@@ -107,10 +107,10 @@ final class ScanCommand extends LibraryCommand {
     return scanner.isAbsent() ? comparePackages(library, versions) : scanFiles(library, versions);
   }
 
-  /** What was found counts for more than what was not looked at. */
-  private int status(boolean isFound, boolean isWhole) {
+  /** Findings take precedence over an incomplete scan. */
+  private int status(boolean isFound, boolean isComplete) {
     int found = isFound ? exitCode.get() : ExitStatus.DONE;
-    return found == ExitStatus.DONE && !isWhole ? ExitStatus.SCAN_INCOMPLETE : found;
+    return found == ExitStatus.DONE && !isComplete ? ExitStatus.SCAN_INCOMPLETE : found;
   }
 
   private List<ImageReference> versions(Library library) throws IOException {
@@ -172,10 +172,10 @@ final class ScanCommand extends LibraryCommand {
         report.text(text, versions.size() > 1);
       }
     }
-    return status(!report.isEmpty(), report.isWhole());
+    return status(!report.isEmpty(), report.isComplete());
   }
 
-  /** Has the command look at the files; returns the exit status. */
+  /** Runs the external scanner on the files; returns the exit status. */
   private int scanFiles(Library library, List<ImageReference> versions) throws IOException {
     ContentScanner command = new ScannerProgram(scanner.get(), rules.get());
     Path temporary = Path.of(program.streams().environment().getOrDefault("TMPDIR", "/tmp"));

@@ -14,19 +14,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Sums up a scan for each version, for the library's start page. */
+/** Summarizes a scan per version, for the start page of the web UI. */
 final class ScanTally {
-  /** Half of the longest message that a server takes. */
+  /** Half of the server's maximum message size. */
   private static final int BATCH_BYTES = 512 << 10;
 
-  /** The publishers' words for severities, the worst first. */
-  private static final List<String> SEVERE =
+  /** Severity names used by advisory publishers, most severe first. */
+  private static final List<String> SEVERITIES =
       List.of("critical", "high", "important", "medium", "moderate");
 
   private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
 
-  /** Takes what advisories say of a version. */
-  void add(ImageReference version, Findings.Result result, boolean isWhole) {
+  /** Adds the advisories that affect a version. */
+  void add(ImageReference version, Findings.Result result, boolean isComplete) {
     record Hit(int rank, String text) {}
     List<Hit> hits = new ArrayList<>();
     result
@@ -35,28 +35,30 @@ final class ScanTally {
             advisories.forEach(advisory ->
                 hits.add(new Hit(rank(advisory), advisory.id() + " in " + software.name()))));
     hits.sort(Comparator.comparingInt(Hit::rank).thenComparing(Hit::text));
-    add(version, hits.stream().map(Hit::text).toList(), isWhole && result.gaps().isEmpty());
+    add(version, hits.stream().map(Hit::text).toList(), isComplete && result.gaps().isEmpty());
   }
 
-  /** Takes the findings in a version. */
-  void add(ImageReference version, List<String> findings, boolean isWhole) {
-    outcomes.put(version, ScanOutcome.of(version, isWhole, findings));
+  /** Adds the findings for a version. */
+  void add(ImageReference version, List<String> findings, boolean isComplete) {
+    outcomes.put(version, ScanOutcome.of(version, isComplete, findings));
   }
 
-  /** As JSON: a mark has 12 characters, an escaped character 6, and the rest under 400. */
-  private static int mostBytes(ScanOutcome outcome) {
+  /**
+   * An upper bound on the JSON size: 12 bytes per mark, 6 per escaped character, 400 for the rest.
+   */
+  private static int maxBytes(ScanOutcome outcome) {
     return 12 * outcome.marks().size() + 6 * String.join("", outcome.examples()).length() + 400;
   }
 
   private static int rank(Advisory advisory) {
-    int rank = SEVERE.indexOf(String.valueOf(advisory.severity()).toLowerCase(Locale.ROOT));
-    return rank < 0 ? SEVERE.size() : rank;
+    int rank = SEVERITIES.indexOf(String.valueOf(advisory.severity()).toLowerCase(Locale.ROOT));
+    return rank < 0 ? SEVERITIES.size() : rank;
   }
 
   /**
-   * Hands it to the library. The scan has done its work also where that fails.
+   * Records the results in the library. A failure here does not fail the scan.
    *
-   * @param command of the scanner; empty for advisories
+   * @param command the scanner's command; empty for advisories
    */
   void report(Library library, String command, Consumer<String> note) {
     try {
@@ -69,7 +71,7 @@ final class ScanTally {
           bytes = 0;
         }
         batch.add(outcome);
-        bytes += mostBytes(outcome);
+        bytes += maxBytes(outcome);
       }
       library.reportScan(command, batch);
     } catch (IOException e) {

@@ -20,19 +20,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A command that gets the names of files behind its own words. Each line that it prints with the
- * name of a file in it says what it found there, except {@code OK}, as ClamAV says of clean files.
- * One that ends with {@code ERROR}, as ClamAV's do, says that it could not look at the file. The
- * command ends with 0, or with 1 if it found something.
+ * An external scanner, which receives file names as additional arguments. Each output line that
+ * contains one of the names is a finding for that file. As with ClamAV, {@code OK} means that the
+ * file is clean, and a trailing {@code ERROR} means that it could not be scanned. The exit status
+ * must be 0, or 1 if something was found.
  *
- * @param name the command, as a shell reads it
- * @param rules version of what it looks for
+ * @param name the shell command
+ * @param rules the version of the scanner's rules
  */
 record ScannerProgram(String name, String rules) implements ContentScanner {
   private static final int FOUND = 1;
   private static final int MAX_FINDING = 4000;
 
-  /** Begins what is kept of a line such as {@code /tmp/1-x: Can't open file ERROR}. */
+  /** Prefix of the stored result for a line such as {@code /tmp/1-x: Can't open file ERROR}. */
   private static final String FAILED = "the scanner says: ";
 
   private static final Pattern ERROR = Pattern.compile("^: .* ERROR\\s*$");
@@ -78,13 +78,13 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
         Path file = match.find() ? Path.of(match.group()) : null;
         if (file != null && files.contains(file)) {
           String rest = match.replaceFirst("");
-          String said = TextFile.value(rest.replaceFirst("^\\s*:?\\s*", ""));
+          String output = TextFile.value(rest.replaceFirst("^\\s*:?\\s*", ""));
           if (ERROR.matcher(rest).matches()) {
-            found.putIfAbsent(file, FAILED + said);
-          } else if (!said.equals("OK") && found.getOrDefault(file, "").length() < MAX_FINDING) {
+            found.putIfAbsent(file, FAILED + output);
+          } else if (!output.equals("OK") && found.getOrDefault(file, "").length() < MAX_FINDING) {
             found.merge(
                 file,
-                said.isEmpty() ? "found" : said,
+                output.isEmpty() ? "found" : output,
                 (a, b) -> a.startsWith(FAILED) ? b : a + "; " + b);
           }
         }
@@ -94,15 +94,15 @@ record ScannerProgram(String name, String rules) implements ContentScanner {
   }
 
   private String failure(int status, Path errors) throws IOException {
-    String said;
+    String output;
     try (Stream<String> lines = Files.lines(errors, StandardCharsets.ISO_8859_1)) {
-      said = lines.filter(line -> !line.isBlank()).reduce("", (_, last) -> last);
+      output = lines.filter(line -> !line.isBlank()).reduce("", (_, last) -> last);
     }
     return "the scanner '"
         + name
         + "' exited with status "
         + status
         + (status == FOUND ? " but reported no file" : "")
-        + (said.isEmpty() ? "" : ": " + TextFile.value(said));
+        + (output.isEmpty() ? "" : ": " + TextFile.value(output));
   }
 }

@@ -151,7 +151,7 @@ final class ServeCommand extends LibraryCommand {
         return address;
       }
     } catch (URISyntaxException e) {
-      // said below
+      // reported below
     }
     throw new TypeConversionException(
         "invalid URL '" + text + "': expected a URL such as https://cloud:5000/v3");
@@ -185,10 +185,9 @@ final class ServeCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    System.clearProperty(MoreHeapException.ALLOWED); // others use this process, too
+    System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect all clients
     library.list(); // asks for the key, if one is needed
-    Checkup.of(
-        library, null, Instant.now()); // compiles the work of the start page before its first view
+    Checkup.of(library, null, Instant.now()); // warms up the JIT for the start page
     ListenAddress address = network();
     OutwardConnections outward = new OutwardConnections(program.streams().environment());
     Path path = socket.isAbsent() ? null : socket.get().toAbsolutePath();
@@ -213,20 +212,20 @@ final class ServeCommand extends LibraryCommand {
         BackgroundText _ = new BackgroundText(library, program::note);
         ServerHeartbeat _ = heartbeat(address, server.port())) {
       String url = address == null ? null : url(address, server.port());
-      tell(path, url, url == null ? null : server.firstLogin());
+      printAddresses(path, url, url == null ? null : server.firstLogin());
       Signals.await();
     }
     return ExitStatus.DONE;
   }
 
-  /** A server on a store of many hosts is one of those that 'nodes' lists. */
+  /** In a cluster, registers this server so that 'nodes' lists it. */
   private @Nullable ServerHeartbeat heartbeat(@Nullable ListenAddress address, int port)
       throws IOException {
     if (!program.isCluster()) {
       return null;
     }
     return new ServerHeartbeat(
-        StorePlace.cluster(program),
+        StoreLocator.cluster(program),
         address == null
             ? null
             : new InetSocketAddress(((InetSocketAddress) address.address()).getAddress(), port));
@@ -248,8 +247,8 @@ final class ServeCommand extends LibraryCommand {
     return names;
   }
 
-  private void tell(@Nullable Path path, @Nullable String url, @Nullable String firstLogin)
-      throws IOException {
+  private void printAddresses(
+      @Nullable Path path, @Nullable String url, @Nullable String firstLogin) throws IOException {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.object()

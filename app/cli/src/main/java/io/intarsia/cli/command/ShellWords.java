@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The words of a command line that is being typed. Nothing in it is run. */
+/** Splits a partially typed command line into words, without executing anything. */
 final class ShellWords {
   private static final Pattern VARIABLE = Pattern.compile("^~(?=/)|\\$\\{?(\\w+)}?");
 
   private ShellWords() {}
 
-  /** Without quotes, and with {@code ~/} and variables filled in. The last one may be empty. */
+  /** Removes quotes and expands {@code ~/} and variables. The last word may be empty. */
   static List<String> of(String line, Map<String, String> environment) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();

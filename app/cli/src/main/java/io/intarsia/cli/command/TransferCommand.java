@@ -33,7 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia push} and {@code intarsia pull}: versions go from one store to another. */
+/** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
   private final boolean isPush;
   private final Word<List<String>> words =
@@ -162,7 +162,7 @@ final class TransferCommand extends LibraryCommand {
     new DefaultVersion(receiver).after(made).forEach(note -> program.note(where + note));
   }
 
-  /** What a server on one of two stores of this machine keeps beside the images. */
+  /** Between two local stores, also copies the server's data, such as accounts and tokens. */
   private void mirrorService(Library from, Library to) throws IOException {
     if (!MirroredAccounts.bring(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
       program.note("kept the accounts and tokens set at the destination");

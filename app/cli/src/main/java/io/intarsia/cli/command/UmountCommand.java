@@ -9,15 +9,12 @@ import io.intarsia.maintain.mount.MountedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Ends a mount. */
+/** {@code intarsia umount}. */
 final class UmountCommand extends Command {
   private final Word<Path> directory = parameter("DIR", Path.class, "The mount point.");
 
   private final Intarsia program;
 
-  /**
-   * @param program opens no store for this
-   */
   UmountCommand(Intarsia program) {
     super("umount", "Unmount a directory mounted with 'intarsia mount'.");
     withoutJson();

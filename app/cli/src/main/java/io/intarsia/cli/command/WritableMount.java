@@ -12,18 +12,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code mount --rw} mounts.
+ * The target of {@code mount --rw}.
  *
- * @param live the live image, made for it or there before
- * @param part of its disk to mount alone; null for the system
+ * @param live the live image, new or existing
+ * @param part the partition to mount; null for all of the guest's file systems
  */
 record WritableMount(String live, @Nullable String part) {
   private static final String LIVE = "live/";
 
   /**
-   * Finds or makes the live image.
+   * Finds or creates the live image.
    *
-   * @param what {@code NAME[@V][:PART]}, or {@code live/NAME[:PART]} for one that is there
+   * @param what {@code NAME[@V][:PART]}, or {@code live/NAME[:PART]} for an existing one
    */
   static WritableMount of(LiveImages images, String what) throws IOException {
     int colon = what.indexOf(':');
@@ -46,7 +46,7 @@ record WritableMount(String live, @Nullable String part) {
     return free;
   }
 
-  /** Mounts it; a live image that was made for it goes again if that fails. */
+  /** Mounts the live image. On failure, a newly created one is discarded. */
   MountedImage mount(Path directory, Library library, LiveImages images, boolean isNew)
       throws IOException {
     try {
@@ -59,7 +59,7 @@ record WritableMount(String live, @Nullable String part) {
     }
   }
 
-  /** How to go on after it. */
+  /** Tells the user how to keep or discard the changes. */
   static String nextSteps(String live) {
     return "your changes are in the live image '"
         + live
@@ -70,7 +70,7 @@ record WritableMount(String live, @Nullable String part) {
         + "' to delete them";
   }
 
-  /** Mounts a live image at a directory until somebody ends that. */
+  /** Serves a mounted image until it is unmounted. */
   @FunctionalInterface
   interface Serving {
     void until(MountedImage mounted) throws IOException;

@@ -7,16 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arguments as they were given: the JVM has replaced what is no UTF-8. */
+/** Recovers the original bytes of arguments, because the JVM replaces invalid UTF-8. */
 public final class RawArguments {
   private static final char REPLACEMENT = '\uFFFD';
 
   private RawArguments() {}
 
-  /**
-   * Returns the arguments, those with bytes that are no UTF-8 as {@link NameBytes#decode} writes
-   * them.
-   */
+  /** Returns the arguments, with invalid UTF-8 escaped as by {@link NameBytes#decode}. */
   public static String[] recover(String[] args) {
     for (String arg : args) {
       if (arg.indexOf(REPLACEMENT) >= 0) {
@@ -36,7 +33,7 @@ public final class RawArguments {
     return last(commandLine, args);
   }
 
-  /** The last words of a command line as the kernel gives it, each ended by a zero byte. */
+  /** Returns the trailing arguments of a NUL-separated command line. */
   static String[] last(byte[] commandLine, String[] args) {
     List<String> words = new ArrayList<>();
     int start = 0;

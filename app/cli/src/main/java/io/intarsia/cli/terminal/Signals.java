@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Lets a command that serves until it is stopped wait for that. Ctrl-C and a polite kill are its
- * proper end then: it gets the time it needs, and the process ends with its exit status.
+ * Lets a server command wait for Ctrl-C or SIGTERM. The signal then means a normal shutdown: the
+ * command gets as much time as it needs and determines the exit status.
  */
 public final class Signals {
   private static volatile boolean awaited;
@@ -13,38 +13,38 @@ public final class Signals {
 
   private Signals() {}
 
-  /** Something that may end by itself too. */
+  /** A blocking call that may also return without a signal. */
   @FunctionalInterface
   public interface Waiting {
     void run() throws InterruptedException, IOException;
   }
 
-  /** Returns when somebody wants the command to end. */
+  /** Blocks until a signal arrives. */
   public static void await() throws IOException {
     await(() -> new CountDownLatch(1).await());
   }
 
-  /** Returns when somebody wants the command to end, or nothing is left to wait for. */
+  /** Blocks until a signal arrives or {@code waiting} returns. */
   public static void await(Waiting waiting) throws IOException {
     awaited = true;
     try {
       waiting.run();
     } catch (InterruptedException e) {
-      // What was waited for.
+      // The signal has arrived.
     }
   }
 
-  /** Says that the command needs its time to undo what it did, should a signal break it off. */
+  /** Requests unlimited time for cleanup if a signal aborts the command. */
   public static void needTime() {
     timeNeeded = true;
   }
 
-  /** Whether the process ends only after the command has. */
+  /** Whether shutdown must wait for the command to finish. */
   public static boolean waitForCommand() {
     return awaited || timeNeeded;
   }
 
-  /** Whether a signal is the proper end of the command. */
+  /** Whether a signal means a normal shutdown of this command. */
   public static boolean areAwaited() {
     return awaited;
   }

@@ -1,4 +1,4 @@
-/** What commands read and write: the words of a command line, text, tables, JSON, and progress. */
+/** Process-level input: raw arguments, signals and the terminal's width. */
 @NullMarked
 package io.intarsia.cli.terminal;
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** One run that makes the tables in a directory equal to the versions that the user may read. */
+/** Updates the CSV tables in a directory to match the versions that the user can read. */
 public final class Inventory {
   private final Library library;
   private final Request request;
@@ -29,23 +29,23 @@ public final class Inventory {
   /**
    * What to write.
    *
-   * @param isPartsOnly whether the parts are not also joined to one file for each table
+   * @param isPartsOnly whether to skip combining the per-version parts into one file per table
    */
   public record Request(
       Path directory, boolean isDefaultOnly, boolean isForSpreadsheets, boolean isPartsOnly) {}
 
   /**
-   * The rows of the three tables, and what the run did.
+   * The row counts of the three tables, and what changed.
    *
    * @param added versions whose parts were written
    * @param removed versions whose parts were deleted
-   * @param damaged versions that were left out
+   * @param damaged versions that were skipped
    */
   public record Result(
       long versions, long packages, long files, int added, int removed, int damaged) {}
 
   /**
-   * @param notes takes what people should know, a sentence each
+   * @param notes receives warnings
    */
   public Inventory(Library library, Request request, Consumer<String> notes) {
     this.library = library;
@@ -53,12 +53,12 @@ public final class Inventory {
     this.notes = notes;
   }
 
-  /** Does it; waits while another process does it in the same directory. */
+  /** Updates the tables, after waiting for any other process that is using the directory. */
   public Result run(Progress progress) throws IOException {
     try (InventoryDirectory directory = new InventoryDirectory(request.directory(), notes)) {
       List<Part> parts = wanted();
       Set<String> kept = names(parts);
-      // first, so that no reader meets two parts with the same name and number
+      // Delete first, so that readers never see two parts with the same name and number.
       int removed = directory.retain(kept);
       InventoryDirectory.IN_PARTS.forEach(table -> kept.add(table.name()));
       Journal journal = new Journal(request.directory(), kept);
@@ -118,10 +118,10 @@ public final class Inventory {
   private void write(Part part, PartWriter writer, Journal journal) throws IOException {
     List<String> line = journal.get(part.name());
     WrittenPart known = line == null ? null : WrittenPart.of(line);
-    WrittenPart anew = writer.update(part, known);
-    if (anew != null) {
-      journal.put(part.name(), anew.values());
-      written.put(part, anew);
+    WrittenPart rewritten = writer.update(part, known);
+    if (rewritten != null) {
+      journal.put(part.name(), rewritten.values());
+      written.put(part, rewritten);
       added++;
     } else if (known != null) {
       written.put(part, known);

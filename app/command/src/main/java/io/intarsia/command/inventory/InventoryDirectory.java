@@ -1,6 +1,6 @@
 package io.intarsia.command.inventory;
 
-import io.intarsia.command.terminal.WholeFile;
+import io.intarsia.command.terminal.AtomicFile;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The directory of an inventory, which one process at a time changes. */
+/** An inventory directory, locked against other processes. */
 final class InventoryDirectory implements AutoCloseable {
   /** The tables that have one file for each version. */
   static final List<Table> IN_PARTS = List.of(Table.PACKAGES, Table.FILES);
@@ -24,7 +24,7 @@ final class InventoryDirectory implements AutoCloseable {
   private final Path path;
   private final FileChannel lock;
 
-  /** Makes the directory if there is none, and waits for another run in it. */
+  /** Creates the directory if necessary, and waits for its lock. */
   InventoryDirectory(Path path, Consumer<String> notes) throws IOException {
     this.path = Files.createDirectories(path);
     for (Table table : IN_PARTS) {
@@ -52,19 +52,19 @@ final class InventoryDirectory implements AutoCloseable {
   }
 
   /**
-   * Deletes all parts but some, and what interrupted runs left. Other files stay.
+   * Deletes all parts except the given ones, and any temporary files. Unrelated files are kept.
    *
-   * @return how many parts were deleted
+   * @return the number of parts deleted
    */
   int retain(Set<String> parts) throws IOException {
-    delete(path, WholeFile::isUnfinished);
+    delete(path, AtomicFile::isUnfinished);
     Set<String> deleted = new HashSet<>();
     for (Table table : IN_PARTS) {
       deleted.addAll(
           delete(
               table.parts(path),
               name ->
-                  WholeFile.isUnfinished(name) || (!parts.contains(name) && Part.isName(name))));
+                  AtomicFile.isUnfinished(name) || (!parts.contains(name) && Part.isName(name))));
     }
     return (int) deleted.stream().filter(Part::isName).count();
   }

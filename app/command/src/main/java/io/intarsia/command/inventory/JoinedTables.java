@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Writes the tables that have the rows of all versions in one file. They are made of the parts. */
+/** Combines the per-version parts into one file per table. */
 final class JoinedTables {
   private final Path inventory;
   private final Journal journal;
@@ -17,7 +17,7 @@ final class JoinedTables {
   private final Map<Part, WrittenPart> parts;
 
   /**
-   * @param parts in the order of the rows
+   * @param parts in row order
    */
   JoinedTables(
       Path inventory, Journal journal, boolean isForSpreadsheets, Map<Part, WrittenPart> parts) {
@@ -27,7 +27,7 @@ final class JoinedTables {
     this.parts = parts;
   }
 
-  /** Writes the table of versions. It has all that changes, such as which one is the default. */
+  /** Writes the versions table, which holds all mutable data, such as the default version. */
   void writeVersions() throws IOException {
     try (CsvTable table = begin(Table.VERSIONS)) {
       for (Map.Entry<Part, WrittenPart> part : parts.entrySet()) {
@@ -49,7 +49,7 @@ final class JoinedTables {
     }
   }
 
-  /** Copies the parts of a table into one file, unless that has them already. */
+  /** Concatenates the parts of a table, unless the combined file is up to date. */
   void join(Table table) throws IOException {
     StringBuilder all = new StringBuilder().append(isForSpreadsheets);
     parts.forEach((part, written) -> all.append(part.name()).append(written.values()));
@@ -66,7 +66,9 @@ final class JoinedTables {
     journal.put(table.name(), List.of(digest, stamp(table)));
   }
 
-  /** Deletes the file that an earlier run joined, which would grow stale. Another file stays. */
+  /**
+   * Deletes a combined file from an earlier run, which would become stale. Foreign files are kept.
+   */
   void drop(Table table, Consumer<String> notes) throws IOException {
     Path file = table.joined(inventory);
     List<String> known = journal.get(table.name());
@@ -82,7 +84,7 @@ final class JoinedTables {
     return table.begin(table.joined(inventory), isForSpreadsheets);
   }
 
-  /** Changes when somebody writes to the file. */
+  /** Changes whenever the file is modified. */
   private String stamp(Table table) throws IOException {
     Path file = table.joined(inventory);
     return Files.exists(file) ? Files.size(file) + " " + Files.getLastModifiedTime(file) : "";

@@ -1,6 +1,6 @@
 package io.intarsia.command.inventory;
 
-import io.intarsia.command.terminal.WholeFile;
+import io.intarsia.command.terminal.AtomicFile;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which files of an inventory were finished, so that the next run need not read them. Each
- * line has a name, URL-encoded values and a digest. A file without a sound line is written again.
+ * Records which inventory files are complete, so that the next run need not read them. Each line
+ * has a name, URL-encoded values and a digest. A file without a valid line is written again.
  */
 final class Journal {
   private final Path file;
@@ -29,7 +29,7 @@ final class Journal {
   /**
    * Opens the journal of a directory that this process has locked.
    *
-   * @param kept names of the files that are still needed; lines about others are dropped
+   * @param kept the files that are still needed; other entries are dropped
    */
   Journal(Path inventory, Set<String> kept) throws IOException {
     file = inventory.resolve(".inventory");
@@ -40,7 +40,7 @@ final class Journal {
       }
     }
     lines.keySet().retainAll(kept);
-    try (WholeFile shorter = new WholeFile(file)) {
+    try (AtomicFile shorter = new AtomicFile(file)) {
       String text = lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
       Channels.newOutputStream(shorter.channel()).write(text.getBytes(StandardCharsets.US_ASCII));
       shorter.finish();
@@ -59,7 +59,7 @@ final class Journal {
     return line + " " + Part.digest(line);
   }
 
-  /** What was last noted of a file, or null. */
+  /** Returns the values last recorded for a file, or null. */
   @Nullable List<String> get(String name) {
     String line = lines.get(name);
     if (line == null) {
@@ -71,7 +71,7 @@ final class Journal {
         .toList();
   }
 
-  /** Notes values of a file that was finished. */
+  /** Records the values of a completed file. */
   void put(String name, List<String> values) throws IOException {
     StringBuilder text = new StringBuilder(name);
     values.forEach(

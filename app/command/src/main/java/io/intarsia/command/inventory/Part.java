@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * The rows of one version, in one file for each of two tables.
+ * The rows of one version: one file for packages and one for files.
  *
- * @param name of these files. It has a digest of all that their rows depend on, so a file is never
- *     taken for that of another version with the same name and number
+ * @param name the name of both files. It includes a digest of everything that the rows depend on,
+ *     so another version with the same name and number gets a different file
  */
 record Part(VersionSummary version, String name) {
-  /** Grows when the same version gets other rows. */
+  /** Increment this when the rows for a given version change. */
   static final int FORMAT = 1;
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]+@[0-9]+-[0-9a-f]{16}\\.csv");
@@ -25,12 +25,12 @@ record Part(VersionSummary version, String name) {
     return new Part(version, name + "-" + digest(facts) + ".csv");
   }
 
-  /** Whether a file is named as parts are. */
+  /** Whether a file name has the form of a part's name. */
   static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
 
-  /** 16 hexadecimal digits that stand for a text. */
+  /** Hashes text to 16 hexadecimal digits. */
   static String digest(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     return Fingerprint.ofChunk(bytes, 0, bytes.length).toHex().substring(0, 16);

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the packages and files of single versions. */
+/** Writes the packages and files of one version at a time. */
 final class PartWriter {
   private static final byte[] ROOT = {'/'};
 
@@ -39,11 +39,11 @@ final class PartWriter {
   }
 
   /**
-   * Writes a part unless it is there. The packages of a version with notes are asked for in each
+   * Writes a part unless it is up to date. Packages that produced warnings are read again on every
    * run, because a repair may have made more of them readable.
    *
-   * @param known what the journal says of the part, or null
-   * @return null if nothing had to be written
+   * @param known the journal's entry for the part, or null
+   * @return null if nothing was written
    */
   @Nullable WrittenPart update(Part part, @Nullable WrittenPart known) throws IOException {
     String before = known != null && known.bytes() == bytes(part) ? known.notes() : null;
@@ -52,8 +52,8 @@ final class PartWriter {
     }
     InstalledSoftware software = library.software(part.reference());
     software.notes().forEach(note -> notes.accept(part.reference() + ": " + note));
-    String said = software.notes().isEmpty() ? "" : Part.digest(software.notes().toString());
-    if (said.equals(before)) {
+    String warnings = software.notes().isEmpty() ? "" : Part.digest(software.notes().toString());
+    if (warnings.equals(before)) {
       return null;
     }
     try (CsvTable packages = begin(Table.PACKAGES, part);
@@ -68,7 +68,7 @@ final class PartWriter {
             file -> add(files, part, partition, file));
       }
       return new WrittenPart(
-          packages.finish(), files.finish(), bytes(part), said, cells(software.system()));
+          packages.finish(), files.finish(), bytes(part), warnings, cells(software.system()));
     }
   }
 
@@ -76,7 +76,7 @@ final class PartWriter {
     return table.begin(part.file(table, inventory), isForSpreadsheets);
   }
 
-  /** Of both files; -1 if one is missing. */
+  /** The total size of both files, or -1 if one is missing. */
   private long bytes(Part part) throws IOException {
     try {
       return Files.size(part.file(Table.PACKAGES, inventory))

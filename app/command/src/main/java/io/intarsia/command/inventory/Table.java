@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The tables of an inventory. A change of their columns needs a new {@link Part#FORMAT}. */
+/** The tables of an inventory. Changing their columns requires a new {@link Part#FORMAT}. */
 enum Table {
   VERSIONS("is_default id created virtual_bytes system release architecture hostname"),
   PACKAGES("manager name package_version architecture source source_version section licence path"),
@@ -22,12 +22,12 @@ enum Table {
     return inventory.resolve(name().toLowerCase(Locale.ROOT));
   }
 
-  /** The one file with the rows of all versions. */
+  /** The combined file with the rows of all versions. */
   Path joined(Path inventory) {
     return inventory.resolve(name().toLowerCase(Locale.ROOT) + ".csv");
   }
 
-  /** Begins a file with these columns. */
+  /** Creates a file with this table's columns. */
   CsvTable begin(Path file, boolean isForSpreadsheets) throws IOException {
     return new CsvTable(file, isForSpreadsheets, columns.split(" "));
   }

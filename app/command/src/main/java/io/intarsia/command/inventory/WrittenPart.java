@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the journal knows of a part.
+ * The journal's entry for a part.
  *
- * @param packages rows in its file of that table
- * @param files rows in its file of that table
- * @param bytes of both files
- * @param notes digest of what the readers of packages said; "" if they said nothing
+ * @param packages the number of package rows
+ * @param files the number of file rows
+ * @param bytes the total size of both files
+ * @param notes a digest of the package readers' warnings, or "" if there were none
  * @param system the last four cells of the version's row in {@link Table#VERSIONS}
  */
 record WrittenPart(long packages, long files, long bytes, String notes, List<String> system) {

@@ -1,4 +1,4 @@
-/** CSV tables of all versions in a directory, which a later run brings up to date. */
+/** Incrementally updated CSV tables of all versions. */
 @NullMarked
 package io.intarsia.command.inventory;
 

@@ -5,7 +5,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.patch.FilePatch;
 import java.io.IOException;
 
-/** How many lines differ in each file, and in all. */
+/** Reports the number of changed lines per file and in total. */
 public final class ChangedLinesReport {
   private final TextOutput text;
   private long files;

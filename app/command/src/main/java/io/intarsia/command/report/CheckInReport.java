@@ -11,7 +11,7 @@ import io.intarsia.library.layers.Layer;
 import java.io.IOException;
 import java.util.List;
 
-/** What a check-in did. */
+/** Reports the result of a check-in. */
 public final class CheckInReport {
   private static final int WIDTH = 9;
 
@@ -21,7 +21,7 @@ public final class CheckInReport {
     json(json, result, List.of());
   }
 
-  /** The same with the chain that the image belongs to, if it was stored. */
+  /** Also lists the image's backing chain, if that was stored. */
   public static void json(JsonOutput json, CheckInResult result, List<Layer> layers) {
     json.object()
         .put("image", result.image())

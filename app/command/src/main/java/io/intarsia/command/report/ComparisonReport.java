@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** What differs between two versions. */
+/** Reports the differences between two versions. */
 public final class ComparisonReport {
   private ComparisonReport() {}
 
@@ -23,7 +23,7 @@ public final class ComparisonReport {
     json.endArray().endObject();
   }
 
-  /** Paths as strings, and under {@code <key>Bytes} those that are no UTF-8 with their bytes. */
+  /** Writes paths as strings. Those that are not UTF-8 also appear under {@code <key>Bytes}. */
   private static void paths(JsonOutput json, String key, List<byte[]> paths) {
     boolean allUtf8 = true;
     json.array(key);

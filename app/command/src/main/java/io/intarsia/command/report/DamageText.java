@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Damaged things, for programs and for people. */
+/** Formats damage as text and as JSON. */
 public final class DamageText {
   private static final byte[] NO_FILE = {};
 
-  /** Blocks that are in no file are one place in each partition, and so is metadata. */
+  /** In each partition, all blocks outside files count as one location, and so does metadata. */
   private static final Comparator<Touch> BY_PLACE =
       Comparator.comparing(Touch::image)
           .thenComparing(Touch::partition, Comparator.nullsFirst(Comparator.naturalOrder()))
@@ -52,7 +52,7 @@ public final class DamageText {
     json.endArray().put("touchesLeftOut", damage.touchesLeftOut()).endObject();
   }
 
-  /** By file of the store, what is wrong; then each file of an image that cannot be read, once. */
+  /** Lists the damage per store file, then each unreadable guest file once. */
   public static void text(TextOutput text, List<Damage> damaged, long leftOut) throws IOException {
     Map<String, List<Damage>> byFile = new LinkedHashMap<>();
     for (Damage damage : damaged) {

@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.view.ListedFile;
 import java.io.IOException;
 
-/** A file inside an image. */
+/** Formats a file in an image. */
 public final class FileReport {
   private static final int SIZE_WIDTH = 10;
   private static final int ID_WIDTH = 6;
@@ -17,7 +17,7 @@ public final class FileReport {
 
   private FileReport() {}
 
-  /** Puts the keys of a file into the object that was begun. */
+  /** Adds a file's keys to the open object. */
   public static JsonOutput json(JsonOutput json, ListedFile file) {
     json.putName("path", file.path())
         .put("type", file.type().label())
@@ -28,7 +28,7 @@ public final class FileReport {
         .put("mtime", FileTime.standard(file))
         .put("sha256", file.sha256())
         .putName("target", file.target());
-    if (!FileTime.isUsual(file)) {
+    if (!FileTime.isInRange(file)) {
       json.put("mtimeSeconds", file.mtimeSeconds());
     }
     if (file.absence() != null) {
@@ -54,7 +54,7 @@ public final class FileReport {
     text.line();
   }
 
-  /** Begins a line with the size, or a device's numbers, and the time of the last change. */
+  /** Starts a line with the size (or device numbers) and the modification time. */
   static TextOutput sizeAndTime(TextOutput text, ListedFile file) throws IOException {
     String size =
         isDevice(file) ? file.deviceMajor() + ", " + file.deviceMinor() : Sizes.text(file.size());

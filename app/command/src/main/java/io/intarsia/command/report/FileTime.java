@@ -5,8 +5,8 @@ import io.intarsia.library.view.ListedFile;
 import java.time.Instant;
 
 /**
- * When a file was changed. Disks may hold any 64-bit number of seconds, RFC 3339 only has the years
- * 0 to 9999.
+ * Formats modification times. A disk can hold any 64-bit number of seconds, but RFC 3339 covers
+ * only the years 0 to 9999.
  */
 public final class FileTime {
   private static final Instant FIRST = Instant.parse("0000-01-01T00:00:00Z");
@@ -14,23 +14,23 @@ public final class FileTime {
 
   private FileTime() {}
 
-  /** Whether RFC 3339 has the time. */
-  static boolean isUsual(ListedFile file) {
+  /** Whether RFC 3339 can represent the time. */
+  static boolean isInRange(ListedFile file) {
     return file.mtimeSeconds() >= FIRST.getEpochSecond()
         && file.mtimeSeconds() <= LAST.getEpochSecond();
   }
 
-  /** In RFC 3339; the nearest time that it has for others. */
+  /** Formats the time as RFC 3339, clamped to its range. */
   public static String standard(ListedFile file) {
-    if (isUsual(file)) {
+    if (isInRange(file)) {
       return Instant.ofEpochSecond(file.mtimeSeconds(), file.mtimeNanos()).toString();
     }
     return (file.mtimeSeconds() < 0 ? FIRST : LAST).toString();
   }
 
-  /** For people; seconds since 1970 as {@code date} takes them, where RFC 3339 has no time. */
+  /** Formats the time for display. Out-of-range times appear as {@code @SECONDS}, as in date(1). */
   static String text(ListedFile file) {
-    String text = isUsual(file) ? Times.text(standard(file)) : "@" + file.mtimeSeconds();
+    String text = isInRange(file) ? Times.text(standard(file)) : "@" + file.mtimeSeconds();
     return text + " ".repeat(Math.max(0, Times.WIDTH - text.length()));
   }
 }

@@ -6,11 +6,11 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
 
-/** What gc did, for people and as JSON. */
+/** Reports the result of gc. */
 public final class GcReport {
   private GcReport() {}
 
-  /** Into an object that is begun. */
+  /** Adds the keys to the open object. */
   public static void json(JsonOutput json, GcResult result) {
     json.put("freedBytes", result.freedBytes())
         .put("waitingBytes", result.waitingBytes())

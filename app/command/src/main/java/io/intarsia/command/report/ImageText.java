@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** What people say of an image, for other people and as JSON. */
+/** Formats an image's metadata: description, labels, permissions and lock. */
 public final class ImageText {
   private ImageText() {}
 
@@ -19,7 +19,7 @@ public final class ImageText {
     return right.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The keys of all that is said. */
+  /** Adds all metadata keys to the open object. */
   public static void json(JsonOutput json, ImageDetails details) {
     json.put("description", details.description());
     labels(json, details);
@@ -75,7 +75,7 @@ public final class ImageText {
     }
   }
 
-  /** {@code key=value}, with spaces between them. */
+  /** Formats labels as space-separated {@code key=value} pairs. */
   public static String labels(ImageDetails details) {
     return MessageLine.printable(
         details.labels().entrySet().stream()
@@ -83,7 +83,7 @@ public final class ImageText {
             .collect(Collectors.joining(" ")));
   }
 
-  /** Who locked an image that is locked, and why. */
+  /** Says who locked the image, and why. */
   public static String locked(ImageDetails details) {
     ImageLock lock = details.lock();
     if (lock == null) {

@@ -7,11 +7,11 @@ import io.intarsia.library.layers.Layer;
 import java.io.IOException;
 import java.util.List;
 
-/** The images of a chain, the lowest first. */
+/** Reports the layers of a backing chain, base first. */
 public final class LayerReport {
   private LayerReport() {}
 
-  /** Adds them to an object that is open. */
+  /** Adds the layers to the open object. */
   public static void json(JsonOutput json, List<Layer> layers) {
     json.array("layers");
     for (Layer layer : layers) {
@@ -26,9 +26,9 @@ public final class LayerReport {
   }
 
   /**
-   * Prints a line for each.
+   * Prints one line per layer.
    *
-   * @param done what was done with the bytes
+   * @param done the word after the size, such as "written"
    */
   public static void text(TextOutput text, List<Layer> layers, String done) throws IOException {
     for (Layer layer : layers) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which packages differ between two versions. */
+/** Reports the package differences between two versions. */
 public final class PackageChangesReport {
   private final PackageComparison comparison;
 
@@ -37,12 +37,12 @@ public final class PackageChangesReport {
 
   private static void json(
       JsonOutput json, @Nullable InstalledPackage from, @Nullable InstalledPackage to) {
-    InstalledPackage said = to != null ? to : from;
-    if (said != null) {
+    InstalledPackage software = to != null ? to : from;
+    if (software != null) {
       json.object()
-          .put("name", said.name())
-          .put("architecture", said.architecture())
-          .put("manager", said.manager())
+          .put("name", software.name())
+          .put("architecture", software.architecture())
+          .put("manager", software.manager())
           .put("from", from == null ? null : from.version())
           .put("to", to == null ? null : to.version())
           .endObject();

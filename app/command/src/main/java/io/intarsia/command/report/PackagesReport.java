@@ -15,37 +15,37 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Packages, each once, with the versions of images that have it. */
+/** Lists each package once, with the versions that contain it. */
 public final class PackagesReport {
-  private static final Comparator<Same> ORDER =
-      Comparator.comparing(Same::manager)
-          .thenComparing(Same::name)
+  private static final Comparator<Key> ORDER =
+      Comparator.comparing(Key::manager)
+          .thenComparing(Key::name)
           .thenComparing((a, b) -> VersionOrder.of(a.manager).compare(a.version, b.version))
-          .thenComparing(Same::version)
-          .thenComparing(Same::architecture);
+          .thenComparing(Key::version)
+          .thenComparing(Key::architecture);
 
   private final boolean withImages;
-  private final Map<Same, Installed> packages = new TreeMap<>(ORDER);
+  private final Map<Key, Installed> packages = new TreeMap<>(ORDER);
 
-  private record Same(String manager, String name, String version, String architecture) {}
+  private record Key(String manager, String name, String version, String architecture) {}
 
-  /** A package as the first image has it, and the versions by image that have it. */
+  /** The first occurrence of a package, and the versions of each image that contain it. */
   private record Installed(InstalledPackage first, Map<String, List<Integer>> versions) {}
 
   /**
-   * @param withImages whether to say which images have each
+   * @param withImages whether to list the images that contain each package
    */
   public PackagesReport(boolean withImages) {
     this.withImages = withImages;
   }
 
-  /** Adds a package; that of an image without a version counts for no image. */
+  /** Adds a package. If the reference has no version number, no version is recorded. */
   public void add(ImageReference image, InstalledPackage each) {
     Integer version = image.version();
     List<Integer> versions =
         packages
             .computeIfAbsent(
-                new Same(each.manager(), each.name(), each.version(), each.architecture()),
+                new Key(each.manager(), each.name(), each.version(), each.architecture()),
                 _ -> new Installed(each, new TreeMap<>()))
             .versions
             .computeIfAbsent(image.name(), _ -> new ArrayList<>());
@@ -57,17 +57,17 @@ public final class PackagesReport {
   public void json(JsonOutput json) {
     json.array();
     for (Installed each : packages.values()) {
-      InstalledPackage said = each.first;
+      InstalledPackage software = each.first;
       json.object()
-          .put("name", said.name())
-          .put("version", said.version())
-          .put("architecture", said.architecture())
-          .put("manager", said.manager())
-          .put("source", said.source())
-          .put("sourceVersion", said.sourceVersion())
-          .put("section", said.section())
-          .put("licence", said.licence())
-          .put("path", said.path());
+          .put("name", software.name())
+          .put("version", software.version())
+          .put("architecture", software.architecture())
+          .put("manager", software.manager())
+          .put("source", software.source())
+          .put("sourceVersion", software.sourceVersion())
+          .put("section", software.section())
+          .put("licence", software.licence())
+          .put("path", software.path());
       if (withImages) {
         json.array("images");
         each.versions.forEach(
@@ -83,14 +83,14 @@ public final class PackagesReport {
     List<String[]> rows = new ArrayList<>();
     rows.add(row("MANAGER", "PACKAGE", "VERSION", "ARCH", "SECTION", withImages ? "IMAGES" : ""));
     for (Installed each : packages.values()) {
-      InstalledPackage said = each.first;
+      InstalledPackage software = each.first;
       rows.add(
           row(
-              said.manager(),
-              said.name(),
-              said.version(),
-              said.architecture(),
-              said.section(),
+              software.manager(),
+              software.name(),
+              software.version(),
+              software.architecture(),
+              software.section(),
               withImages ? images(each.versions) : ""));
     }
     text.table(rows, "llllll");
@@ -104,7 +104,7 @@ public final class PackagesReport {
     return row;
   }
 
-  /** Versions, with those of an image together. */
+  /** Formats versions, grouped by image. */
   public static String images(List<ImageReference> references) {
     Map<String, List<Integer>> versions = new TreeMap<>();
     for (ImageReference each : references) {

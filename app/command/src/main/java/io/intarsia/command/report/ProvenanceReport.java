@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** A tree of versions. A chain of thousands of versions is as deep, so nothing here recurses. */
+/** Prints a tree of versions. It can be thousands of levels deep, so nothing here recurses. */
 public final class ProvenanceReport {
   private ProvenanceReport() {}
 
@@ -43,12 +43,10 @@ public final class ProvenanceReport {
         .array("derived");
   }
 
-  /** A node, and how far to the right its branch stands. */
+  /** A node and its indentation. */
   private record Line(ProvenanceNode node, int depth, boolean beginsBranch) {}
 
-  /**
-   * A chain goes straight down; what branches off stands to the right, before the chain goes on.
-   */
+  /** Prints a chain of versions in one column. Branches are indented below their parent. */
   public static void text(TextOutput text, ProvenanceNode root) throws IOException {
     List<String[]> rows = new ArrayList<>();
     Deque<Line> open = new ArrayDeque<>();
@@ -70,7 +68,7 @@ public final class ProvenanceReport {
     text.table(rows, "lll");
   }
 
-  /** Which version continues the chain: the image's own next one; -1 if there is none. */
+  /** The index of the child that belongs to the same image, or -1. */
   private static int next(ProvenanceNode node) {
     List<ProvenanceNode> derived = node.derived();
     for (int i = 0; i < derived.size(); i++) {

@@ -13,19 +13,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search has found, one line for each file of an image: versions that have the same file
- * stand together, the newest as a path that other commands take.
+ * Prints search results, one line per file of an image. Versions with an identical file are
+ * grouped, and the newest is shown as a path that other commands accept.
  */
 public final class SearchReport implements AutoCloseable {
-  /** Files that are kept to wait for more versions of them; beyond, a file may have two lines. */
+  /** The most files buffered for grouping. Beyond this, a file may appear on two lines. */
   private static final int MAX_FILES = 100_000;
 
   private final TextOutput text;
-  private final Map<Same, Found> files = new LinkedHashMap<>();
+  private final Map<Key, Found> files = new LinkedHashMap<>();
   private String image = "";
 
-  /** What is equal where versions have the same file. */
-  private record Same(
+  /** The attributes that identify the same file in different versions. */
+  private record Key(
       String partition, String path, long size, long seconds, int nanos, @Nullable String sha256) {}
 
   private record Found(ListedFile file, List<Integer> versions) {}
@@ -45,22 +45,19 @@ public final class SearchReport implements AutoCloseable {
       image = hit.image();
     }
     ListedFile file = hit.file();
-    Same same =
-        new Same(
+    Key key =
+        new Key(
             hit.partition(),
             new String(file.path(), StandardCharsets.ISO_8859_1),
             file.size(),
             file.mtimeSeconds(),
             file.mtimeNanos(),
             file.sha256());
-    files
-        .computeIfAbsent(same, _ -> new Found(file, new ArrayList<>()))
-        .versions
-        .add(hit.version());
+    files.computeIfAbsent(key, _ -> new Found(file, new ArrayList<>())).versions.add(hit.version());
   }
 
   private void print() throws IOException {
-    for (Map.Entry<Same, Found> each : files.entrySet()) {
+    for (Map.Entry<Key, Found> each : files.entrySet()) {
       Found found = each.getValue();
       List<Integer> older = found.versions.subList(0, found.versions.size() - 1);
       FileReport.sizeAndTime(text, found.file)
@@ -71,7 +68,7 @@ public final class SearchReport implements AutoCloseable {
     files.clear();
   }
 
-  /** Prints what is left. */
+  /** Prints the buffered results. */
   @Override
   public void close() throws IOException {
     print();

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** The settings that {@code config} knows, by their keys. */
+/** The settings of {@code intarsia config}. */
 public enum Setting {
   COMPRESSION_LEVEL("compression.level", "zstd level, 1 to 19", Unit.NUMBER),
   FRAME_SIZE("frame.size", "data compressed as one unit, up to 8MiB", Unit.SIZE),
@@ -34,7 +34,7 @@ public enum Setting {
     this.unit = unit;
   }
 
-  /** The setting of a key; null if there is none. */
+  /** Returns the setting with this key, or null. */
   public static @Nullable Setting of(String key) {
     for (Setting setting : values()) {
       if (setting.key.equals(key)) {
@@ -76,29 +76,29 @@ public enum Setting {
     };
   }
 
-  /** Whether JSON has the text, not the number. */
+  /** Whether the JSON value is a string rather than a number. */
   public boolean isText() {
     return unit == Unit.ACCESS;
   }
 
-  /** For people; {@link #parse} reads it. */
+  /** Formats the value in a form that {@link #parse} accepts. */
   public String text(StoreSettings settings) {
     return unit.text(value(settings));
   }
 
   /**
-   * Reads a value.
+   * Parses a value.
    *
-   * @throws TypeConversionException if it is none of this setting's kind
+   * @throws TypeConversionException if it is not valid for this setting
    */
   public long parse(String text) {
     return unit.parse(text);
   }
 
   /**
-   * The settings with another value of this one.
+   * Returns the settings with this one changed.
    *
-   * @throws IllegalArgumentException if it is out of its range
+   * @throws IllegalArgumentException if the value is out of range
    */
   public StoreSettings with(StoreSettings settings, long number) {
     StoreOptions options = settings.options();

@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a version is made of. */
+/** Reports the details of a version. */
 public final class ShowReport {
   private static final int WIDTH = 12;
 
@@ -75,7 +75,7 @@ public final class ShowReport {
     json.endObject();
   }
 
-  /** What was stored as zeros. */
+  /** Lists the data that was replaced with zeros. */
   static void json(JsonOutput json, List<Dropped> dropped) {
     json.array("dropped");
     for (Dropped each : dropped) {
@@ -88,7 +88,7 @@ public final class ShowReport {
     json.endArray();
   }
 
-  /** Without the slash before it. */
+  /** The path without its leading slash. */
   private static byte[] name(ListedFile file) {
     return Arrays.copyOfRange(file.path(), 1, file.path().length);
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A summary of a version's software: what system it is, and how many packages it has. */
+/** Summarizes a version's operating system and package counts. */
 final class SoftwareReport {
   private SoftwareReport() {}
 
@@ -62,7 +62,7 @@ final class SoftwareReport {
     }
   }
 
-  /** How many packages there are of each manager. */
+  /** Counts the packages of each package manager. */
   private static Map<String, Integer> count(InstalledSoftware software) {
     Map<String, Integer> counts = new TreeMap<>();
     for (InstalledPackage each : software.packages()) {

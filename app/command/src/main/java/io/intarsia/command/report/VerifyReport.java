@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** What verify found. */
+/** Reports the result of verify. */
 public final class VerifyReport {
   private VerifyReport() {}
 
@@ -60,13 +60,13 @@ public final class VerifyReport {
     }
   }
 
-  /** What to know of packs without measurements. */
+  /** The warning about packs without parity. */
   public static String unprotected(long packs) {
     return Counts.text(packs, "pack has", "packs have")
         + " no usable parity data; run 'intarsia repair' to add it";
   }
 
-  /** What to do about it. */
+  /** Suggests how to repair the damage. */
   private static String advice(List<Damage> damaged) {
     Set<Kind> kinds = EnumSet.noneOf(Kind.class);
     damaged.forEach(damage -> kinds.add(damage.kind()));

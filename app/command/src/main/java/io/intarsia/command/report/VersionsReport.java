@@ -71,7 +71,7 @@ public final class VersionsReport {
     text.table(rows, "llllrrll");
   }
 
-  /** The message, and before it that the version is damaged. */
+  /** The version's message, with a prefix if it is damaged. */
   private static String remark(VersionSummary version) {
     String message = MessageLine.of(Objects.requireNonNullElse(version.message(), ""));
     return version.lost() == 0 ? message : "(damaged) " + message;

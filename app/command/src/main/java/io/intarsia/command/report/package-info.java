@@ -1,4 +1,4 @@
-/** What commands print: text for people, documents for programs. */
+/** Formats the results of commands as text and as JSON. */
 @NullMarked
 package io.intarsia.command.report;
 

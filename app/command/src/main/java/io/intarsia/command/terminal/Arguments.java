@@ -11,7 +11,7 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads what people write for images and paths; what is wrong in itself is wrong usage. */
+/** Converters for command-line arguments. A syntactically invalid value is a usage error. */
 public final class Arguments {
   private Arguments() {}
 
@@ -77,12 +77,12 @@ public final class Arguments {
     };
   }
 
-  /** What {@code --drop} may name. */
+  /** The values that {@code --drop} accepts. */
   public static Iterator<String> drops() {
     return Arrays.stream(Junk.values()).map(Junk::label).iterator();
   }
 
-  /** What {@code --drop} names. */
+  /** Parses a value of {@code --drop}. */
   public static Junk drop(String text) {
     for (Junk junk : Junk.values()) {
       if (junk.label().equals(text)) {

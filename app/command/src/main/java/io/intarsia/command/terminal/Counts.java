@@ -1,6 +1,6 @@
 package io.intarsia.command.terminal;
 
-/** Numbers of things, for people. */
+/** Formats counts with the singular or plural. */
 public final class Counts {
   private Counts() {}
 

@@ -11,41 +11,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table in a file, as RFC 4180 and in UTF-8. The file appears under its name, in place of an
- * older one, when the table is whole.
+ * Writes a CSV file (RFC 4180, UTF-8). The file replaces any older one atomically when it is
+ * complete.
  */
 public final class CsvTable implements AutoCloseable {
-  /** Where a formula may begin. Spreadsheets also part cells at semicolons, tabs and line ends. */
+  /** Where a formula may begin. Spreadsheets also split cells at semicolons, tabs and newlines. */
   private static final Pattern FORMULA =
       Pattern.compile("^(?=[\\t\\r\\n])|(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]*+[-=+@])");
 
-  private final WholeFile file;
+  private final AtomicFile file;
   private final BufferedWriter out;
   private final int columns;
-  private final int headingBytes;
+  private final int headerBytes;
   private final boolean isForSpreadsheets;
-  private long rows = -1; // the heading is none
+  private long rows = -1; // the header does not count
 
   /**
-   * Begins a file with the names of the columns, which need no quotes.
+   * Creates the file and writes the column names, which must not need quoting.
    *
-   * @param isForSpreadsheets whether it begins with a byte order mark, by which Excel knows UTF-8,
-   *     and has an apostrophe before each text that would be computed
+   * @param isForSpreadsheets whether to write a byte order mark, so that Excel detects UTF-8, and
+   *     an apostrophe before text that would be evaluated as a formula
    */
   public CsvTable(Path file, boolean isForSpreadsheets, String... columns) throws IOException {
     this.isForSpreadsheets = isForSpreadsheets;
-    this.file = new WholeFile(file);
+    this.file = new AtomicFile(file);
     this.columns = columns.length;
     out = new BufferedWriter(Channels.newWriter(this.file.channel(), StandardCharsets.UTF_8));
     out.write(isForSpreadsheets ? "\uFEFF" : "");
     row((Object[]) columns);
-    headingBytes =
+    headerBytes =
         ((isForSpreadsheets ? "\uFEFF" : "") + String.join(",", columns) + "\r\n")
             .getBytes(StandardCharsets.UTF_8)
             .length;
   }
 
-  /** Adds a row of texts, numbers and truths; null is an empty cell. */
+  /** Adds a row of strings, numbers and booleans; null is an empty cell. */
   public void row(@Nullable Object... cells) throws IOException {
     if (cells.length != columns) {
       throw new IllegalArgumentException("a row has " + cells.length + " cells");
@@ -74,30 +74,30 @@ public final class CsvTable implements AutoCloseable {
     out.write(isPlain ? text : '"' + text.replace("\"", "\"\"") + '"');
   }
 
-  /** A name as text, with U+FFFD for what is no UTF-8. */
+  /** Decodes a name, replacing invalid UTF-8 with U+FFFD. */
   public static @Nullable String text(byte @Nullable [] name) {
     return name == null ? null : new String(name, StandardCharsets.UTF_8);
   }
 
-  /** The bytes of a name in base64 where they are no UTF-8; else null. */
+  /** Returns the name in base64 if it is not valid UTF-8, and null otherwise. */
   public static @Nullable String bytes(byte @Nullable [] name) {
     return name == null || JsonOutput.isUtf8(name)
         ? null
         : Base64.getEncoder().encodeToString(name);
   }
 
-  /** Adds the rows of a file that was begun in the same way as this one. */
+  /** Appends the rows of a file with the same header. */
   public void append(Path table, long tableRows) throws IOException {
     out.flush();
     try (FileChannel from = FileChannel.open(table)) {
-      for (long at = headingBytes; at < from.size(); ) {
+      for (long at = headerBytes; at < from.size(); ) {
         at += from.transferTo(at, from.size() - at, file.channel());
       }
     }
     rows += tableRows;
   }
 
-  /** Ends the table; returns how many rows it has. */
+  /** Completes the file and returns the number of rows. */
   public long finish() throws IOException {
     out.flush();
     file.finish();

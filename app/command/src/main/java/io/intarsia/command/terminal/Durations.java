@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Durations for people. */
+/** Formats and parses durations. */
 public final class Durations {
-  private static final Pattern WRITTEN = Pattern.compile("([1-9]\\d{0,3})([hdw])");
-  private static final int DAYS_OF_A_WEEK = 7;
+  private static final Pattern SYNTAX = Pattern.compile("([1-9]\\d{0,3})([hdw])");
+  private static final int DAYS_PER_WEEK = 7;
   private static final double TENTHS = 10.0;
 
   private Durations() {}
@@ -20,7 +20,7 @@ public final class Durations {
 
   /** Reads {@code 12h}, {@code 30d} or {@code 8w}. */
   public static Duration parse(String text) {
-    Matcher matcher = WRITTEN.matcher(text);
+    Matcher matcher = SYNTAX.matcher(text);
     if (!matcher.matches()) {
       throw new TypeConversionException(
           "invalid duration '" + text + "': expected hours, days or weeks, such as 12h, 30d or 8w");
@@ -29,7 +29,7 @@ public final class Durations {
     return switch (matcher.group(2)) {
       case "h" -> Duration.ofHours(number);
       case "d" -> Duration.ofDays(number);
-      default -> Duration.ofDays((long) number * DAYS_OF_A_WEEK);
+      default -> Duration.ofDays((long) number * DAYS_PER_WEEK);
     };
   }
 }

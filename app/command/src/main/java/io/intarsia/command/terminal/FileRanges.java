@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads what people write for attributes of files: {@code >10MB}, {@code <2026-12-01}. */
+/** Parses conditions on file attributes, such as {@code >10MB} and {@code <2026-12-01}. */
 public final class FileRanges {
   private static final int LAST_SECOND = 59;
   private static final int OCTAL = 8;
@@ -17,7 +17,7 @@ public final class FileRanges {
   private FileRanges() {}
 
   private interface Reader {
-    /** The first and the last number that a text means. */
+    /** Returns the range of values that the text covers. */
     Range read(String text);
   }
 
@@ -89,7 +89,7 @@ public final class FileRanges {
         return new Mode(match, bits);
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new TypeConversionException(
         "invalid mode '"

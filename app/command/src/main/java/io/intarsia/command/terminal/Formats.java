@@ -8,21 +8,21 @@ import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
-/** The words that {@code --format} takes. */
+/** The values of {@code --format}. */
 public final class Formats {
   private Formats() {}
 
-  /** What a check-in reads. */
+  /** The formats that a check-in can read. */
   public static Iterator<String> read() {
     return readable().iterator();
   }
 
-  /** A format to read. */
+  /** Validates an input format. */
   public static String toRead(String text) {
     return oneOf(readable(), text, "read");
   }
 
-  /** A format to write. */
+  /** Validates an output format. */
   public static String toWrite(String text) {
     return oneOf(CheckOutRequest.formats(), text, "written");
   }

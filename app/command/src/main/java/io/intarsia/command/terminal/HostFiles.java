@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Files of this machine, as people name them. */
+/** Validates local file names given by the user. */
 public final class HostFiles {
   private HostFiles() {}
 
   /**
-   * The path of a name.
+   * Converts a name to a path.
    *
-   * @throws LibraryException when the name is empty, which would be the working directory, or has
-   *     bytes that the JVM cannot hand to the system
+   * @throws LibraryException if the name is empty, which would mean the working directory, or
+   *     contains bytes that the JVM cannot pass to the system
    */
   public static Path path(String name) throws LibraryException {
     if (name.isEmpty()) {

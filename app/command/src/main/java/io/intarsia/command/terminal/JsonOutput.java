@@ -15,9 +15,9 @@ import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * One JSON document on standard output, written as it comes. A document that an error cut short
- * stays open, so that nobody takes it for a whole one; one that is an array is begun by its first
- * element or its end, so that nothing is written when there was an error before.
+ * Streams one JSON document to standard output. After an error the document is left unterminated,
+ * so that it cannot be mistaken for a complete one. A top-level array is opened lazily, so an early
+ * error prints nothing.
  */
 public final class JsonOutput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
@@ -63,7 +63,7 @@ public final class JsonOutput implements AutoCloseable {
     return this;
   }
 
-  /** Makes the document null: there is nothing to tell. */
+  /** Writes {@code null} as the whole document. */
   public void none() {
     begin();
     generator.writeNull();
@@ -147,7 +147,7 @@ public final class JsonOutput implements AutoCloseable {
     return endArray();
   }
 
-  /** A file name; where it is no UTF-8, {@code <key>Bytes} holds its bytes in base64. */
+  /** Writes a file name. If it is not UTF-8, {@code <key>Bytes} holds its bytes in base64. */
   public JsonOutput putName(String key, byte @Nullable [] name) {
     if (name == null) {
       return put(key, (String) null);
@@ -181,7 +181,7 @@ public final class JsonOutput implements AutoCloseable {
     return true;
   }
 
-  /** Ends the document's line and writes all that is left, if there is a document. */
+  /** Ends the line and flushes, if anything was written. */
   @Override
   public void close() throws IOException {
     if (!begun) {

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where keys come from: a file, a command, or whoever sits at the terminal. Never the command line,
- * which other users of the machine can read.
+ * Reads keys from a file, a command or a terminal prompt. Keys are never taken from the command
+ * line, which other local users can read.
  */
 public final class KeyInput implements KeySource {
   private static final String COMMAND = "INTARSIA_KEY_COMMAND";
@@ -51,8 +51,7 @@ public final class KeyInput implements KeySource {
   }
 
   /**
-   * The key of another store, which something is taken from: if none is given, that of the store
-   * itself, of which the other one may be a copy.
+   * The key of a second store. Defaults to this store's key, since the other may be a copy of it.
    *
    * @param file {@code --from-key-file}, or null
    */
@@ -83,13 +82,13 @@ public final class KeyInput implements KeySource {
     return file != null || command != null;
   }
 
-  /** The first key of a new store: as every key, but typed twice. */
+  /** Reads the first key of a new store. A passphrase must be typed twice. */
   public Secret newSecret() throws IOException {
     Secret given = given();
     return given != null ? given : askTwice("--key-file FILE or $" + COMMAND);
   }
 
-  /** A further key of a store. */
+  /** Reads an additional key for a store. */
   public static Secret another(@Nullable Path newFile) throws IOException {
     return newFile != null ? read(newFile) : askTwice("--new-key-file FILE");
   }

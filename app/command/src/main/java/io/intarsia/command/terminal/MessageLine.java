@@ -4,16 +4,16 @@ import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.bytes.Passwords;
 import org.jspecify.annotations.Nullable;
 
-/** Messages for standard error, each of which is one line there. */
+/** Sanitizes messages so that each is one line on standard error. */
 public final class MessageLine {
   private MessageLine() {}
 
-  /** A message without line breaks, and without characters that would move a terminal's cursor. */
+  /** Removes line breaks and characters that would move the cursor. */
   public static String of(@Nullable String message) {
     return printable(String.valueOf(message).strip().replace("\r", "").replace("\n", "; "));
   }
 
-  /** The same for what may repeat an address, without the passwords in it. */
+  /** Like {@link #of}, but also hides passwords in URLs. */
   public static String safe(@Nullable String message) {
     return of(Passwords.hidden(String.valueOf(message)));
   }

@@ -1,10 +1,10 @@
 package io.intarsia.command.terminal;
 
-/** What partition tables call the types that systems in VMs have, for people. */
+/** Names for the partition types that are common in VMs. */
 public final class PartitionTypes {
   private PartitionTypes() {}
 
-  /** A name, or the type itself where it has none here. */
+  /** Returns the name, or the type itself if it is unknown. */
   public static String text(String type) {
     return switch (type) {
       case "c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "0xef" -> "EFI system";

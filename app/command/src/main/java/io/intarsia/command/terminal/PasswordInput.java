@@ -9,15 +9,15 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Passwords of users, from a file or the terminal. Never from the command line. */
+/** Reads passwords from a file or a terminal prompt, never from the command line. */
 public final class PasswordInput {
   private PasswordInput() {}
 
   /**
-   * A new password.
+   * Reads a new password.
    *
-   * @param file has it as its first line that is not empty; null to ask for it twice
-   * @throws LibraryException if nobody can be asked, or the answers differ
+   * @param file the password is its first non-empty line; null to prompt twice
+   * @throws LibraryException if there is no terminal, or the two entries differ
    */
   public static String choose(@Nullable Path file) throws IOException {
     if (file != null) {
@@ -36,7 +36,9 @@ public final class PasswordInput {
     return new String(first);
   }
 
-  /** The password until now; null if nobody can be asked, or nothing was typed. */
+  /**
+   * Prompts for the current password. Returns null if there is no terminal or the entry is empty.
+   */
   public static @Nullable String current() {
     char[] typed = ask("Current password (administrators can leave this empty): ");
     return typed == null || typed.length == 0 ? null : new String(typed);

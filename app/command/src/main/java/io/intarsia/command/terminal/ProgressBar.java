@@ -5,18 +5,16 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One line of a terminal, drawn anew ten times a second: a bar, the rate and the remaining time.
- */
+/** A progress bar with the rate and the remaining time, redrawn ten times a second. */
 public final class ProgressBar implements Progress {
   private static final int REFRESH_MILLIS = 100;
 
-  /** With the figures, the line fits into 80 columns: one that wraps cannot be drawn anew. */
+  /** Keeps the line within 80 columns, because a wrapped line cannot be redrawn. */
   private static final int BAR_CELLS = 10;
 
   private static final int WHAT_CELLS = 24;
 
-  /** Empties the line, so that something else can stand there. */
+  /** The control sequence that clears the current line. */
   private static final String CLEAR_LINE = "\r\u001b[K";
 
   private final PrintStream terminal;
@@ -92,7 +90,7 @@ public final class ProgressBar implements Progress {
     return "█".repeat(filled) + "░".repeat(BAR_CELLS - filled) + " ";
   }
 
-  /** How far, how fast and how long still. */
+  /** Formats the progress, the rate and the remaining time. */
   static String figures(long done, long total, long nanos) {
     long rate = (long) (done / Math.max(nanos / 1e9, 1e-3));
     StringBuilder line = new StringBuilder();

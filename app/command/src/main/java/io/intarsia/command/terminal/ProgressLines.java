@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Lines for a log: one when a step begins, one every ten seconds, and one when it ends. */
+/** Logs progress: a line when a step begins, one every ten seconds, and one when it ends. */
 public final class ProgressLines implements Progress {
   private static final long PERIOD_NANOS = 10_000_000_000L;
 
@@ -37,14 +37,14 @@ public final class ProgressLines implements Progress {
     long now = System.nanoTime();
     long due = next.get();
     if (now - due >= 0 && next.compareAndSet(due, now + PERIOD_NANOS)) {
-      say(ProgressBar.figures(done.sum(), total, now - start));
+      log(ProgressBar.figures(done.sum(), total, now - start));
     }
   }
 
   @Override
   public void end() {
     if (!what.isEmpty()) {
-      say(Sizes.text(done.sum()) + " in " + Durations.text((System.nanoTime() - start) / 1e9));
+      log(Sizes.text(done.sum()) + " in " + Durations.text((System.nanoTime() - start) / 1e9));
     }
     what = "";
     next.set(System.nanoTime() + PERIOD_NANOS);
@@ -55,7 +55,7 @@ public final class ProgressLines implements Progress {
     log.println("intarsia: " + MessageLine.safe(text));
   }
 
-  private void say(String figures) {
+  private void log(String figures) {
     log.println("intarsia: " + what + ": " + figures);
   }
 }

@@ -3,19 +3,19 @@ package io.intarsia.command.terminal;
 import io.intarsia.bytes.SizeText;
 import picocli.CommandLine.TypeConversionException;
 
-/** Sizes for people: IEC units. */
+/** Formats sizes in IEC units, and parses them. */
 public final class Sizes {
   private Sizes() {}
 
-  /** As {@link SizeText#of} writes them. */
+  /** Formats a size with {@link SizeText#of}. */
   public static String text(long bytes) {
     return SizeText.of(bytes);
   }
 
   /**
-   * Reads {@code 65536}, {@code 64K} or {@code 64KiB}.
+   * Parses {@code 65536}, {@code 64K} or {@code 64KiB}.
    *
-   * @throws TypeConversionException if it is no size, or too large for a number of 32 bits
+   * @throws TypeConversionException if the size is invalid or does not fit in an int
    */
   public static int parse(String text) {
     try {
@@ -26,10 +26,10 @@ public final class Sizes {
   }
 
   /**
-   * Reads {@code 20GiB}, {@code 20G} for the same, {@code 20GB} with powers of 1000, or a number of
-   * bytes.
+   * Parses a number of bytes, {@code 20GiB} or {@code 20G} (powers of 1024), or {@code 20GB}
+   * (powers of 1000).
    *
-   * @throws TypeConversionException if it is no size
+   * @throws TypeConversionException if the size is invalid
    */
   public static long parseLong(String text) {
     try {

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Standard output, whose errors are told apart from those of all other files. */
+/** Wraps standard output so that its errors can be distinguished from other I/O errors. */
 public final class StandardOutput extends FilterOutputStream {
 
   public StandardOutput(OutputStream out) {
@@ -25,7 +25,7 @@ public final class StandardOutput extends FilterOutputStream {
     }
   }
 
-  /** Standard output takes no more: its reader has gone, or its disk is full. */
+  /** A write to standard output failed, because of a closed pipe or a full disk. */
   public static final class Failure extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ public final class StandardOutput extends FilterOutputStream {
       super("cannot write to standard output: " + cause.getMessage(), cause);
     }
 
-    /** Whether whoever read has seen enough, as {@code head} does. */
+    /** Whether the reader closed the pipe, as {@code head} does. */
     public boolean isBrokenPipe() {
       return String.valueOf(getMessage()).contains("Broken pipe");
     }

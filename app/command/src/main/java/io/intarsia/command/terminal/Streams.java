@@ -13,13 +13,10 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What a command talks to.
+ * The standard streams and environment of a command.
  *
- * @param out standard output, bytes; whoever writes much buffers
- * @param err standard error, UTF-8
- * @param outIsTerminal whether people read {@code out} as it comes
- * @param errIsTerminal likewise for {@code err}
- * @param environment the process's variables
+ * @param out standard output; unbuffered
+ * @param err standard error, in UTF-8
  */
 public record Streams(
     InputStream in,

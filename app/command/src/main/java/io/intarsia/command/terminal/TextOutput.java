@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A result for people. File names come out in the bytes in which they went in; only on a terminal
- * are characters escaped that would move its cursor or turn the direction of writing.
+ * Human-readable output. File names are written as their original bytes. On a terminal, characters
+ * that would move the cursor or change the text direction are escaped.
  */
 public final class TextOutput implements AutoCloseable {
   private static final int BUFFER_BYTES = 64 << 10;
@@ -30,12 +30,12 @@ public final class TextOutput implements AutoCloseable {
     return text(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The bytes of a file's name. */
+  /** Writes a file name. */
   public TextOutput name(byte[] name) throws IOException {
     return bytes(name, false);
   }
 
-  /** The bytes of a text, whose lines and tabs stay also on a terminal. */
+  /** Writes text. Newlines and tabs are not escaped. */
   public TextOutput text(byte[] text) throws IOException {
     return bytes(text, true);
   }
@@ -59,7 +59,7 @@ public final class TextOutput implements AutoCloseable {
     return this;
   }
 
-  /** A byte from 0x80 to 0x9f that is no UTF-8: terminals of 8 bits obey it. */
+  /** A stray byte from 0x80 to 0x9f, which 8-bit terminals treat as a control code. */
   private static boolean isControlByte(int point) {
     return point >= 0xDC80 && point <= 0xDC9F;
   }
@@ -73,16 +73,16 @@ public final class TextOutput implements AutoCloseable {
     return print(text).line();
   }
 
-  /** A line {@code key: value} of a block whose keys are up to {@code width} long. */
+  /** Writes a key and a value, with the key padded to {@code width}. */
   public TextOutput pair(int width, String key, String value) throws IOException {
     return print(key).print(" ".repeat(Math.max(0, width - key.length()) + 1)).line(value);
   }
 
   /**
-   * Rows in columns as wide as their widest cell.
+   * Writes a table whose columns are as wide as their widest cell.
    *
-   * @param rows the first one is the heading; all have as many cells
-   * @param rightAligned columns of numbers, one letter each: {@code r} or {@code l}
+   * @param rows the header, then the data; all have the same number of cells
+   * @param rightAligned one letter per column: {@code r} for right-aligned, {@code l} for left
    */
   public void table(List<String[]> rows, String rightAligned) throws IOException {
     List<Integer> widths = new ArrayList<>();

@@ -3,9 +3,11 @@ package io.intarsia.command.terminal;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Times for people: {@code 2026-12-20 19:26}. They are in UTC, as the day in {@code NAME@DAY}. */
+/**
+ * Formats times such as {@code 2026-12-20 19:26}. They are in UTC, like dates in {@code NAME@V}.
+ */
 public final class Times {
-  /** Characters of a time. */
+  /** The length of a formatted time. */
   public static final int WIDTH = "2026-12-20 19:26".length();
 
   private Times() {}
@@ -15,7 +17,7 @@ public final class Times {
     return text(time.toString());
   }
 
-  /** A time of RFC 3339 in UTC; {@code -} for none. */
+  /** Formats an RFC 3339 time in UTC, or returns {@code -} for null. */
   public static String text(@Nullable String standard) {
     return standard == null || standard.length() < WIDTH
         ? "-"

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.util.Optional;
 
-/** A secret that somebody types, unseen, or a program writes to standard input. */
+/** Reads a secret from a prompt without echo, or from standard input. */
 public final class TypedSecret {
-  private static final int MOST_BYTES = 1 << 13;
+  private static final int MAX_BYTES = 1 << 13;
 
   private TypedSecret() {}
 
-  /** Asks at a terminal, else reads the first line of standard input. */
+  /** Prompts on a terminal; otherwise reads the first line of standard input. */
   public static String ask(String prompt, Streams streams) throws IOException {
     char[] typed =
         Optional.ofNullable(System.console())
@@ -23,7 +23,7 @@ public final class TypedSecret {
       return new String(typed);
     }
     try {
-      return WrittenText.firstLine(WrittenText.of(streams.in().readNBytes(MOST_BYTES)));
+      return WrittenText.firstLine(WrittenText.of(streams.in().readNBytes(MAX_BYTES)));
     } catch (CharacterCodingException e) {
       throw new IOException("standard input is not valid UTF-8 text", e);
     }

@@ -2,12 +2,12 @@ package io.intarsia.command.terminal;
 
 import java.util.List;
 
-/** Several versions of an image in few letters: {@code 2,3,5-9}. */
+/** Formats version numbers compactly: {@code 2,3,5-9}. */
 public final class VersionNumbers {
   private VersionNumbers() {}
 
   /**
-   * @param ascending each may stand there more than once
+   * @param ascending may contain duplicates
    */
   public static String text(List<Integer> ascending) {
     StringBuilder text = new StringBuilder();

@@ -4,17 +4,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 
-/**
- * What a command line says for one option or parameter, to be asked once it is read.
- *
- * @param <T> what the words mean
- */
+/** The value of one option or parameter, available after the command line has been parsed. */
 public final class Word<T> {
   private final ArgSpec argument;
   private final @Nullable T absent;
 
   /**
-   * @param absent what it is where the command line does not say it; null if that is nothing
+   * @param absent the value to use if the argument is not given; may be null
    */
   public Word(ArgSpec argument, @Nullable T absent) {
     this.argument = argument;
@@ -22,27 +18,26 @@ public final class Word<T> {
   }
 
   /**
-   * What was said, of one that always is something.
+   * Returns the value.
    *
-   * @throws NullPointerException if it is nothing
+   * @throws NullPointerException if there is none
    */
   public T get() {
     return Objects.requireNonNull(orNull());
   }
 
-  /** What was said, or else another. */
+  /** Returns the value, or {@code other} if there is none. */
   public T orElse(T other) {
-    T said = orNull();
-    return said == null ? other : said;
+    T value = orNull();
+    return value == null ? other : value;
   }
 
-  /** What was said, null if nothing was. */
+  /** Returns the value, or null. */
   public @Nullable T orNull() {
-    T said = argument.getValue();
-    return said == null ? absent : said;
+    T value = argument.getValue();
+    return value == null ? absent : value;
   }
 
-  /** Whether nothing was said. */
   public boolean isAbsent() {
     return orNull() == null;
   }

@@ -1,4 +1,4 @@
-/** Words that come in, and text and JSON that go out. */
+/** Argument parsing, prompts, and text and JSON output. */
 @NullMarked
 package io.intarsia.command.terminal;
 

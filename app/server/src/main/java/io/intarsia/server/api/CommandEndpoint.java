@@ -2,7 +2,7 @@ package io.intarsia.server.api;
 
 import io.intarsia.command.CommandDocuments;
 import io.intarsia.command.CommandHelp;
-import io.intarsia.command.Given;
+import io.intarsia.command.ServerContext;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.rights.ImageRights;
@@ -52,7 +52,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
         LONG.contains(command.name()),
         (library, _) ->
             CommandDocuments.write(
-                new Given(library, GivenImage.ofStream(request.body()), null),
+                new ServerContext(library, GivenImage.ofStream(request.body()), null),
                 words,
                 request.answer()));
   }
@@ -91,7 +91,7 @@ record CommandEndpoint(CommandWords command) implements Endpoint {
     JobWork work =
         (own, progress) -> {
           GivenImage image = upload == null ? null : services.uploads().open(user, upload);
-          String document = CommandWork.document(new Given(own, image, progress), words);
+          String document = CommandWork.document(new ServerContext(own, image, progress), words);
           if (upload != null) {
             services.uploads().delete(user, upload);
           }

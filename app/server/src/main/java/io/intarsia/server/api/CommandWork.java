@@ -1,7 +1,7 @@
 package io.intarsia.server.api;
 
 import io.intarsia.command.CommandDocuments;
-import io.intarsia.command.Given;
+import io.intarsia.command.ServerContext;
 import io.intarsia.remote.protocol.DamagedRemotelyException;
 import io.intarsia.server.job.FailedJobException;
 import io.intarsia.server.job.JobWork;
@@ -20,11 +20,11 @@ public final class CommandWork {
   }
 
   public static JobWork of(List<String> words) {
-    return (library, progress) -> document(new Given(library, null, progress), words);
+    return (library, progress) -> document(new ServerContext(library, null, progress), words);
   }
 
   /** Runs a command and returns its JSON document. */
-  static String document(Given given, List<String> words) throws IOException {
+  static String document(ServerContext given, List<String> words) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       CommandDocuments.write(given, words, out);

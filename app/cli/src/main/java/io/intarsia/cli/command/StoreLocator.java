@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What {@code --store} names, other than a server: a directory, or the file of a cluster. */
-public final class StorePlace {
-  private StorePlace() {}
+/** Resolves a {@code --store} value that is a directory or a cluster file. */
+public final class StoreLocator {
+  private StoreLocator() {}
 
   /**
-   * @param program has the secrets of a cluster that are not in its file in its environment
+   * @param program its environment provides any credentials that are not in the cluster file
    */
   public static StoreLocation of(Path named, Intarsia program) throws IOException {
     if (Files.isRegularFile(named)) {
@@ -29,9 +29,9 @@ public final class StorePlace {
   }
 
   /**
-   * What the file of the cluster says.
+   * Reads the cluster file.
    *
-   * @throws LibraryException if the store is none of a cluster
+   * @throws LibraryException if the store is not a cluster
    */
   static ClusterSettings cluster(Intarsia program) throws IOException {
     Path named = program.storeDirectory();

@@ -7,17 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Runs the commands of a file, one a line, its words separated by tabs, in one process: the build
- * has the JVM watch it, so that later starts find classes linked and methods profiled. Results go
- * nowhere; what fails is said and left to whoever runs that command.
+ * The AOT training run. Executes the commands in a file (one per line, arguments separated by tabs)
+ * in a single JVM, so that later starts find classes linked and methods profiled. Output is
+ * discarded, and failures are logged but do not stop the run.
  */
-public final class Rehearsal {
-  private Rehearsal() {}
+public final class TrainingRun {
+  private TrainingRun() {}
 
-  /** Takes the file's name. */
+  /** Takes the path of the command file as its only argument. */
   public static void main(String[] args) throws IOException {
     Interruption.install();
-    LargerHeap.allow(new String[] {"-"}); // allows nothing, but each start would load it from a jar
+    LargerHeap.allow(new String[] {"-"}); // no effect, but gets the class into the cache
     Streams own = Streams.ofProcess();
     Streams streams =
         new Streams(

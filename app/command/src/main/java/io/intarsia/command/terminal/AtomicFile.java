@@ -9,10 +9,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that appears under its name, in place of an older one, when it is whole and durable. Until
- * then it has a name that Spark and {@code *.csv} ignore. Only its owner may read it.
+ * A file that atomically replaces its target once it is complete and flushed to disk. Until then it
+ * has a temporary name that Spark and {@code *.csv} ignore. Only its owner can read it.
  */
-public final class WholeFile implements AutoCloseable {
+public final class AtomicFile implements AutoCloseable {
   private static final String PREFIX = ".intarsia-";
   private static final String SUFFIX = ".tmp";
 
@@ -20,23 +20,22 @@ public final class WholeFile implements AutoCloseable {
   private final Path unfinished;
   private final FileChannel channel;
 
-  public WholeFile(Path file) throws IOException {
+  public AtomicFile(Path file) throws IOException {
     this.file = file;
     unfinished = Files.createTempFile(file.toAbsolutePath().getParent(), PREFIX, SUFFIX);
     channel = FileChannel.open(unfinished, StandardOpenOption.WRITE);
   }
 
-  /** Whether a name is that of a file that was not finished. */
+  /** Whether a name is that of a temporary file. */
   public static boolean isUnfinished(String name) {
     return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
   }
 
-  /** Takes the bytes. */
   public FileChannel channel() {
     return channel;
   }
 
-  /** Gives the file its name. */
+  /** Flushes the file and moves it into place. */
   public void finish() throws IOException {
     channel.force(false);
     channel.close();

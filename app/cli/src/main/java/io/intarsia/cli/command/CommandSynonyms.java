@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the commands are called in git, restic, Borg, docker and the shell. */
-final class OtherNames {
+/** The names that git, restic, Borg, Docker and the shell use for our commands. */
+final class CommandSynonyms {
   private static final Map<String, String> COMMANDS = new HashMap<>();
 
   static {
@@ -33,7 +33,7 @@ final class OtherNames {
     put("digest", "sha256sum", "hash");
   }
 
-  private OtherNames() {}
+  private CommandSynonyms() {}
 
   private static void put(String command, String... others) {
     for (String other : others) {
@@ -41,7 +41,7 @@ final class OtherNames {
     }
   }
 
-  /** The command that does what a word means elsewhere; null if the word means nothing. */
+  /** Returns our equivalent of another tool's command, or null. */
   static @Nullable String command(String word) {
     return COMMANDS.get(word);
   }

@@ -16,16 +16,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens that {@code intarsia login} keeps, in a file that only the user reads: a line for each
- * server, with its address and the token. What else says how to come into a server are variables.
+ * The tokens saved by {@code intarsia login}. The file is readable only by the user and has one
+ * line per server: the URL and the token. Other connection settings come from the environment.
  */
-final class KeptTokens {
+final class SavedTokens {
   private static final String NAME = "intarsia/tokens";
 
   private final Map<String, String> environment;
   private final Path file;
 
-  KeptTokens(Map<String, String> environment) {
+  SavedTokens(Map<String, String> environment) {
     this.environment = environment;
     this.file = directory("XDG_CONFIG_HOME", ".config").resolve(NAME);
   }
@@ -34,7 +34,7 @@ final class KeptTokens {
     return file;
   }
 
-  /** How to come into a server. */
+  /** Returns the connection settings and credentials for a server. */
   ServerAccess access(ServerAddress address) throws IOException {
     String token = environment.getOrDefault("INTARSIA_TOKEN", "").replace("\uFEFF", "").strip();
     return access(
@@ -44,13 +44,13 @@ final class KeptTokens {
             : token.isEmpty() ? read().get(address.toString()) : requireToken(token));
   }
 
-  /** The same with a token that is not kept yet. */
+  /** Returns the connection settings with an explicit token. */
   ServerAccess access(ServerAddress address, @Nullable String token) throws LibraryException {
-    String authorities = environment.getOrDefault("SSL_CERT_FILE", "");
+    String caFile = environment.getOrDefault("SSL_CERT_FILE", "");
     return new ServerAccess(
             address,
             token,
-            authorities.isEmpty() ? null : Path.of(authorities),
+            caFile.isEmpty() ? null : Path.of(caFile),
             environment.getOrDefault("INTARSIA_INSECURE", "").equals("1"),
             address.socket() != null
                 ? null
@@ -66,9 +66,9 @@ final class KeptTokens {
   }
 
   /**
-   * Takes a text for a token.
+   * Validates the syntax of a token.
    *
-   * @throws LibraryException if it has characters that none has
+   * @throws LibraryException if it contains invalid characters
    */
   static String requireToken(String text) throws LibraryException {
     if (!text.matches("[\\x21-\\x7E]{1,4096}")) {
@@ -78,20 +78,20 @@ final class KeptTokens {
     return text;
   }
 
-  void keep(ServerAddress address, String token) throws IOException {
+  void save(ServerAddress address, String token) throws IOException {
     Map<String, String> tokens = read();
     tokens.put(address.toString(), token);
     write(tokens);
   }
 
-  /** Whether there was one. */
-  boolean forget(ServerAddress address) throws IOException {
+  /** Deletes a server's token; returns whether one was saved. */
+  boolean delete(ServerAddress address) throws IOException {
     Map<String, String> tokens = read();
-    boolean wasKept = tokens.remove(address.toString()) != null;
-    if (wasKept) {
+    boolean wasSaved = tokens.remove(address.toString()) != null;
+    if (wasSaved) {
       write(tokens);
     }
-    return wasKept;
+    return wasSaved;
   }
 
   private Map<String, String> read() throws IOException {
@@ -104,7 +104,7 @@ final class KeptTokens {
         }
       }
     } catch (NoSuchFileException e) {
-      // nothing is kept
+      // no tokens saved yet
     }
     return tokens;
   }

@@ -9,13 +9,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What commands of a server work with: standard input and the terminal are elsewhere.
+ * The context that a server supplies to commands in place of --store and standard streams.
  *
- * @param library that all commands work on; stays open
- * @param image what {@code checkin -} reads, or null
- * @param progress hears of long operations, or null for nobody
+ * @param library the library to work on; not closed
+ * @param image the input of {@code checkin -}, or null
+ * @param progress receives progress reports; may be null
  */
-public record Given(Library library, @Nullable GivenImage image, @Nullable Progress progress) {
+public record ServerContext(
+    Library library, @Nullable GivenImage image, @Nullable Progress progress) {
 
   CheckInResult checkIn(CheckInRequest request, Progress told) throws IOException {
     return image == null
