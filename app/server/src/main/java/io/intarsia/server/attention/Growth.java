@@ -10,22 +10,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast a store grows, by the versions of the last weeks that were kept.
+ * A store's growth rate, estimated from the remaining versions of recent weeks.
  *
- * @param weeks what was added in each week, the last one at the end
+ * @param weeks the bytes added in each week, oldest first
  * @param today in UTC
- * @param bytesPerDay on average
+ * @param bytesPerDay the average
  */
 public record Growth(List<Long> weeks, LocalDate today, long bytesPerDay) {
   private static final int WEEKS = 8;
 
-  /** How many of the weeks say what comes next. */
+  /** The number of recent weeks used for the forecast. */
   private static final int LAST = 4;
 
-  /** A day that is further away says nothing. */
-  private static final long MOST_DAYS = 730;
+  /** A forecast beyond this many days is meaningless. */
+  private static final long MAX_DAYS = 730;
 
-  /** That of a store with these versions. */
   public static Growth of(List<StoreUse.Added> versions, Instant now) {
     Long[] weeks = new Long[WEEKS];
     Arrays.fill(weeks, 0L);
@@ -46,18 +45,18 @@ public record Growth(List<Long> weeks, LocalDate today, long bytesPerDay) {
     return new Growth(List.of(weeks), LocalDate.ofInstant(now, ZoneOffset.UTC), recent / days);
   }
 
-  /** The day on which so much more is stored if it goes on like this; null if that is far away. */
+  /** The day on which the free space runs out at this rate; null if that is too far away. */
   public @Nullable LocalDate full(long freeBytes) {
-    long days = bytesPerDay == 0 ? MOST_DAYS : freeBytes / bytesPerDay;
-    return days >= MOST_DAYS ? null : today.plusDays(days);
+    long days = bytesPerDay == 0 ? MAX_DAYS : freeBytes / bytesPerDay;
+    return days >= MAX_DAYS ? null : today.plusDays(days);
   }
 
-  /** The day on which a week began, such as {@code 12-14}. */
+  /** The first day of a week, such as {@code 12-14}. */
   public String week(int index) {
     return today.minusDays(7L * (weeks.size() - index) - 1).toString().substring(5);
   }
 
-  /** Of a week's bar, where the fullest week has the highest. */
+  /** The height of a week's bar, scaled to the largest week. */
   public int height(int index, int highest) {
     long most = weeks.stream().mapToLong(Long::longValue).max().orElse(0);
     return most == 0 ? 0 : (int) Math.ceilDiv(weeks.get(index) * highest, most);

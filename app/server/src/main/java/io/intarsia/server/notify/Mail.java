@@ -22,37 +22,36 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends messages as plain e-mail. A password travels only by TLS, to a server with a valid
- * certificate.
+ * Sends plain-text e-mail. A password is sent only over TLS, to a server with a valid certificate.
  *
- * @param server {@code smtp://[USER@]HOST[:PORT]}, or {@code smtps://} for TLS from the first byte
- * @param password of that user, or null
+ * @param server {@code smtp://[USER@]HOST[:PORT]}, or {@code smtps://} for implicit TLS
+ * @param password that user's password, or null
  */
 public record Mail(List<String> to, String from, String server, @Nullable String password)
     implements Channel {
-  private static final String PATIENCE_MILLIS = "20000";
+  private static final String TIMEOUT_MILLIS = "20000";
 
   /**
-   * Checks what an administrator has typed.
+   * Validates the settings entered by an administrator.
    *
-   * @throws LibraryException if an address is none, or user and password do not go together
+   * @throws LibraryException if an address is invalid, or only one of user and password is given
    */
   public static Mail of(List<String> to, String from, String server, @Nullable String password)
       throws LibraryException {
     String user =
         NotifySettings.address(
                 server,
-                "smtp://mail.example.org:587; write @ in a user's name as %40",
+                "smtp://mail.example.org:587; write @ in a user name as %40",
                 "smtp",
                 "smtps")
             .getUserInfo();
     if (user != null && user.contains(":")) {
       throw new LibraryException(
-          "leave the password out of the address, and give it with --smtp-password-file FILE");
+          "do not put the password in the URL: use --smtp-password-file FILE");
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(
-          "a user, as in smtp://USER@HOST:587, and --smtp-password-file need each other");
+          "a user name (smtp://USER@HOST:587) and --smtp-password-file must be given together");
     }
     for (String each : to) {
       address(each);
@@ -68,10 +67,12 @@ public record Mail(List<String> to, String from, String server, @Nullable String
         return address;
       }
     } catch (AddressException e) {
-      // said below
+      // reported below
     }
     throw new LibraryException(
-        "'" + text + "' is not one e-mail address in ASCII, as in ops@example.org");
+        "invalid e-mail address '"
+            + text
+            + "': expected a single ASCII address such as ops@example.org");
   }
 
   @Override
@@ -100,13 +101,13 @@ public record Mail(List<String> to, String from, String server, @Nullable String
       mail.setText(message.text() + (link == null ? "" : "\n" + link + "\n"), "UTF-8");
       Transport.send(mail, relay.getUserInfo(), password);
     } catch (MessagingException e) {
-      // Another try would repeat the message to those who have it.
+      // A retry would repeat the message to the recipients who already have it.
       boolean isPartial =
           e instanceof SendFailedException failed
               && failed.getValidSentAddresses() != null
               && failed.getValidSentAddresses().length > 0;
       if (!isPartial || message.isTest()) {
-        throw new LibraryException("the mail server did not take the message: " + reason(e), e);
+        throw new LibraryException("the mail server did not accept the message: " + reason(e), e);
       }
     }
   }
@@ -118,11 +119,11 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     Properties all = new Properties();
     all.put(
         "mail.from",
-        address(from).getAddress()); // else the Message-ID names the user of this process
+        address(from).getAddress()); // otherwise the Message-ID reveals the user of this process
     all.put("mail.smtp.host", relay.getHost().replaceAll("[\\[\\]]", ""));
     all.put("mail.smtp.port", Integer.toString(relay.getPort() < 0 ? usualPort : relay.getPort()));
-    all.put("mail.smtp.connectiontimeout", PATIENCE_MILLIS);
-    all.put("mail.smtp.timeout", PATIENCE_MILLIS);
+    all.put("mail.smtp.connectiontimeout", TIMEOUT_MILLIS);
+    all.put("mail.smtp.timeout", TIMEOUT_MILLIS);
     all.put("mail.smtp.sendpartial", "true");
     all.put("mail.smtp.auth", Boolean.toString(hasLogin));
     all.put(isTls ? "mail.smtp.ssl.enable" : "mail.smtp.starttls.enable", "true");
@@ -132,7 +133,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
       all.put("mail.smtp.ssl.socketFactory", outward.tls());
       all.put("mail.smtp.socketFactory.fallback", "false");
     } else {
-      all.put("mail.smtp.ssl.trust", "*"); // as between mail servers: any TLS is better than none
+      all.put("mail.smtp.ssl.trust", "*"); // opportunistic TLS, as between mail servers
     }
     return all;
   }
@@ -141,13 +142,13 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     Throwable last = e;
     for (Throwable each = e; each != null; each = each.getCause()) {
       if (each instanceof SSLException) {
-        return "TLS failed; SSL_CERT_FILE may name the authority of its certificate: "
+        return "TLS failed; if the server uses a private CA, set SSL_CERT_FILE to the CA certificate: "
             + each.getMessage();
       }
       last = each;
     }
     return last instanceof UnknownHostException
-        ? "its host is unknown"
+        ? "unknown host"
         : MessageLine.of(last.getMessage());
   }
 }
