@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,9 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Backups of libvirt's VMs. {@code qemu-img} judges what a version has. */
+/** Backups of libvirt VMs. {@code qemu-img} compares each version with the disk. */
 class BackupTest {
   private static final int MIB = 1 << 20;
+  private static final int PAGE = 4 << 10;
   private static final int CLUSTER = 64 << 10;
 
   @SuppressWarnings("NullAway.Init")
@@ -43,86 +45,114 @@ class BackupTest {
   }
 
   @Test
-  void readsOnlyWhatChangedWhetherTheVmRunsOrNot() throws IOException {
+  void dirtyBitmapsMakeAnyDiskIncrementalAndLeaveSnapshotsWorking() throws IOException {
     Path system = disk("system.qcow2");
     Path data = disk("data.raw");
     libvirt.define("web 1", system, data);
     libvirt.virsh("start", "--paused", "web 1");
-    libvirt.virsh("checkpoint-create-as", "web 1", "other", "--diskspec", "vdb,checkpoint=no");
     libvirt.write("web 1", 0, 1, 0, 2 * MIB);
-    libvirt.write("web 1", 1, 2, MIB, MIB);
     JsonNode first = backUp("web 1");
     assertThat(first.path("image").asString()).isEqualTo("web-1");
     assertThat(whyInFull(first, 0)).contains("first backup");
 
-    libvirt.write("web 1", 0, 3, 5 * MIB, 4096);
-    JsonNode running = backUp("web 1");
-    assertThat(running.at("/disks/0/readBytes").asLong()).isEqualTo(CLUSTER);
-    assertThat(whyInFull(running, 1)).contains("raw");
+    // Part of the change reaches the disk through a snapshot that is committed.
+    libvirt.write("web 1", 1, 2, MIB, PAGE);
+    String overlay = "vdb,file=" + work.resolve("overlay.qcow2");
+    libvirt.virsh(
+        "snapshot-create-as",
+        "web 1",
+        "--disk-only",
+        "--no-metadata",
+        "--diskspec",
+        "vda,snapshot=no",
+        "--diskspec",
+        overlay);
+    libvirt.write("web 1", 1, 3, 2 * MIB, CLUSTER);
+    libvirt.virsh("blockcommit", "web 1", "vdb", "--active", "--pivot");
+    libvirt.write("web 1", 0, 4, 5 * MIB, PAGE);
+    JsonNode second = backUp("web 1", "--keep-last", "1");
+    assertThat(readBytes(second, 0)).isEqualTo(PAGE);
+    assertThat(readBytes(second, 1)).isEqualTo(PAGE + CLUSTER);
+    assertThat(second.path("removed").toString()).isEqualTo("[1]");
     assertHas("web-1@2", system, data);
 
-    libvirt.write("web 1", 0, 4, 6 * MIB, 2 * CLUSTER);
-    libvirt.virsh("destroy", "web 1");
-    JsonNode off = backUp("web 1", "--keep-last", "1");
-    assertThat(off.path("consistency").asString()).isEqualTo("off");
-    assertThat(off.at("/disks/0/readBytes").asLong()).isEqualTo(2 * CLUSTER);
-    assertThat(off.path("removed").toString()).isEqualTo("[1,2]");
+    libvirt.virsh("blockresize", "web 1", "vda", "32MiB");
+    libvirt.write("web 1", 0, 5, 20 * MIB, MIB);
+    JsonNode third = backUp("web 1");
+    assertThat(whyInFull(third, 0)).contains("resized");
+    assertThat(readBytes(third, 1)).isZero();
     assertHas("web-1@3", system, data);
-
-    libvirt.virsh("start", "--paused", "web 1");
-    libvirt.write("web 1", 0, 5, 0, CLUSTER);
-    assertThat(backUp("web 1").at("/disks/0/readBytes").asLong()).isEqualTo(CLUSTER);
-    assertHas("web-1@4", system, data);
-    assertThat(cli.good("cat", "web-1:attachments:/domain.xml"))
-        .asString()
-        .contains("<name>web 1<");
-    assertThat(checkpoints("web 1")).hasSize(2).contains("other");
-    assertNothingLeft("web 1", system);
+    assertThat(bitmapsInMemory("web 1")).isEqualTo(2);
+    assertThat(checkpoints("web 1")).isEmpty();
+    assertNothingLeft("web 1");
   }
 
   @Test
-  void readsInFullAndSaysWhyWhereTheCheckpointDoesNotHold() throws IOException {
+  void aStoppedVmIsLeftUntouchedAndOnlyReadIfItsFilesChanged() throws IOException {
+    Path template = disk("template.qcow2");
+    Path system = work.resolve("system.qcow2");
+    Tool.run("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", template, system);
+    Path data = disk("data.raw");
+    Tool.run("qemu-io", "-f", "raw", "-c", "write -P 1 0 1M", data);
+    libvirt.define("off", system, data);
+    libvirt.virsh("autostart", "off");
+    String before = metadata(template, system, data);
+    assertThat(backUp("off").path("consistency").asString()).isEqualTo("off");
+    assertThat(metadata(template, system, data)).isEqualTo(before);
+    assertThat(cli.good("cat", "off:attachments:/backup.xml"))
+        .asString()
+        .contains("autostart=\"yes\"");
+    libvirt.virsh("autostart", "--disable", "off");
+
+    Tool.run("qemu-io", "-c", "write -P 2 0 64k", template);
+    JsonNode second = backUp("off");
+    assertThat(whyInFull(second, 0)).contains("files have changed");
+    assertThat(readBytes(second, 1)).isZero();
+    assertHas("off@2", system, data);
+    assertNothingLeft("off");
+  }
+
+  @Test
+  void aCheckpointSurvivesRestartsAndIsUsedOnceMoreWithoutTheOption() throws IOException {
     Path system = disk("system.qcow2");
     libvirt.define("db", system);
+    backUp("db", "--checkpoint");
     libvirt.virsh("start", "--paused", "db");
-    backUp("db");
+    libvirt.virsh("checkpoint-create-as", "db", "other");
+    libvirt.write("db", 0, 1, 0, PAGE);
+    assertThat(readBytes(backUp("db", "--checkpoint"), 0)).isEqualTo(CLUSTER);
+    assertThat(checkpoints("db")).hasSize(2).contains("other");
 
-    libvirt.virsh("blockresize", "db", "vda", "32MiB");
-    libvirt.write("db", 0, 1, 20 * MIB, MIB);
-    assertThat(whyInFull(backUp("db"), 0)).contains("another size");
+    libvirt.write("db", 0, 2, MIB, PAGE);
+    assertThat(readBytes(backUp("db"), 0)).isEqualTo(CLUSTER);
+    assertThat(checkpoints("db")).containsExactly("other");
 
-    libvirt.write("db", 0, 2, 0, MIB);
-    libvirt.kill("db");
-    assertThat(whyInFull(backUp("db"), 0)).contains("bitmap was lost");
-    assertHas("db@3", system);
+    libvirt.write("db", 0, 3, 2 * MIB, PAGE);
+    assertThat(readBytes(backUp("db", "--checkpoint"), 0)).isEqualTo(PAGE);
+    libvirt.write("db", 0, 4, 3 * MIB, PAGE);
+    libvirt.virsh("destroy", "db");
+    String before = metadata(system);
+    assertThat(readBytes(backUp("db"), 0)).isEqualTo(CLUSTER);
+    assertThat(metadata(system)).isEqualTo(before);
+    assertHas("db@5", system);
 
-    cli.good("remove", "db@3");
-    libvirt.virsh("start", "--paused", "db");
-    assertThat(whyInFull(backUp("db"), 0)).contains("does not have the checkpoint of db@2");
-    assertHas("db@4", system);
-    assertThat(checkpoints("db")).hasSize(1);
-    assertNothingLeft("db", system);
+    assertThat(whyInFull(backUp("db", "--no-checkpoint"), 0)).contains("turned off");
+    assertThat(checkpoints("db")).containsExactly("other");
+    assertThat(Tool.run("qemu-img", "info", system).text()).doesNotContain("name: intarsia-");
   }
 
   @Test
-  void followsAVmThatGetsOtherDisks() throws IOException {
+  void aCheckpointThatACrashInvalidatedIsNotTrusted() throws IOException {
     Path system = disk("system.qcow2");
-    Path old = work.resolve("old.qcow2");
-    Tool.run("qemu-img", "create", "-q", "-f", "qcow2", "-o", "compat=0.10", old, "16M");
-    libvirt.define("files", system);
-    backUp("files");
-    String uuid = libvirt.virsh("domuuid", "files");
-
-    libvirt.define("files", uuid, system, disk("new.qcow2"), old);
-    JsonNode more = backUp("files");
-    assertThat(more.at("/disks/0/whyInFull").isNull()).isTrue();
-    assertThat(whyInFull(more, 1)).contains("files@1 does not have it");
-    assertThat(whyInFull(more, 2)).contains("version 2");
-    assertNothingLeft("files", system);
-
-    libvirt.define("files", uuid, disk("system.raw"));
-    assertThat(whyInFull(backUp("files"), 0)).contains("raw");
-    assertThat(checkpoints("files")).isEmpty();
+    libvirt.define("crash", system);
+    backUp("crash", "--checkpoint");
+    libvirt.virsh("start", "--paused", "crash");
+    libvirt.write("crash", 0, 1, 0, MIB);
+    libvirt.kill("crash");
+    libvirt.virsh("start", "--paused", "crash");
+    assertThat(whyInFull(backUp("crash", "--checkpoint"), 0)).contains("checkpoint is unusable");
+    assertHas("crash@2", system);
+    assertThat(checkpoints("crash")).hasSize(1);
   }
 
   @Test
@@ -135,7 +165,7 @@ class BackupTest {
       libvirt.write("dns", 0, 1, 0, MIB);
       backUp("dns");
       libvirt.write("dns", 0, 2, CLUSTER, CLUSTER);
-      assertThat(backUp("dns").at("/disks/0/readBytes").asLong()).isEqualTo(CLUSTER);
+      assertThat(readBytes(backUp("dns"), 0)).isEqualTo(CLUSTER);
       assertHas("dns@2", system);
     }
   }
@@ -146,40 +176,94 @@ class BackupTest {
     libvirt.define("mail", system);
     libvirt.virsh("start", "--paused", "mail");
     backUp("mail");
-    List<String> before = checkpoints("mail");
     libvirt.write("mail", 0, 1, MIB, CLUSTER);
 
-    Cli.Running killed = cli.start(waitingWithItsJob(), "backup", "mail");
+    Cli.Running killed =
+        cli.start(
+            withVirsh(
+                """
+                /usr/bin/virsh "$@" || exit
+                case $* in *backup-begin*) touch begun; tail --pid=$PPID -f /dev/null ;; esac
+                """),
+            "backup",
+            "mail",
+            "--checkpoint");
     while (Files.notExists(work.resolve("begun"))) {
       assertThat(killed.process().isAlive()).isTrue();
       Thread.sleep(20);
     }
     killed.process().destroyForcibly().waitFor();
     libvirt.killAndRestart();
-    for (int i = 0; i < 1000 && !checkpoints("mail").equals(before); i++) {
+    for (int i = 0; i < 1000 && !checkpoints("mail").isEmpty(); i++) {
       Thread.sleep(100);
     }
-    assertThat(checkpoints("mail")).isEqualTo(before);
-    assertNothingLeft("mail", system);
+    assertThat(checkpoints("mail")).isEmpty();
+    assertNothingLeft("mail");
 
-    assertThat(backUp("mail").at("/disks/0/readBytes").asLong()).isEqualTo(CLUSTER);
+    assertThat(readBytes(backUp("mail"), 0)).isEqualTo(CLUSTER);
     assertHas("mail@2", system);
   }
 
-  /** With a {@code virsh} that does not end after a job has begun, as long as its caller lives. */
-  private List<String> waitingWithItsJob() throws IOException {
-    Path virsh = Files.createDirectory(work.resolve("bin")).resolve("virsh");
-    Files.writeString(
-        virsh,
-        """
-        #!/bin/sh
-        /usr/bin/virsh "$@" || exit
-        case $* in *backup-begin*) touch '%s/begun'; tail --pid=$PPID -f /dev/null ;; esac
-        """
-            .formatted(work));
-    Tool.run("chmod", "+x", virsh);
-    String path = "PATH=" + virsh.getParent() + ":" + System.getenv("PATH");
+  @Test
+  void theGuestIsThawedAndALapsedFreezeIsReported() throws IOException {
+    libvirt.define("win", disk("system.raw"));
+    libvirt.virsh("start", "--paused", "win");
+    // An agent like that of Windows, which ends a freeze by itself, from the second thaw on.
+    List<String> agent =
+        withVirsh(
+            """
+            case $* in
+            *domfsfreeze*) echo freeze >>calls ;;
+            *backup-begin*) echo begin >>calls; exec /usr/bin/virsh "$@" ;;
+            *domfsthaw*) echo thaw >>calls; mkdir once 2>&- || { echo 'error: too late' >&2; exit 1; } ;;
+            *domtime* | *--state-paused*) ;;
+            *" dumpxml "*) /usr/bin/virsh "$@" |
+              sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
+            *) exec /usr/bin/virsh "$@" ;;
+            esac
+            """);
+    assertThat(backUp(agent, "win").path("consistency").asString()).isEqualTo("frozen");
+    JsonNode lapsed = backUp(agent, "win");
+    assertThat(lapsed.path("consistency").asString()).isEqualTo("crash");
+    assertThat(lapsed.path("warnings").toString()).contains("too late");
+    assertThat(cli.good("cat", "win:attachments:/backup.xml"))
+        .asString()
+        .contains("freeze=\"lapsed\"");
+    backUp(agent, "win", "--no-freeze");
+    assertThat(Files.readAllLines(work.resolve("calls")))
+        .containsExactly("freeze", "begin", "thaw", "freeze", "begin", "thaw", "begin");
+  }
+
+  @Test
+  void theJobIsAbortedBeforeTheScratchSpaceRunsOut() throws IOException {
+    libvirt.define("full", disk("system.raw"));
+    libvirt.virsh("start", "--paused", "full");
+    // The guard sees no free space. The backup waits until the guard has ended the job.
+    program("stat", "echo '0 * 4096'");
+    List<String> waiting =
+        withVirsh(
+            """
+            /usr/bin/virsh "$@" || exit
+            case $* in *backup-begin*) while /usr/bin/virsh backup-dumpxml full; do sleep 0.1; done >/dev/null 2>&1 ;; esac
+            """);
+    Cli.Outcome outcome = Cli.end(cli.start(waiting, "backup", "full"));
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err()).contains("scratch space");
+    assertThat(cli.json("list")).isEmpty();
+    assertNothingLeft("full");
+  }
+
+  /** The test's environment, with a script in place of {@code virsh}. */
+  private List<String> withVirsh(String script) throws IOException {
+    program("virsh", script);
+    String path = "PATH=" + work.resolve("bin") + ":" + System.getenv("PATH");
     return Stream.concat(libvirt.environment().stream(), Stream.of(path)).toList();
+  }
+
+  private void program(String name, String script) throws IOException {
+    Path file = Files.createDirectories(work.resolve("bin")).resolve(name);
+    Files.writeString(file, "#!/bin/sh\ncd '" + work + "'\n" + script);
+    Tool.run("chmod", "+x", file);
   }
 
   @Test
@@ -209,14 +293,35 @@ class BackupTest {
   }
 
   private JsonNode backUp(String... words) {
+    return backUp(libvirt.environment(), words);
+  }
+
+  private JsonNode backUp(List<String> environment, String... words) {
     Object[] command = Stream.concat(Stream.of("--json", "backup"), Stream.of(words)).toArray();
-    Cli.Outcome outcome = Cli.end(cli.start(libvirt.environment(), command));
+    Cli.Outcome outcome = Cli.end(cli.start(environment, command));
     assertThat(outcome.status()).as(outcome.err()).isZero();
     return JsonMapper.shared().readTree(outcome.out()).path(0);
   }
 
   private static String whyInFull(JsonNode backup, int disk) {
     return backup.at("/disks/" + disk + "/whyInFull").asString();
+  }
+
+  private static long readBytes(JsonNode backup, int disk) {
+    return backup.at("/disks/" + disk + "/readBytes").asLong();
+  }
+
+  /** Any write, and any change of owner, mode or label, changes a file's ctime. */
+  private static String metadata(Path... files) {
+    return Tool.run(
+            Stream.concat(Stream.of("stat", "-c", "%i %s %y %z"), Stream.of(files)).toArray())
+        .text();
+  }
+
+  private static long bitmapsInMemory(String vm) {
+    String nodes =
+        libvirt.virsh("qemu-monitor-command", vm, "{\"execute\":\"query-named-block-nodes\"}");
+    return Pattern.compile("\"name\":\"intarsia-").matcher(nodes).results().count();
   }
 
   private static List<String> checkpoints(String vm) {
@@ -232,14 +337,12 @@ class BackupTest {
     }
   }
 
-  /** No job, no stand-in, no scratch file, and one bitmap of ours. */
-  private void assertNothingLeft(String vm, Path disk) throws IOException {
+  /** No job, no transient domain and no scratch file. */
+  private void assertNothingLeft(String vm) throws IOException {
     assertThat(libvirt.tryVirsh("backup-dumpxml", vm).text()).contains("no domain backup job");
     assertThat(libvirt.virsh("list", "--all", "--name")).doesNotContain("intarsia");
     try (Stream<Path> files = Files.list(work)) {
       assertThat(files.map(Path::toString)).noneMatch(name -> name.endsWith(".scratch"));
     }
-    String info = Tool.run("qemu-img", "info", "-U", disk).text();
-    assertThat(info.lines().filter(line -> line.contains("name: intarsia-"))).hasSizeLessThan(2);
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.take.BackupRequest;
+import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
@@ -32,17 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia backup}. */
 final class BackupCommand extends LibraryCommand {
-  private final Word<String> vm = optionalParameter("VM", "Its name or UUID in libvirt.");
+  private final Word<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
   private final Word<String> name =
       optionalParameter(
-          "NAME", Arguments::name, "The image that gets the version; else the name of the VM.");
-  private final Word<Boolean> all = flag("--all", "Back up all VMs of this host, running or off.");
+          "NAME", Arguments::name, "The image to store the backup in. Default: the VM's name.");
+  private final Word<Boolean> all = flag("--all", "Back up all VMs of this host, running or not.");
   private final Word<List<String>> exclude =
       options(
-          described(
-                  "--exclude",
-                  "VM[:DISK]",
-                  "Leave out a VM, or a disk as in db:vdb; once for each.")
+          described("--exclude", "VM[:DISK]", "Skip a VM, or one disk, as in db:vdb. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Supplier<Retention> retention = retentionOptions();
   private final Word<Path> scratch =
@@ -50,21 +48,38 @@ final class BackupCommand extends LibraryCommand {
           "--scratch",
           "DIR",
           Path.class,
-          "Where QEMU keeps what the guest overwrites during the backup; else beside each disk.");
+          "Where QEMU saves the blocks that the guest overwrites during the backup. Default: next"
+              + " to each disk, or in one of libvirt's directories if that has more space.");
+  private final Word<Boolean> checkpoint =
+      flag(
+          "--checkpoint",
+          "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after the"
+              + " VM restarts. This gets in the way of snapshots and 'virsh undefine'.");
   private final Word<Boolean> noCheckpoint =
-      flag("--no-checkpoint", "Read all of each disk, and leave the VM without a checkpoint.");
+      flag(
+          "--no-checkpoint",
+          "Read every disk in full, and leave neither a checkpoint nor a dirty bitmap behind.");
+  private final Word<Boolean> noFreeze =
+      flag(
+          "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
   private final Word<String> connect =
-      option("--connect", "URI", "libvirt's connection; else qemu:///system.");
+      option(
+          "--connect",
+          "URI",
+          "The libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or else qemu:///system.");
 
+  private final List<String> unmatched = new ArrayList<>();
   private List<Vm> chosen = List.of();
 
   BackupCommand(Intarsia program) {
     super(
         program,
         "backup",
-        "Stores a VM of libvirt as the next version of an image, also while it runs.",
-        "The version has all disks as they were at one moment, and the VM's definition. After the"
-            + " first backup only what has changed is read. The status is 1 if any VM failed.");
+        "Back up a libvirt VM, running or not.",
+        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version of an"
+            + " image. Dirty bitmaps in QEMU's memory track the guest's writes, so later backups"
+            + " read only what has changed until the VM is restarted. By default nothing is written"
+            + " to the VM's disks. The exit status is 1 if any VM failed.");
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",
@@ -74,8 +89,18 @@ final class BackupCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (all.get() != vm.isAbsent()) {
-      throw program.wrongUsage("name one VM, or say --all");
+      throw program.wrongUsage("specify either one VM or --all");
     }
+    if (checkpoint.get() && noCheckpoint.get()) {
+      throw program.wrongUsage("--checkpoint and --no-checkpoint cannot be combined");
+    }
+  }
+
+  private Tracking tracking() {
+    if (noCheckpoint.get()) {
+      return Tracking.NONE;
+    }
+    return checkpoint.get() ? Tracking.CHECKPOINT : Tracking.BITMAPS;
   }
 
   private Virsh virsh() {
@@ -88,9 +113,10 @@ final class BackupCommand extends LibraryCommand {
     List<Vm> there = all.get() ? Vm.all(virsh()) : List.of(Vm.find(virsh(), vm.get()));
     for (String word : exclude.get()) {
       if (there.stream().noneMatch(each -> each.is(word) || each.is(vmOf(word)))) {
-        program.note("--exclude " + word + " means none of the VMs to back up");
+        unmatched.add("--exclude " + word + " does not match any VM to back up");
       }
     }
+    unmatched.forEach(program::note);
     chosen = there.stream().filter(each -> exclude.get().stream().noneMatch(each::is)).toList();
     return program.openOrCreateDefault();
   }
@@ -117,7 +143,7 @@ final class BackupCommand extends LibraryCommand {
     String host = virsh().run("hostname");
     List<BackupReport> reports = new ArrayList<>();
     for (Vm each : chosen) {
-      BackupReport report = recorded(library, backUp(library, each), host);
+      BackupReport report = recorded(library, backUp(library, each, host), host);
       reports.add(report);
       if (!program.json()) {
         try (TextOutput text = text()) {
@@ -136,51 +162,64 @@ final class BackupCommand extends LibraryCommand {
         : ExitStatus.FAILED;
   }
 
-  /** A failure of one VM does not keep the others from their backups. */
-  private BackupReport backUp(Library library, Vm each) throws InterruptedIOException {
+  /** A VM that fails does not stop the others. */
+  private BackupReport backUp(Library library, Vm each, String host) throws InterruptedIOException {
     String image = name.orElse(ImageName.plain(each));
+    VmWarnings warnings = new VmWarnings(each.name(), program.progress());
     BackupResult result = null;
     try {
       image = name.isAbsent() ? ImageName.of(library, each) : image;
       BackupRequest request =
           new BackupRequest(
-              each, image, excludedDisks(each), scratch.orNull(), !noCheckpoint.get());
-      result = new VmBackup(library, virsh(), request, program.progress()).run();
+              each,
+              host,
+              image,
+              excludedDisks(each),
+              scratch.orNull(),
+              tracking(),
+              !noFreeze.get());
+      result = new VmBackup(library, virsh(), request, warnings).run();
       List<Integer> removed =
           result == null || retention.get().equals(Retention.NOTHING)
               ? List.of()
               : library.removeAllBut(image, retention.get(), false).versions();
-      return new BackupReport(each, image, result, removed, result == null ? null : result.error());
+      String error = result == null ? null : result.error();
+      return new BackupReport(each, image, result, removed, error, warnings.all());
     } catch (InterruptedIOException e) {
       throw e;
     } catch (IOException | UncheckedIOException e) {
       String why = (result == null ? "" : "old backups were not removed: ") + message(e);
-      return new BackupReport(each, image, result, List.of(), why);
+      return new BackupReport(each, image, result, List.of(), why, warnings.all());
     }
   }
 
   private BackupReport recorded(Library library, BackupReport report, String host) {
     BackupResult result = report.result();
-    if (result == null && report.error() == null) {
+    if (result == null && report.error() == null && report.warnings().isEmpty()) {
       return report;
     }
     try {
-      Integer version = result == null ? null : result.version().version();
-      Vm of = report.vm();
       library
           .backups()
           .report(
               new BackupAttempt(
-                  of.name(), of.uuid(), host, report.image(), version, report.error()));
+                  report.vm().name(),
+                  report.vm().uuid(),
+                  host,
+                  report.image(),
+                  result == null ? null : result.version().version(),
+                  report.error(),
+                  report.warnings(),
+                  result == null ? null : result.consistency().key()));
       return report;
     } catch (IOException e) {
-      return report.error() != null
+      return report.error() != null || result == null
           ? report
           : report.withError("'intarsia backups' will not list this backup: " + message(e));
     }
   }
 
-  /** The message of an error of a file may be nothing but its name. */
+  /** The message of a file system error may be just the file name. */
   private static String message(Exception e) {
     return e instanceof FileSystemException || e.getMessage() == null
         ? e.toString()
@@ -191,7 +230,7 @@ final class BackupCommand extends LibraryCommand {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        reports.forEach(each -> each.json(json));
+        reports.forEach(each -> each.json(json, unmatched));
         json.endArray();
       }
     } else if (gc != null) {

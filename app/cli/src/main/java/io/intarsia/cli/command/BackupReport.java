@@ -9,38 +9,39 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.checkin.CheckInResult;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code backup} did with one VM.
  *
- * @param result null where it failed, or the VM has no disk
- * @param removed older versions
+ * @param result null if the backup failed, or the VM was skipped or has no disk
+ * @param removed the versions that retention removed
  */
 record BackupReport(
     Vm vm,
     String image,
     @Nullable BackupResult result,
     List<Integer> removed,
-    @Nullable String error) {
+    @Nullable String error,
+    List<String> warnings) {
   private static final int WIDTH = 9;
 
   BackupReport withError(String text) {
-    return new BackupReport(vm, image, result, removed, text);
+    return new BackupReport(vm, image, result, removed, text, warnings);
   }
 
-  void json(JsonOutput json) {
+  /**
+   * @param general warnings about the whole run, for which the JSON list has no other place
+   */
+  void json(JsonOutput json, List<String> general) {
     CheckInResult version = result == null ? null : result.version();
     json.object()
         .put("vm", vm.name())
         .put("uuid", vm.uuid())
         .put("image", image)
         .putOptional("version", version == null ? null : (long) version.version())
-        .put(
-            "consistency",
-            result == null ? null : result.consistency().name().toLowerCase(Locale.ROOT))
+        .put("consistency", result == null ? null : result.consistency().key())
         .put("storedBytes", version == null ? 0 : version.storedBytes())
         .putSeconds("seconds", version == null ? 0 : version.seconds())
         .array("disks");
@@ -54,16 +55,27 @@ record BackupReport(
     }
     json.endArray().array("removed");
     removed.forEach(json::add);
-    json.endArray().put("error", error).endObject();
+    json.endArray().put("error", error).array("warnings");
+    general.forEach(json::add);
+    warnings.forEach(json::add);
+    json.endArray().endObject();
   }
 
   void text(TextOutput text) throws IOException {
     if (result == null) {
-      text.line(vm.name() + (error == null ? ": no disk to store" : ": FAILED"));
+      String outcome = warnings.isEmpty() ? "no disk to back up" : "skipped";
+      text.line(vm.name() + ": " + (error == null ? outcome : "FAILED"));
       return;
     }
     CheckInResult version = result.version();
-    text.line(vm.name() + ": " + image + "@" + version.version() + ", " + state(result));
+    text.line(
+        vm.name()
+            + ": "
+            + image
+            + "@"
+            + version.version()
+            + ", "
+            + result.consistency().description());
     for (BackupResult.Disk disk : result.disks()) {
       String read = "read " + Sizes.text(disk.readBytes()) + " of " + Sizes.text(disk.sizeBytes());
       String why = disk.whyInFull();
@@ -82,13 +94,5 @@ record BackupReport(
           "  removed",
           removed.stream().map(each -> image + "@" + each).collect(Collectors.joining(" ")));
     }
-  }
-
-  private static String state(BackupResult result) {
-    return switch (result.consistency()) {
-      case OFF -> "while it was off";
-      case FROZEN -> "with frozen file systems";
-      case CRASH -> "as after a power failure (no guest agent froze it)";
-    };
   }
 }

@@ -14,23 +14,23 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to libvirt, through one {@code virsh} for each command. Thread-safe.
+ * A connection to libvirt, through one {@code virsh} process per command. Thread-safe.
  *
  * @param uri of the connection: {@code qemu:///system}
  */
 public record Virsh(String uri) {
-  /** Stands where a command wants a file, for the document of {@link #send}. */
+  /** The file name under which a command reads the document of {@link #send}. */
   public static final String DOCUMENT = "/dev/stdin";
 
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final int MAX_ANSWER_BYTES = 16 << 20;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final int MAX_OUTPUT_BYTES = 16 << 20;
 
-  /** The connection that {@code LIBVIRT_DEFAULT_URI} names, else that of the system. */
+  /** The default connection: {@code LIBVIRT_DEFAULT_URI}, or else {@code qemu:///system}. */
   public static Virsh usual() {
     return new Virsh(System.getenv().getOrDefault("LIBVIRT_DEFAULT_URI", "qemu:///system"));
   }
 
-  /** The words that start {@code virsh} on this connection. */
+  /** The command line that starts {@code virsh} on this connection. */
   public List<String> program() {
     return List.of("virsh", "--quiet", "--connect", uri);
   }
@@ -53,6 +53,26 @@ public record Virsh(String uri) {
   public String send(String document, String... words) throws IOException {
     List<String> command = new ArrayList<>(program());
     command.addAll(List.of(words));
+    return execute(command, document, words[0]);
+  }
+
+  /** Whether {@code virsh list --all} lists a VM under a filter such as {@code --autostart}. */
+  public boolean lists(String uuid, String filter) throws IOException {
+    return run("list", "--all", filter, "--uuid").contains(uuid);
+  }
+
+  /**
+   * The output of {@code qemu-img info} for a qcow2 image, which may be in use.
+   *
+   * @throws LibvirtException if the image cannot be opened
+   */
+  public static Json qcow2Info(String path) throws IOException {
+    List<String> command = List.of("qemu-img", "info", "-U", "--output=json", "-f", "qcow2", path);
+    return Json.parse(execute(command, "", "qemu-img info"));
+  }
+
+  private static String execute(List<String> command, String document, String name)
+      throws IOException {
     Process process = start(command);
     try {
       FutureTask<String> out = read(process.getInputStream());
@@ -60,18 +80,18 @@ public record Virsh(String uri) {
       try (OutputStream in = process.getOutputStream()) {
         in.write(document.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
-        // It has ended already, and says why.
+        // It has already exited; its standard error says why.
       }
-      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new LibvirtException(
-            "no answer to '" + words[0] + "' in " + PATIENCE.toMinutes() + " minutes");
+            "'" + name + "' timed out after " + TIMEOUT.toMinutes() + " minutes");
       }
       if (process.exitValue() != 0) {
         throw new LibvirtException(err.get());
       }
       return out.get().strip();
     } catch (ExecutionException e) {
-      throw new IOException("the answer of virsh cannot be read", e);
+      throw new IOException("cannot read the output of " + name, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
@@ -88,14 +108,16 @@ public record Virsh(String uri) {
       return builder.start();
     } catch (IOException e) {
       throw new LibraryException(
-          "'" + command.getFirst() + "' cannot be started; VMs need the package libvirt-clients",
+          "cannot run '"
+              + command.getFirst()
+              + "'; install the packages libvirt-clients and qemu-utils",
           e);
     }
   }
 
   private static FutureTask<String> read(InputStream in) {
     FutureTask<String> text =
-        new FutureTask<>(() -> new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8));
+        new FutureTask<>(() -> new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8));
     Thread.ofPlatform().daemon().start(text);
     return text;
   }

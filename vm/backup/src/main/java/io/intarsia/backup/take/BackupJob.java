@@ -12,54 +12,57 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * libvirt's backup job in pull mode: all disks of a VM as they were at one moment, served by NBD.
- * QEMU keeps in scratch files what the guest overwrites meanwhile.
- */
+/** libvirt's pull-mode backup job: a point-in-time view of a VM's disks, served over NBD. */
 final class BackupJob implements AutoCloseable {
-  private static final String BITMAP = "intarsia-changes";
-
-  private final HeldVm held;
-  private final Checkpoints checkpoints;
-  private final DiskPlan plan;
-  private final @Nullable Path scratch;
+  private final LockedVm vm;
+  private final ChangeTracking tracking;
+  private final ScratchSpace scratch;
   private final List<RemoteDisk> opened = new ArrayList<>();
+  private @Nullable Xml running;
 
-  /**
-   * @param scratch directory of the scratch files; null for that of each disk
-   */
-  BackupJob(HeldVm held, Checkpoints checkpoints, DiskPlan plan, @Nullable Path scratch) {
-    this.held = held;
-    this.checkpoints = checkpoints;
-    this.plan = plan;
+  BackupJob(LockedVm vm, ChangeTracking tracking, ScratchSpace scratch) {
+    this.vm = vm;
+    this.tracking = tracking;
     this.scratch = scratch;
   }
 
-  /** Begins the job. The plan gives up what libvirt refuses. */
+  /** Begins the job, without checkpoints if libvirt refuses them. */
   void begin() throws IOException {
-    held.guard().deleteInTheEnd(plan.checkpoint());
     while (true) {
-      deleteScratchFiles();
       try {
         beginAsPlanned();
         return;
       } catch (LibvirtException e) {
-        if (!plan.giveUpSome(String.valueOf(e.getMessage()))) {
+        if (!activateDisks() && !tracking.fallBack(e)) {
           throw e;
         }
+        scratch.deleteFiles();
       }
     }
   }
 
+  private boolean activateDisks() throws IOException {
+    try {
+      return vm.isRunning()
+          && vm.virsh().lists(vm.uuid(), "--state-paused")
+          && vm.monitor().activateDisks();
+    } catch (LibvirtException e) {
+      return false; // the refusal of the job is the error to report
+    }
+  }
+
   private void beginAsPlanned() throws IOException {
-    List<String> words = new ArrayList<>(List.of("backup-begin", held.uuid(), Virsh.DOCUMENT));
+    String backup = document().toString();
+    Xml checkpoint = tracking.checkpointDocument();
+    if (checkpoint == null) {
+      vm.virsh().send(backup, "backup-begin", vm.uuid(), Virsh.DOCUMENT);
+      return;
+    }
+    vm.guard().deleteOnExit(tracking.checkpoint());
     Path file = Files.createTempFile("intarsia-checkpoint", ".xml");
     try {
-      if (!plan.tracked().isEmpty()) {
-        Files.writeString(file, checkpoints.document(plan.checkpoint(), plan.tracked()).toString());
-        words.add(file.toString());
-      }
-      held.virsh().send(document().toString(), words.toArray(String[]::new));
+      Files.writeString(file, checkpoint.toString());
+      vm.virsh().send(backup, "backup-begin", vm.uuid(), Virsh.DOCUMENT, file.toString());
     } finally {
       Files.delete(file);
     }
@@ -69,54 +72,68 @@ final class BackupJob implements AutoCloseable {
     Xml backup = Xml.create("domainbackup").set("mode", "pull");
     backup.add("server").set("transport", "unix").set("socket", socket().toString());
     Xml disks = backup.add("disks");
-    for (VmDisk disk : held.disks()) {
-      Xml each = disks.add("disk").set("name", held.target(disk)).set("backup", "yes");
-      each.set("type", "file").set("exportname", held.target(disk));
-      each.add("scratch").set("file", scratchFile(disk).toString());
-      if (plan.whyInFull(disk) == null) {
-        each.set("backupmode", "incremental").set("incremental", plan.since());
-        each.set("exportbitmap", BITMAP + "-" + held.target(disk));
+    for (VmDisk disk : vm.disks()) {
+      Xml each = disks.add("disk").set("name", vm.target(disk)).set("backup", "yes");
+      each.set("type", "file").set("exportname", vm.target(disk));
+      each.add("scratch").set("file", scratch.file(disk).toString());
+      if (tracking.plan(disk) instanceof DiskPlan.Checkpoint(String name)) {
+        each.set("backupmode", "incremental").set("incremental", name);
+        each.set("exportbitmap", exportedBitmap(disk));
       }
     }
     return backup;
   }
 
   private Path socket() {
-    return held.directory().resolve(Guard.SOCKET);
+    return vm.directory().resolve(Guard.SOCKET);
   }
 
-  private Path scratchFile(VmDisk disk) {
-    String name = "intarsia-" + held.vm().uuid() + "-" + disk.target() + ".scratch";
-    Path file = disk.file();
-    if (scratch != null) {
-      return scratch.toAbsolutePath().resolve(name);
-    }
-    return file == null ? held.directory().resolve(name) : file.resolveSibling(name);
+  private String exportedBitmap(VmDisk disk) {
+    return "intarsia-changes-" + vm.target(disk);
   }
 
-  /** libvirt leaves them where it could not end a job itself. */
-  private void deleteScratchFiles() throws IOException {
-    for (VmDisk disk : held.disks()) {
-      Files.deleteIfExists(scratchFile(disk));
-    }
-  }
-
-  /** Opens a disk, or what has changed on it where the plan says so. It is closed with the job. */
+  /** Opens a disk as planned: with a bitmap, only its dirty ranges. It is closed with the job. */
   RemoteDisk open(VmDisk disk) throws IOException {
-    String target = held.target(disk);
-    NbdAddress address = new NbdAddress(null, 0, socket(), target, false, null);
+    if (tracking.plan(disk) instanceof DiskPlan.Bitmap(String name)) {
+      try {
+        tracking.bitmaps().export(disk, name, scratchNode(disk), exportedBitmap(disk));
+        return open(exportedBitmap(disk), exportedBitmap(disk));
+      } catch (LibvirtException e) {
+        tracking.readInFull(disk, "cannot export its dirty bitmap: " + e.getMessage());
+      }
+    }
+    boolean hasBitmap = tracking.plan(disk) instanceof DiskPlan.Checkpoint;
+    return open(vm.target(disk), hasBitmap ? exportedBitmap(disk) : null);
+  }
+
+  private RemoteDisk open(String export, @Nullable String bitmap) throws IOException {
     opened.add(
-        RemoteDisk.openSnapshot(
-            address, plan.whyInFull(disk) == null ? BITMAP + "-" + target : null));
+        RemoteDisk.openSnapshot(new NbdAddress(null, 0, socket(), export, false, null), bitmap));
     return opened.getLast();
+  }
+
+  /** The block node that holds the point-in-time view of a disk. */
+  private String scratchNode(VmDisk disk) throws IOException {
+    if (running == null) {
+      running = Xml.parse(vm.virsh().run("backup-dumpxml", vm.uuid()));
+    }
+    for (Xml each : running.all("disks/disk")) {
+      if (each.get("name").equals(vm.target(disk))) {
+        return "libvirt-" + each.get("index") + "-format";
+      }
+    }
+    throw new LibvirtException("the backup job does not include " + disk.target());
   }
 
   @Override
   public void close() throws IOException {
-    for (RemoteDisk disk : opened) {
-      disk.close();
+    try {
+      for (RemoteDisk disk : opened) {
+        disk.close();
+      }
+    } finally {
+      vm.guard().endJob();
+      scratch.deleteFiles();
     }
-    held.guard().endJob();
-    deleteScratchFiles();
   }
 }

@@ -7,10 +7,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * What to back up, and how.
  *
- * @param image gets the version
- * @param excluded disks that are left out, by their targets: {@code vdb}
- * @param scratch directory for what the guest overwrites meanwhile; null for that of each disk
- * @param checkpoints whether the VM may have checkpoints
+ * @param host the name of the VM's host
+ * @param image receives the version
+ * @param excluded the targets of disks to leave out, such as {@code vdb}
+ * @param scratch the directory for QEMU's scratch files; null to choose one
+ * @param freeze whether to freeze the file systems if the guest has an agent
  */
 public record BackupRequest(
-    Vm vm, String image, Set<String> excluded, @Nullable Path scratch, boolean checkpoints) {}
+    Vm vm,
+    String host,
+    String image,
+    Set<String> excluded,
+    @Nullable Path scratch,
+    Tracking tracking,
+    boolean freeze) {
+
+  /** How writes are tracked until the next backup. */
+  public enum Tracking {
+    /** With dirty bitmaps in QEMU's memory. */
+    BITMAPS,
+    /** With a persistent checkpoint, and with in-memory bitmaps on disks that cannot have one. */
+    CHECKPOINT,
+    /** Not at all: every disk is read in full. */
+    NONE
+  }
+}

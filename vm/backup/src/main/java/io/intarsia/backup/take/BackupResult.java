@@ -5,29 +5,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup that is stored.
+ * A stored backup.
  *
  * @param disks in the order of the version
- * @param error why libvirt could not be tidied up afterwards; null as a rule
+ * @param error why cleaning up failed afterwards; normally null
  */
 public record BackupResult(
     CheckInResult version, Consistency consistency, List<Disk> disks, @Nullable String error) {
 
-  /** In which state the file systems are. */
+  /** The state of the file systems in a backup. */
   public enum Consistency {
-    /** The VM was off. */
-    OFF,
-    /** The guest's agent had frozen them. */
-    FROZEN,
-    /** As after a power failure: the guest replays their journals. */
-    CRASH
+    OFF("off", "while it was off"),
+    FROZEN("frozen", "with frozen file systems"),
+    CRASH("crash", "crash-consistent (file systems not frozen)"),
+    /** The VM had a saved state, so its file systems were still mounted. */
+    SAVED("crash", "crash-consistent (the VM has a saved state)");
+
+    private final String key;
+    private final String description;
+
+    Consistency(String key, String description) {
+      this.key = key;
+      this.description = description;
+    }
+
+    /** The value that is stored, and printed in JSON. */
+    public String key() {
+      return key;
+    }
+
+    public String description() {
+      return description;
+    }
   }
 
   /**
    * One disk.
    *
    * @param target its name in the VM: {@code vda}
-   * @param whyInFull null where only what had changed was read
+   * @param whyInFull null if only changes were read
    */
   public record Disk(String target, long sizeBytes, long readBytes, @Nullable String whyInFull) {}
 

@@ -4,80 +4,73 @@ import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
- * The checkpoints that backups into one store have given a VM. A checkpoint is a record of
- * libvirt's, and a bitmap of the same name in each qcow2 disk. Those of other stores and tools are
- * never touched.
+ * Changes one store's checkpoints of a VM. A checkpoint is a record in libvirt plus a persistent
+ * bitmap of the same name in each qcow2 disk. Those of other stores and tools are never touched.
  */
 final class Checkpoints {
-  private final HeldVm held;
+  private final LockedVm vm;
   private final Virsh virsh;
-  private final String prefix;
-  private final Pattern own;
+  private final BitmapNames names;
   private final List<VmDisk> qcow2;
 
-  Checkpoints(HeldVm held, String storeId) {
-    this.held = held;
-    this.virsh = held.virsh();
-    this.prefix = "intarsia-" + storeId + "-";
-    this.own = Pattern.compile(Pattern.quote(prefix) + "[0-9a-f]{12}");
-    this.qcow2 = held.disks().stream().filter(disk -> disk.withoutBitmaps() == null).toList();
+  Checkpoints(LockedVm vm, BitmapNames names) {
+    this.vm = vm;
+    this.virsh = vm.virsh();
+    this.names = names;
+    this.qcow2 = vm.disks().stream().filter(VmDisk::supportsCheckpoints).toList();
   }
 
-  /** A name that no version has. */
-  String newName() {
-    return prefix + HexFormat.of().toHexDigits(new SecureRandom().nextLong()).substring(4);
+  /** The store's checkpoints that libvirt has a record of. */
+  static Set<String> list(Virsh virsh, Vm vm, BitmapNames names) throws IOException {
+    Set<String> known = new TreeSet<>(virsh.lines("checkpoint-list", vm.uuid(), "--name"));
+    known.removeIf(name -> !names.isCheckpoint(name));
+    return known;
   }
 
   /**
-   * Deletes all but one, also bitmaps that libvirt has forgotten.
+   * Deletes all checkpoints but one, and bitmaps that libvirt has no record of. The disks must be
+   * open for writing.
    *
-   * @return whether that one is there
+   * @param known the result of {@link #list}
    */
-  boolean keepOnly(String wanted) throws IOException {
-    Set<String> known = new TreeSet<>(virsh.lines("checkpoint-list", held.vm().uuid(), "--name"));
-    known.removeIf(name -> !own.matcher(name).matches());
-    if (qcow2.isEmpty() && held.standIn() != null) {
+  void keepOnly(String wanted, Set<String> known) throws IOException {
+    if (qcow2.isEmpty() && !vm.isRunning()) {
       for (String name : known) {
-        virsh.run("checkpoint-delete", "--metadata", held.vm().uuid(), name);
+        virsh.run("checkpoint-delete", "--metadata", vm.vm().uuid(), name);
       }
-      return false;
+      return;
     }
     Set<String> all = new TreeSet<>(known);
-    qcow2.forEach(disk -> own.matcher(disk.info()).results().forEach(m -> all.add(m.group())));
+    qcow2.forEach(
+        disk -> disk.storedBitmaps().stream().filter(names::isCheckpoint).forEach(all::add));
     for (String name : all) {
-      if (held.standIn() != null || !known.contains(name)) {
-        record(held.uuid(), name, disksWith(name), held::target);
+      if (!vm.isRunning() || !known.contains(name)) {
+        redefine(vm.uuid(), name, disksWith(name), vm::target);
       }
       if (!name.equals(wanted) || !known.contains(name)) {
         delete(name, known.contains(name));
       }
     }
-    return known.contains(wanted);
   }
 
-  /** libvirt deletes no bitmap of a checkpoint if one of its disks lacks it. It needs one disk. */
+  /** libvirt deletes none of a checkpoint's bitmaps if one is missing, and needs at least one. */
   private List<VmDisk> disksWith(String bitmap) {
     List<VmDisk> found =
-        qcow2.stream().filter(disk -> disk.file() == null || disk.info().contains(bitmap)).toList();
+        qcow2.stream()
+            .filter(disk -> disk.file() == null || disk.storedBitmaps().contains(bitmap))
+            .toList();
     return found.isEmpty() ? qcow2 : found;
   }
 
-  /** The document that makes a checkpoint of some disks. */
-  Xml document(String name, List<VmDisk> disks) {
-    return document(name, disks, held::target);
-  }
-
-  private static Xml document(String name, List<VmDisk> disks, Function<VmDisk, String> target) {
+  /** The XML that describes a checkpoint of some disks. */
+  static Xml document(String name, List<VmDisk> disks, Function<VmDisk, String> target) {
     Xml checkpoint = Xml.create("domaincheckpoint");
     checkpoint.add("name").setText(name);
     Xml list = checkpoint.add("disks");
@@ -90,36 +83,39 @@ final class Checkpoints {
     return checkpoint;
   }
 
-  /** Tells libvirt of bitmaps that are in the disks. */
-  private void record(String uuid, String name, List<VmDisk> disks, Function<VmDisk, String> target)
+  /** Gives libvirt a record of bitmaps that are already in the disks. */
+  private void redefine(
+      String uuid, String name, List<VmDisk> disks, Function<VmDisk, String> target)
       throws IOException {
     Xml checkpoint = document(name, disks, target);
     checkpoint.add("creationTime").setText(Long.toString(Instant.now().getEpochSecond()));
     virsh.send(checkpoint.toString(), "checkpoint-create", uuid, Virsh.DOCUMENT, "--redefine");
   }
 
-  /** Keeps a checkpoint that a job has made, since a version has it. */
+  /** Keeps the checkpoint that a job created, now that a version refers to it. */
   void keep(String name, List<VmDisk> disks) throws IOException {
-    held.guard().deleteInTheEnd("");
-    if (held.standIn() != null) {
-      record(held.vm().uuid(), name, disks, VmDisk::target);
+    vm.guard().deleteOnExit("");
+    if (!vm.isRunning()) {
+      redefine(vm.vm().uuid(), name, disks, VmDisk::target);
     }
   }
 
-  /** Deletes the checkpoint that {@link #keepOnly} has found. */
+  /** Deletes the checkpoint that {@link #keepOnly} kept. */
   void delete(String name) throws IOException {
-    delete(name, true);
+    if (vm.isRunning() || !qcow2.isEmpty()) {
+      delete(name, true);
+    }
   }
 
   private void delete(String name, boolean isKnown) throws IOException {
     try {
-      virsh.run("checkpoint-delete", held.uuid(), name);
+      virsh.run("checkpoint-delete", vm.uuid(), name);
     } catch (LibvirtException e) {
-      // A disk of it is gone, or has lost the bitmap.
-      virsh.run("checkpoint-delete", "--metadata", held.uuid(), name);
+      // One of its disks is gone, or has lost the bitmap.
+      virsh.run("checkpoint-delete", "--metadata", vm.uuid(), name);
     }
-    if (isKnown && held.standIn() != null) {
-      virsh.run("checkpoint-delete", "--metadata", held.vm().uuid(), name);
+    if (isKnown && !vm.isRunning()) {
+      virsh.run("checkpoint-delete", "--metadata", vm.vm().uuid(), name);
     }
   }
 }

@@ -1,98 +1,100 @@
 package io.intarsia.backup.take;
 
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.intarsia.backup.StoredMachine;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which disks of a VM are read in full and why, and which get the next checkpoint. */
-final class DiskPlan {
-  private final HeldVm held;
-  private final @Nullable LastBackup last;
-  private final String checkpoint;
-  private final List<VmDisk> tracked = new ArrayList<>();
-  private final Map<String, String> inFull = new HashMap<>();
+/** How one disk is read. */
+sealed interface DiskPlan {
+  /** All of it, for the given reason. */
+  record Full(String reason) implements DiskPlan {}
+
+  /** None of it: its files have not changed. */
+  record Unchanged() implements DiskPlan {}
+
+  /** The dirty ranges of a bitmap on its top node, exported through QEMU's monitor. */
+  record Bitmap(String name) implements DiskPlan {}
+
+  /** The ranges written since a checkpoint, exported by libvirt. */
+  record Checkpoint(String name) implements DiskPlan {}
 
   /**
-   * @param hasCheckpoint whether libvirt knows the checkpoint of the last backup
-   * @param checkpoint name of the next one
-   * @param withoutCheckpoints why the VM is to have none; null if it may
-   */
-  DiskPlan(
-      HeldVm held,
-      @Nullable LastBackup last,
-      boolean hasCheckpoint,
-      String checkpoint,
-      @Nullable String withoutCheckpoints)
-      throws IOException {
-    this.held = held;
-    this.last = last;
-    this.checkpoint = checkpoint;
-    for (VmDisk disk : held.disks()) {
-      String reason = withoutCheckpoints == null ? disk.withoutBitmaps() : withoutCheckpoints;
-      if (reason == null) {
-        tracked.add(disk);
-        reason = last == null ? "this is the first backup" : last.whyNot(disk, hasCheckpoint);
-      }
-      if (reason != null) {
-        readInFull(disk, reason);
-      }
-    }
-  }
-
-  /** Name of the checkpoint that tells what has changed. */
-  String since() {
-    return last == null ? "" : last.machine().checkpoint();
-  }
-
-  /** Name of the next checkpoint; empty where there will be none. */
-  String checkpoint() {
-    return tracked.isEmpty() ? "" : checkpoint;
-  }
-
-  /** The disks of the next checkpoint. */
-  List<VmDisk> tracked() {
-    return List.copyOf(tracked);
-  }
-
-  /** Null where only what has changed is read. */
-  @Nullable String whyInFull(VmDisk disk) {
-    return inFull.get(disk.target());
-  }
-
-  /** The disks of which only changes are read. */
-  List<VmDisk> incremental() {
-    return held.disks().stream().filter(disk -> whyInFull(disk) == null).toList();
-  }
-
-  void readInFull(VmDisk disk, String reason) {
-    inFull.putIfAbsent(disk.target(), reason);
-  }
-
-  /**
-   * Asks for less after libvirt has refused a job: no changes of the disk that it names, then none
-   * of any disk, then no next checkpoint.
+   * What the previous backup recorded.
    *
-   * @return false where nothing is left to give up
+   * @param reference its version, such as {@code web@3}
+   * @param disk null if it does not contain the disk
    */
-  boolean giveUpSome(String refusal) {
-    for (VmDisk disk : incremental()) {
-      if (refusal.contains("bitmap") && refusal.contains("'" + held.target(disk) + "'")) {
-        readInFull(disk, "its bitmap was lost, as after a crash of the VM or the host");
-        return true;
-      }
+  record Previous(
+      String reference, boolean damaged, String checkpoint, StoredMachine.@Nullable Disk disk) {}
+
+  /**
+   * What is known about the disk now.
+   *
+   * @param untrackable see {@link VmDisk#whyUntrackable}
+   * @param fingerprint of its files; empty if that proves nothing
+   * @param bitmaps the intact bitmaps on its top node
+   * @param checkpoints those that libvirt has a record of
+   */
+  record Current(
+      boolean running,
+      String source,
+      @Nullable String untrackable,
+      String fingerprint,
+      Set<String> bitmaps,
+      Set<String> checkpoints) {}
+
+  /** Chooses the cheapest way that cannot miss a change. */
+  static DiskPlan choose(@Nullable Previous previous, Current now) {
+    if (previous == null) {
+      return new Full("this is the first backup");
     }
-    if (!incremental().isEmpty()) {
-      incremental().forEach(disk -> readInFull(disk, refusal));
-      return true;
+    String reference = previous.reference();
+    StoredMachine.Disk stored = previous.disk();
+    if (previous.damaged()) {
+      return new Full(reference + " is damaged");
     }
-    if (tracked.isEmpty()) {
-      return false;
+    if (stored == null) {
+      return new Full(reference + " does not contain it");
     }
-    tracked.forEach(disk -> inFull.put(disk.target(), "it takes no checkpoint: " + refusal));
-    tracked.clear();
-    return true;
+    if (!stored.source().equals(now.source())) {
+      return new Full("its top image was replaced or moved after " + reference);
+    }
+    if (!now.fingerprint().isEmpty() && now.fingerprint().equals(stored.fingerprint())) {
+      return new Unchanged();
+    }
+    if (now.untrackable() != null) {
+      return new Full(now.untrackable());
+    }
+    if (stored.inCheckpoint()) {
+      return sinceCheckpoint(previous.checkpoint(), reference, now);
+    }
+    if (!stored.dirtyBitmap().isEmpty()) {
+      return now.bitmaps().contains(stored.dirtyBitmap())
+          ? new Bitmap(stored.dirtyBitmap())
+          : new Full(
+              "the dirty bitmap of "
+                  + reference
+                  + " is gone, as after a "
+                  + (now.running() ? "restart or migration" : "shutdown"));
+    }
+    if (now.running()) {
+      return new Full(reference + " left no dirty bitmap on it");
+    }
+    return new Full(
+        now.fingerprint().isEmpty()
+            ? "the VM is off, and there is no way to tell whether the disk has changed"
+            : "its files have changed since " + reference);
+  }
+
+  private static DiskPlan sinceCheckpoint(String name, String reference, Current now) {
+    if (!now.checkpoints().contains(name)) {
+      return new Full("libvirt does not have the checkpoint of " + reference);
+    }
+    if (now.running()) {
+      return new Checkpoint(name);
+    }
+    return now.bitmaps().contains(name)
+        ? new Bitmap(name)
+        : new Full("its bitmap was lost, as after a crash of the VM or the host");
   }
 }

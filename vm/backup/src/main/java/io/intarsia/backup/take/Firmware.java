@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 final class Firmware {
   private Firmware() {}
 
-  /** The variables of UEFI, compressed; null for none. Notes what a backup cannot have. */
+  /** The compressed UEFI variables, or null. Warns about state that is not backed up. */
   static byte @Nullable [] variables(Xml definition, Directories directories, Progress progress)
       throws IOException {
     String vm = definition.text("name");
     if (definition.first("devices/tpm") != null) {
-      progress.note(vm + ": the state of its TPM is not stored; keep the guest's recovery keys");
+      progress.note("the state of its TPM is not backed up; keep the guest's recovery keys");
     }
     String source = definition.get("os/nvram/source", "file");
     String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
@@ -29,7 +29,7 @@ final class Firmware {
       // libvirt before 9.2 names the file that it chose only while the VM runs.
       path = directories.variables().resolve(vm + "_VARS.fd").toString();
     }
-    // libvirt makes the file when the VM first starts.
+    // libvirt creates the file when the VM first starts.
     if (path.isEmpty() || Files.notExists(Path.of(path))) {
       return null;
     }
@@ -38,8 +38,7 @@ final class Firmware {
       Files.copy(Path.of(path), out);
     }
     if (bytes.size() > Attachment.MAX_BYTES) {
-      progress.note(
-          vm + ": the variables of its firmware take more than 1 MiB, and are not stored");
+      progress.note("its UEFI variables are not backed up: they exceed 1 MiB when compressed");
       return null;
     }
     return bytes.toByteArray();

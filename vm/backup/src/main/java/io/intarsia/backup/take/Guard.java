@@ -5,60 +5,51 @@ import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.library.error.LibraryException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A process that outlives this one. It holds the lock of a VM, and undoes what a backup did to the
- * VM, however the backup ends. Its program is {@code guard.sh}.
+ * A process running {@code guard.sh}. It holds the lock of a VM, watches the scratch space, and
+ * cleans up however the backup ends, even if this process is killed or suspended.
  */
 final class Guard implements AutoCloseable {
-  /** The name that {@code guard.sh} knows a job of ours by. */
+  /** The socket name by which {@code guard.sh} recognizes Intarsia's jobs. */
   static final String SOCKET = "intarsia.sock";
 
-  /** The guard of a killed backup has ended by then. */
+  /** Long enough for the guard of a killed backup to finish. */
   private static final String LOCK_SECONDS = "15";
 
+  private static final String FULL = "full ";
+
   private final Process process;
-  private final Writer orders;
-  private final BufferedReader answers;
+  private final Writer commands;
+  private final BufferedReader replies;
+  private @Nullable String fullDirectory;
 
   private Guard(Process process) {
     this.process = process;
-    this.orders = process.outputWriter(StandardCharsets.UTF_8);
-    this.answers = process.inputReader(StandardCharsets.UTF_8);
+    this.commands = process.outputWriter(StandardCharsets.UTF_8);
+    this.replies = process.inputReader(StandardCharsets.UTF_8);
   }
 
   /**
-   * Locks a VM, and ends a job that an earlier backup left.
+   * Locks a VM, and ends any job that an earlier backup left behind.
    *
-   * @param directory that libvirt keeps for the VM while it runs
-   * @throws LibraryException when another backup has the VM
+   * @param directory libvirt's private directory for the running VM
+   * @throws LibraryException if another backup holds the lock
    */
   static Guard start(Virsh virsh, String uuid, Path directory) throws IOException {
-    // With the dot, flock cannot make a file where the directory has just gone.
-    String lock = directory + "/.";
-    Guard guard =
-        new Guard(
-            Virsh.start(
-                List.of(
-                    "setsid",
-                    "flock",
-                    "-w",
-                    LOCK_SECONDS,
-                    lock,
-                    "sh",
-                    "-c",
-                    script(),
-                    "intarsia-guard",
-                    virsh.uri(),
-                    uuid,
-                    directory.toString())));
+    // With the dot, flock cannot create a file if the directory has just been deleted.
+    List<String> command =
+        new ArrayList<>(List.of("setsid", "flock", "-w", LOCK_SECONDS, directory + "/."));
+    command.addAll(List.of("sh", "-c", Scripts.text("guard.sh"), "intarsia-guard"));
+    command.addAll(List.of(virsh.uri(), uuid, directory.toString()));
+    Guard guard = new Guard(Virsh.start(command));
     try {
       guard.endJob();
       return guard;
@@ -66,56 +57,57 @@ final class Guard implements AutoCloseable {
       guard.close();
       throw e instanceof LibvirtException
           ? e
-          : new LibraryException("another backup of this VM is under way", e);
+          : new LibraryException("another backup of this VM is in progress", e);
     }
   }
 
-  private static String script() throws IOException {
-    try (InputStream in = Objects.requireNonNull(Guard.class.getResourceAsStream("guard.sh"))) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  /** Sets the checkpoint to delete on exit; empty for none. */
+  void deleteOnExit(String checkpoint) throws IOException {
+    send("checkpoint " + checkpoint);
   }
 
-  /** Says whether the guest's file systems have to be thawed in the end. */
-  void frozen(boolean frozen) throws IOException {
-    order(frozen ? "frozen yes" : "frozen");
+  void destroyOnExit() throws IOException {
+    send("destroy");
   }
 
-  /** Names a checkpoint that is deleted in the end; empty for none. */
-  void deleteInTheEnd(String checkpoint) throws IOException {
-    order("checkpoint " + checkpoint);
+  /** Aborts the job if the free space in a directory drops below a limit. */
+  void watch(Path directory, long minFreeBytes) throws IOException {
+    send("watch " + minFreeBytes + " " + directory);
   }
 
-  /** Has the VM stopped in the end. */
-  void destroyInTheEnd() throws IOException {
-    order("destroy");
+  /** After {@link #endJob}: the directory whose lack of space aborted the job, or null. */
+  @Nullable String fullDirectory() {
+    return fullDirectory;
   }
 
-  /** Ends the backup job, if the VM has one of ours. */
+  /** Ends Intarsia's backup job, if the VM has one. */
   void endJob() throws IOException {
-    order("end-job");
-    String answer = answers.readLine();
-    if (answer == null) {
-      throw new IOException("the guard of the backup has ended");
+    send("end-job");
+    String reply = replies.readLine();
+    for (; reply != null && reply.startsWith(FULL); reply = replies.readLine()) {
+      fullDirectory = reply.substring(FULL.length());
     }
-    if (!answer.equals("ended")) {
+    if (reply == null) {
+      throw new IOException("the backup's guard process has exited");
+    }
+    if (!reply.equals("ended")) {
       throw new LibvirtException(
-          "the daemon does not end the backup job. The next backup or 'virsh domjobabort' ends it");
+          "the backup job did not end; the next backup or 'virsh domjobabort' will end it");
     }
   }
 
-  private void order(String line) throws IOException {
-    orders.write(line + "\n");
-    orders.flush();
+  private void send(String line) throws IOException {
+    commands.write(line + "\n");
+    commands.flush();
   }
 
-  /** Waits until all is undone and the lock is free. */
+  /** Waits until the guard has cleaned up and released the lock. */
   @Override
   public void close() throws IOException {
-    try (orders) {
-      order("orderly");
+    try (commands) {
+      send("orderly");
     } catch (IOException e) {
-      // It has ended already.
+      // It has already exited.
     }
     try {
       process.waitFor();

@@ -1,7 +1,10 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.take.BackupResult.Consistency;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -18,67 +21,74 @@ import org.jspecify.annotations.Nullable;
 /** Stores the disks that a backup job serves as one version. */
 record JobCheckIn(
     Library library,
-    HeldVm held,
+    LockedVm vm,
     BackupJob job,
-    DiskPlan plan,
+    ChangeTracking tracking,
     @Nullable LastBackup last,
     Progress progress) {
 
-  BackupResult run(String image, StoredMachine machine, BackupResult.Consistency consistency)
+  BackupResult run(String image, StoredMachine machine, Consistency consistency)
       throws IOException {
     try {
       return store(image, machine, consistency);
     } catch (IOException e) {
-      if (last == null || plan.incremental().isEmpty() || e instanceof InterruptedIOException) {
+      if (last == null || tracking.incremental().isEmpty() || e instanceof InterruptedIOException) {
         throw e;
       }
-      // The last backup may be damaged or removed. Other causes fail again.
-      for (VmDisk disk : plan.incremental()) {
-        plan.readInFull(
-            disk, "storing changes to " + last.reference() + " failed: " + e.getMessage());
+      // The last backup may be damaged or removed. Any other cause fails again.
+      for (VmDisk disk : tracking.incremental()) {
+        tracking.readInFull(disk, "cannot build on " + last.reference() + ": " + e.getMessage());
       }
       return store(image, machine, consistency);
     }
   }
 
-  private BackupResult store(
-      String image, StoredMachine machine, BackupResult.Consistency consistency)
+  private BackupResult store(String image, StoredMachine machine, Consistency consistency)
       throws IOException {
     List<RemoteDisk> served = new ArrayList<>();
     List<GivenMachine.Disk> disks = new ArrayList<>();
-    for (VmDisk disk : held.disks()) {
+    for (VmDisk disk : vm.disks()) {
       RemoteDisk bytes = open(disk);
-      GivenMachine.Changes changes =
-          last == null || plan.whyInFull(disk) != null
-              ? null
-              : new GivenMachine.Changes(last.number(disk), bytes.changes());
       served.add(bytes);
-      disks.add(new GivenMachine.Disk(bytes, disk.sectorBytes(), changes));
+      disks.add(new GivenMachine.Disk(bytes, disk.sectorBytes(), changes(disk, bytes)));
     }
     String base =
-        last == null || plan.incremental().isEmpty() ? null : last.version().summary().id();
+        last == null || tracking.incremental().isEmpty() ? null : last.version().summary().id();
     CheckInResult version =
-        library.checkIn(new GivenMachine(disks, machine.files(), base), request(image), progress);
+        library.checkIn(
+            new GivenMachine(disks, machine.files(), base), request(image, consistency), progress);
     List<BackupResult.Disk> read = new ArrayList<>();
-    for (VmDisk disk : held.disks()) {
+    for (VmDisk disk : vm.disks()) {
       RemoteDisk bytes = served.get(read.size());
-      read.add(
-          new BackupResult.Disk(
-              disk.target(), bytes.size(), bytes.readBytes(), plan.whyInFull(disk)));
+      String why = tracking.plan(disk) instanceof DiskPlan.Full(String reason) ? reason : null;
+      read.add(new BackupResult.Disk(disk.target(), bytes.size(), bytes.readBytes(), why));
     }
     return new BackupResult(version, consistency, read, null);
   }
 
   private RemoteDisk open(VmDisk disk) throws IOException {
     RemoteDisk bytes = job.open(disk);
-    if (last == null || plan.whyInFull(disk) != null || bytes.size() == last.sizeBytes(disk)) {
+    if (last == null
+        || tracking.plan(disk) instanceof DiskPlan.Full
+        || bytes.size() == last.sizeBytes(disk)) {
       return bytes;
     }
-    plan.readInFull(disk, "it has another size than in " + last.reference());
+    tracking.readInFull(disk, "it was resized after " + last.reference());
     return job.open(disk);
   }
 
-  private CheckInRequest request(String image) {
+  private GivenMachine.@Nullable Changes changes(VmDisk disk, RemoteDisk bytes) {
+    if (last == null || tracking.plan(disk) instanceof DiskPlan.Full) {
+      return null;
+    }
+    return new GivenMachine.Changes(
+        last.index(disk),
+        tracking.plan(disk) instanceof DiskPlan.Unchanged
+            ? ChangedRanges.of(new RangeList(), bytes.size())
+            : bytes.changes());
+  }
+
+  private CheckInRequest request(String image, Consistency consistency) {
     return new CheckInRequest(
         null,
         image,
@@ -88,6 +98,6 @@ record JobCheckIn(
         Set.of(),
         true,
         List.of(),
-        "backup of the VM " + held.vm().name());
+        "backup of the VM " + vm.vm().name() + ", " + consistency.description());
   }
 }

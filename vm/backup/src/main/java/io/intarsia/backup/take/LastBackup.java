@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The newest version of an image that is a backup of a VM. */
 record LastBackup(VersionDetails version, StoredMachine machine) {
-  /** Versions that were made otherwise may stand before it. */
+  /** How far to look back past versions that are not backups of this VM. */
   private static final int MAX_VERSIONS = 30;
 
-  /** The versions of an image; none where there is no such image. */
+  /** The versions of an image; empty if there is no such image. */
   static List<VersionSummary> versions(Library library, String image) throws IOException {
     try {
       return library.versions(image);
@@ -25,7 +25,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
     }
   }
 
-  /** Finds it; null where the image has none. */
+  /** Finds it; null if the image has none. */
   static @Nullable LastBackup find(Library library, String image, Vm vm) throws IOException {
     for (VersionSummary each :
         versions(library, image).reversed().stream().limit(MAX_VERSIONS).toList()) {
@@ -36,7 +36,7 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
           return new LastBackup(version, machine);
         }
       } catch (IOException e) {
-        // Damage in an old backup must not stop the next one. A store that is away does.
+        // Damage in an old backup must not stop the next one. An unreachable store does.
         library.image(image);
       }
     }
@@ -47,34 +47,36 @@ record LastBackup(VersionDetails version, StoredMachine machine) {
     return new ImageReference(version.summary().image(), version.summary().version());
   }
 
-  /** The number of a disk in the version, or -1. */
-  int number(VmDisk disk) {
+  /** The index of a disk in the version, or -1. */
+  int index(VmDisk disk) {
     return machine.disks().stream().map(StoredMachine.Disk::target).toList().indexOf(disk.target());
   }
 
   long sizeBytes(VmDisk disk) {
-    return version.disks().get(number(disk)).virtualBytes();
+    return version.disks().get(index(disk)).virtualBytes();
   }
 
-  /**
-   * Why the checkpoint does not tell what changed on a disk since; null where it does.
-   *
-   * @param hasCheckpoint whether libvirt still knows it
-   */
-  @Nullable String whyNot(VmDisk disk, boolean hasCheckpoint) throws IOException {
-    if (number(disk) < 0) {
-      return reference() + " does not have it";
+  DiskPlan.Previous previous(VmDisk disk) {
+    return new DiskPlan.Previous(
+        reference().toString(),
+        version.summary().lost() > 0,
+        machine.checkpoint(),
+        index(disk) < 0 ? null : machine.disks().get(index(disk)));
+  }
+
+  boolean hasDirtyBitmaps() {
+    return machine.disks().stream().anyMatch(disk -> !disk.dirtyBitmap().isEmpty());
+  }
+
+  /** The host that took it; empty if unknown. Early backups have it only in the backup list. */
+  String host(Library library, Vm vm) throws IOException {
+    if (!machine.origin().host().isEmpty()) {
+      return machine.origin().host();
     }
-    StoredMachine.Disk stored = machine.disks().get(number(disk));
-    if (!stored.source().equals(disk.source())) {
-      return "it was replaced or moved after " + reference();
-    }
-    if (!stored.inCheckpoint()) {
-      return reference() + " left no checkpoint on it";
-    }
-    if (!hasCheckpoint) {
-      return "libvirt does not have the checkpoint of " + reference();
-    }
-    return version.summary().lost() > 0 ? reference() + " is damaged" : null;
+    return library.backups().list().stream()
+        .filter(status -> status.uuid().equals(vm.uuid()) && !status.failed())
+        .map(status -> status.host())
+        .findFirst()
+        .orElse("");
   }
 }

@@ -10,12 +10,12 @@ import java.util.List;
 /** A VM that libvirt knows. */
 public record Vm(String uuid, String name) {
 
-  /** All VMs of a host, running or off, by name. */
+  /** All VMs of a host, running or not, sorted by name. */
   public static List<Vm> all(Virsh virsh) throws IOException {
-    return withStandIns(virsh).stream().filter(vm -> !StandIn.isOne(vm)).toList();
+    return withTransientDomains(virsh).stream().filter(vm -> !TransientDomain.isOne(vm)).toList();
   }
 
-  static List<Vm> withStandIns(Virsh virsh) throws IOException {
+  static List<Vm> withTransientDomains(Virsh virsh) throws IOException {
     List<Vm> all = new ArrayList<>();
     for (String line : virsh.lines("list", "--all", "--uuid", "--name")) {
       String[] words = line.strip().split(" +", 2);
@@ -28,7 +28,7 @@ public record Vm(String uuid, String name) {
   /**
    * The VM with a name or a UUID.
    *
-   * @throws LibraryException when there is none
+   * @throws LibraryException if there is none
    */
   public static Vm find(Virsh virsh, String name) throws IOException {
     for (Vm vm : all(virsh)) {
@@ -40,7 +40,7 @@ public record Vm(String uuid, String name) {
         "there is no VM '" + name + "' at " + virsh.uri() + "; 'virsh list --all' lists them");
   }
 
-  /** Whether a word is its name or its UUID. */
+  /** Whether the text is its name or UUID. */
   public boolean is(String word) {
     return name.equals(word) || uuid.equalsIgnoreCase(word);
   }

@@ -2,160 +2,222 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Directories;
-import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.take.BackupRequest.Tracking;
 import io.intarsia.backup.take.BackupResult.Consistency;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Stores all disks of a VM as they are at one moment, with its definition, as one version. */
+/**
+ * Stores a point-in-time copy of a VM's disks, and its definition, as one version.
+ *
+ * @param progress also receives the warnings
+ */
 public record VmBackup(Library library, Virsh virsh, BackupRequest request, Progress progress) {
 
   /**
-   * Backs the VM up.
+   * Backs up the VM.
    *
-   * @return null where it has no disk to store
-   * @throws LibraryException when no version was made
+   * @return null if it has no disk to store, or was skipped with a warning
+   * @throws LibraryException if no version was created
    */
   public @Nullable BackupResult run() throws IOException {
     Vm vm = request.vm();
     Xml state = Xml.parse(virsh.run("dumpxml", vm.uuid()));
-    List<VmDisk> disks = disks(state);
+    List<VmDisk> disks = VmDisk.of(virsh, selectDisks(state));
     if (disks.isEmpty()) {
       return null;
     }
-    try (HeldVm held = HeldVm.take(virsh, vm, state, disks)) {
-      requireNoJob(held);
-      return store(held, state);
-    }
-  }
-
-  /** Else the guest would stay frozen while libvirt waits for that job. */
-  private void requireNoJob(HeldVm held) throws IOException {
-    try {
-      if (!virsh.run("domjobinfo", held.uuid()).matches("Job type: +None")) {
-        throw new LibraryException(
-            "the VM has another job, such as a migration or a backup of another tool;"
-                + " 'virsh domjobinfo' shows it");
+    if (!state.get("id").isEmpty()) {
+      try (LockedVm locked = LockedVm.running(virsh, vm, state, disks)) {
+        LastBackup last = LastBackup.find(library, request.image(), vm);
+        return store(locked, state, last, policy(true), Consistency.CRASH);
       }
-    } catch (LibvirtException e) {
-      throw String.valueOf(e.getMessage()).contains("backup job data missing")
-          ? new LibraryException(
-              "libvirt's daemon died while it began a backup, and cannot end that job; shut the VM"
-                  + " down, restart the daemon, and start the VM",
-              e)
-          : e;
     }
+    LastBackup last = LastBackup.find(library, request.image(), vm);
+    boolean shared = disks.stream().anyMatch(VmDisk::mayBeShared);
+    String host = shared && last != null ? last.host(library, vm) : "";
+    if (!host.isEmpty() && !host.equals(request.host())) {
+      progress.note(
+          "skipped: the VM is off here, its disks may be shared, and its last backup came from "
+              + host
+              + ", where it may be running");
+      return null;
+    }
+    return storeStopped(state, disks, last);
   }
 
-  private List<VmDisk> disks(Xml state) throws IOException {
-    List<VmDisk> all = VmDisk.of(virsh, state);
-    List<String> targets = all.stream().map(VmDisk::target).toList();
+  private List<Xml> selectDisks(Xml state) {
+    List<String> targets = new ArrayList<>();
+    List<Xml> selected = new ArrayList<>();
+    for (Xml disk : VmDisk.elements(state)) {
+      String target = disk.get("target", "dev");
+      targets.add(target);
+      if (request.excluded().contains(target)) {
+        continue;
+      }
+      if (disk.first("shareable") != null) {
+        // QEMU refuses the job, and libvirt 9.0 crashes when it does.
+        progress.note(target + " is not backed up: it is shareable, so other VMs may write to it");
+        continue;
+      }
+      if (disk.get("device").equals("lun")) {
+        progress.note(
+            target
+                + " uses SCSI pass-through, which bypasses QEMU's block layer: it is read in"
+                + " full, and guest writes during the backup can make the copy inconsistent");
+      }
+      selected.add(disk);
+    }
     for (String excluded : request.excluded()) {
       if (!targets.contains(excluded)) {
-        progress.note(request.vm().name() + " has no disk " + excluded + ", only " + targets);
+        progress.note("the VM has no disk " + excluded + ", only " + String.join(", ", targets));
       }
     }
-    return all.stream().filter(disk -> !request.excluded().contains(disk.target())).toList();
+    return selected;
   }
 
-  private BackupResult store(HeldVm held, Xml state) throws IOException {
-    LastBackup last = LastBackup.find(library, request.image(), request.vm());
-    Checkpoints checkpoints = new Checkpoints(held, library.backups().storeId());
-    boolean hasCheckpoint = checkpoints.keepOnly(last == null ? "" : last.machine().checkpoint());
-    DiskPlan plan =
-        new DiskPlan(held, last, hasCheckpoint, checkpoints.newName(), withoutCheckpoints());
+  /** A stopped VM's disks are written only on request, and only where no other host can be. */
+  private BackupResult storeStopped(Xml state, List<VmDisk> disks, @Nullable LastBackup last)
+      throws IOException {
+    boolean saved = virsh.lists(request.vm().uuid(), "--with-managed-save");
+    if (saved) {
+      progress.note("the VM has a saved state; its memory is not backed up");
+    }
+    List<VmDisk> qcow2 = disks.stream().filter(VmDisk::supportsCheckpoints).toList();
+    boolean safe = !saved && qcow2.stream().noneMatch(VmDisk::mayBeShared);
+    ChangeTracking.Policy policy = policy(safe && request.tracking() != Tracking.BITMAPS);
+    if (!policy.mayCreate() && policy.existing().isEmpty()) {
+      policy = policy.readOnly();
+    }
+    if (!policy.mayWrite() && request.tracking() == Tracking.NONE && !policy.existing().isEmpty()) {
+      progress.note("its checkpoint can only be deleted while the VM is running");
+    }
+    List<VmDisk> writable = policy.mayWrite() ? qcow2 : List.of();
+    try (LockedVm locked = LockedVm.stopped(virsh, request.vm(), state, disks, writable)) {
+      return store(locked, state, last, policy, saved ? Consistency.SAVED : Consistency.OFF);
+    }
+  }
+
+  private ChangeTracking.Policy policy(boolean mayWrite) throws IOException {
+    BitmapNames names = new BitmapNames(library.backups().storeId());
+    Set<String> existing = Checkpoints.list(virsh, request.vm(), names);
+    boolean mayCreate = mayWrite && request.tracking() == Tracking.CHECKPOINT;
+    if (mayCreate
+        && !virsh.lines("snapshot-list", request.vm().uuid(), "--internal", "--name").isEmpty()) {
+      progress.note(
+          "no checkpoint is created: QEMU could not revert to the VM's internal snapshots");
+      mayCreate = false;
+    }
+    return new ChangeTracking.Policy(request.tracking(), names, existing, mayWrite, mayCreate);
+  }
+
+  /**
+   * @param unfrozen the consistency of the backup without a freeze
+   */
+  private BackupResult store(
+      LockedVm vm,
+      Xml state,
+      @Nullable LastBackup last,
+      ChangeTracking.Policy policy,
+      Consistency unfrozen)
+      throws IOException {
+    vm.requireNoJob();
+    ScratchSpace scratch = new ScratchSpace(vm, request.scratch());
+    ChangeTracking tracking = new ChangeTracking(vm, last, policy, progress::note);
     BackupResult result = null;
     try {
-      try (BackupJob job = new BackupJob(held, checkpoints, plan, request.scratch())) {
-        Consistency consistency = begin(job, held, state);
+      try (BackupJob job = new BackupJob(vm, tracking, scratch)) {
+        scratch.reserve();
+        tracking.start();
+        Freeze.Outcome freeze = begin(job, vm);
+        vm.requireSameDisks();
+        Consistency consistency = freeze == Freeze.Outcome.HELD ? Consistency.FROZEN : unfrozen;
+        StoredMachine machine = machine(vm, state, tracking, consistency, freeze);
         result =
-            new JobCheckIn(library, held, job, plan, last, progress)
-                .run(request.image(), machine(held, plan), consistency);
-        if (!plan.checkpoint().isEmpty()) {
-          checkpoints.keep(plan.checkpoint(), plan.tracked());
-        }
+            requireUnmodified(
+                new JobCheckIn(library, vm, job, tracking, last, progress)
+                    .run(request.image(), machine, consistency),
+                tracking);
+        tracking.commit();
       }
-      if (hasCheckpoint) {
-        checkpoints.delete(plan.since());
-      }
+      tracking.removeOld();
       return result;
     } catch (IOException e) {
       if (result == null) {
-        throw hasStopped(held) ? new LibraryException("the VM stopped during its backup", e) : e;
+        throw explain(e, vm);
       }
       return result.withError(e.getMessage());
     }
   }
 
-  private static boolean hasStopped(HeldVm held) {
-    return held.standIn() == null && Files.notExists(held.directory());
-  }
-
-  /** QEMU refuses to go back to a snapshot inside a disk that has a bitmap, and ends. */
-  private @Nullable String withoutCheckpoints() throws IOException {
-    if (!request.checkpoints()) {
-      return "checkpoints are switched off";
-    }
-    return virsh.lines("snapshot-list", request.vm().uuid(), "--internal", "--name").isEmpty()
-        ? null
-        : "the VM has internal snapshots, and could not go back to them with a checkpoint";
-  }
-
-  /** Begins the job, with frozen file systems where the guest has an agent. */
-  private Consistency begin(BackupJob job, HeldVm held, Xml state) throws IOException {
-    if (held.standIn() != null || !hasAgent(state)) {
+  private Freeze.Outcome begin(BackupJob job, LockedVm vm) throws IOException {
+    if (!request.freeze() || !Freeze.isPossible(vm)) {
       job.begin();
-      return held.standIn() != null ? Consistency.OFF : Consistency.CRASH;
+      return Freeze.Outcome.NONE;
     }
-    held.guard().frozen(true);
-    boolean isFrozen = agent("domfsfreeze", "its file systems were not frozen");
-    try {
+    Freeze freeze = Freeze.begin(vm, progress::note);
+    try (freeze) {
       job.begin();
-    } finally {
-      held.guard().frozen(!agent("domfsthaw", "its file systems may still be frozen"));
     }
-    return isFrozen ? Consistency.FROZEN : Consistency.CRASH;
+    return freeze.outcome();
   }
 
-  private boolean hasAgent(Xml state) throws IOException {
-    return state.all("devices/channel/target").stream()
-            .anyMatch(target ->
-                target.get("name").equals("org.qemu.guest_agent.0")
-                    && target.get("state").equals("connected"))
-        && virsh.run("domstate", request.vm().uuid()).equals("running");
-  }
-
-  private boolean agent(String command, String otherwise) throws IOException {
+  /** A writer that ignores QEMU's locks, or runs on another host, would leave a torn version. */
+  private BackupResult requireUnmodified(BackupResult result, ChangeTracking tracking)
+      throws IOException {
+    VmDisk modified = tracking.modifiedMeanwhile();
+    if (modified == null) {
+      return result;
+    }
+    String problem = modified.target() + " was modified during the backup, although the VM is off";
+    ImageReference torn = new ImageReference(request.image(), result.version().version());
     try {
-      virsh.run(command, request.vm().uuid());
-      return true;
-    } catch (LibvirtException e) {
-      progress.note(request.vm().name() + ": " + otherwise + ": " + e.getMessage());
-      return false;
+      library.remove(torn, false);
+    } catch (IOException e) {
+      throw new LibraryException(problem + "; do not restore " + torn, e);
     }
+    throw new LibraryException(problem + "; check whether it is running on another host");
   }
 
-  private StoredMachine machine(HeldVm held, DiskPlan plan) throws IOException {
-    String form = held.standIn() == null ? "--migratable" : "--inactive";
-    String definition = virsh.run("dumpxml", form, "--security-info", request.vm().uuid());
-    List<StoredMachine.Disk> disks = new ArrayList<>();
-    for (VmDisk disk : held.disks()) {
-      disks.add(
-          new StoredMachine.Disk(disk.target(), disk.source(), plan.tracked().contains(disk)));
+  private static IOException explain(IOException failure, LockedVm vm) {
+    String full = vm.guard().fullDirectory();
+    if (full != null) {
+      return new LibraryException(
+          "the backup was aborted to protect the guest, because the scratch space in "
+              + full
+              + " was running out; choose another directory with --scratch",
+          failure);
     }
-    Directories directories = new Directories(virsh.uri(), System.getenv());
+    return vm.isRunning() && Files.notExists(vm.directory())
+        ? new LibraryException("the VM stopped during its backup", failure)
+        : failure;
+  }
+
+  private StoredMachine machine(
+      LockedVm vm,
+      Xml state,
+      ChangeTracking tracking,
+      Consistency consistency,
+      Freeze.Outcome freeze)
+      throws IOException {
     return new StoredMachine(
-        definition,
-        plan.checkpoint(),
-        disks,
-        Firmware.variables(Xml.parse(definition), directories, progress));
+        PersistentDefinition.of(virsh, request.vm(), state, vm.disks(), progress::note),
+        tracking.checkpoint(),
+        tracking.storedDisks(),
+        Firmware.variables(state, new Directories(virsh.uri(), System.getenv()), progress),
+        virsh.lists(request.vm().uuid(), "--autostart"),
+        new StoredMachine.Origin(
+            request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT)));
   }
 }

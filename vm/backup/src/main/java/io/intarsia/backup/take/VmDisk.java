@@ -1,9 +1,10 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Json;
+import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,46 +16,73 @@ import org.jspecify.annotations.Nullable;
 /**
  * A disk of a VM.
  *
- * @param xml its element in the VM's definition
- * @param file that holds it; null for devices and disks in a network
- * @param info what {@code qemu-img info} says of a qcow2 file; else empty
+ * @param xml its element in the domain XML
+ * @param file its top image; null for block devices and network disks
+ * @param source distinguishes it from another disk with the same target, even from a copy
+ * @param qcow2 the qcow2-specific part of {@code qemu-img info}; empty if unknown
  */
-record VmDisk(Xml xml, @Nullable Path file, String info) {
+record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
 
-  /** The disks that a definition has, without CD-ROMs and floppies. */
-  static List<VmDisk> of(Virsh virsh, Xml definition) throws IOException {
+  /** The disks in a domain XML, without CD-ROMs and floppies. */
+  static List<Xml> elements(Xml domain) {
+    return domain.all("devices/disk").stream()
+        .filter(disk -> List.of("disk", "lun").contains(disk.get("device")))
+        .filter(disk -> disk.first("source") != null)
+        .toList();
+  }
+
+  static List<VmDisk> of(Virsh virsh, List<Xml> elements) throws IOException {
     List<VmDisk> disks = new ArrayList<>();
-    for (Xml disk : definition.all("devices/disk")) {
-      if (List.of("disk", "lun").contains(disk.get("device")) && disk.first("source") != null) {
-        Path file = file(virsh, disk);
-        boolean isQcow2 = disk.get("driver", "type").equals("qcow2");
-        disks.add(new VmDisk(disk, file, file != null && isQcow2 ? info(file) : ""));
-      }
+    for (Xml disk : elements) {
+      Path file = regularFile(virsh, disk);
+      disks.add(new VmDisk(disk, file, source(disk, file), qcow2(disk, file)));
     }
     return disks;
   }
 
-  private static @Nullable Path file(Virsh virsh, Xml disk) {
-    String path = disk.get("source", "file");
-    if (disk.get("type").equals("volume")) {
+  /** The regular file of a {@code disk} or {@code backingStore} element, or null. */
+  static @Nullable Path regularFile(Virsh virsh, Xml image) throws IOException {
+    String path = image.get("source", "file");
+    if (image.get("type").equals("volume")) {
       try {
-        String pool = disk.get("source", "pool");
-        path = virsh.run("vol-path", "--pool", pool, "--vol", disk.get("source", "volume"));
-      } catch (IOException e) {
-        return null; // the disk is read all the same, or libvirt says why not
+        String pool = image.get("source", "pool");
+        path = virsh.run("vol-path", "--pool", pool, "--vol", image.get("source", "volume"));
+      } catch (LibvirtException e) {
+        return null; // the disk is read anyway, or libvirt reports why it cannot be
       }
     }
     return path.startsWith("/") && Files.isRegularFile(Path.of(path)) ? Path.of(path) : null;
   }
 
-  private static String info(Path file) throws IOException {
-    Process info = Virsh.start(List.of("qemu-img", "info", "-U", "-f", "qcow2", file.toString()));
-    return new String(info.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  private static String source(Xml disk, @Nullable Path file) throws IOException {
+    if (file != null) {
+      return file + " " + Files.getAttribute(file, "unix:ino");
+    }
+    return Stream.of("file", "dev", "pool", "volume", "protocol", "name")
+        .map(attribute -> disk.get("source", attribute))
+        .filter(value -> !value.isEmpty())
+        .collect(Collectors.joining(" "));
   }
 
-  /** Its name: {@code vda}. */
+  private static Json qcow2(Xml disk, @Nullable Path file) throws IOException {
+    if (file == null || !disk.get("driver", "type").equals("qcow2")) {
+      return Json.EMPTY;
+    }
+    try {
+      return Virsh.qcow2Info(file.toString()).at("format-specific/data");
+    } catch (LibvirtException e) {
+      return Json.EMPTY; // QEMU may be updating the header; it reports real damage itself
+    }
+  }
+
+  /** Its name in the VM: {@code vda}. */
   String target() {
     return xml.get("target", "dev");
+  }
+
+  String format() {
+    String format = xml.get("driver", "type");
+    return format.isEmpty() ? "raw" : format;
   }
 
   int sectorBytes() {
@@ -62,26 +90,30 @@ record VmDisk(Xml xml, @Nullable Path file, String info) {
     return stated.isEmpty() ? 512 : Integer.parseInt(stated);
   }
 
-  /** Tells this disk from another one under the same name, also from a copy of its file. */
-  String source() throws IOException {
-    if (file != null) {
-      return file + " " + Files.getAttribute(file, "unix:ino");
-    }
-    return Stream.of("file", "dev", "pool", "volume", "protocol", "name")
-        .map(attribute -> xml.get("source", attribute))
-        .filter(value -> !value.isEmpty())
-        .collect(Collectors.joining(" "));
+  /** The names of the persistent bitmaps in its file. */
+  List<String> storedBitmaps() {
+    return qcow2.at("bitmaps").elements().stream().map(each -> each.text("name")).toList();
   }
 
-  /** Why the disk cannot keep a bitmap of what is written; null where it can. */
-  @Nullable String withoutBitmaps() {
-    String format = xml.get("driver", "type");
-    if (!format.equals("qcow2")) {
-      return "it is " + (format.isEmpty() ? "raw" : format) + ", and checkpoints need qcow2";
+  /** Whether it is stored where other hosts may have it open. */
+  boolean mayBeShared() {
+    return file == null || !DiskFiles.isLocal(file);
+  }
+
+  /** Why a dirty bitmap could miss writes to it; null if it cannot. */
+  @Nullable String whyUntrackable() {
+    if (xml.get("device").equals("lun")) {
+      return "SCSI pass-through bypasses dirty bitmaps";
     }
-    if (info.contains("compat: 0.10")) {
-      return "it is qcow2 of version 2, and checkpoints need version 3";
-    }
-    return xml.first("readonly") == null ? null : "it is read-only, and so has no checkpoint";
+    return xml.first("readonly") == null
+        ? null
+        : "it is read-only in this VM, so other programs may write to it";
+  }
+
+  /** Persistent bitmaps need qcow2 version 3. */
+  boolean supportsCheckpoints() {
+    return format().equals("qcow2")
+        && !qcow2.text("compat").equals("0.10")
+        && whyUntrackable() == null;
   }
 }

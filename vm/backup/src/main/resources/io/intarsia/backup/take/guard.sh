@@ -1,47 +1,68 @@
-# guard.sh URI UUID DIRECTORY: undoes what a backup did to a VM, also after the backup's process was killed.
-# It runs under the VM's lock, and takes one order a line. The end of its input ends the backup.
-uri=$1 vm=$2 socket=$3/intarsia.sock
-frozen= checkpoint= destroy= orderly=
+# guard.sh URI UUID DIRECTORY: cleans up after a backup, even if the backup process is killed.
+# It runs under the VM's lock and reads one command per line. End of input means that the backup is over.
+uri=$1 vm=$2 directory=$3
+checkpoint= destroy= orderly= watchers=
 trap '' HUP INT TERM PIPE
 
 v() { virsh --quiet --connect "$uri" "$@" </dev/null 2>/dev/null; }
+has_job() { v backup-dumpxml "$vm" | grep -qF "/intarsia.sock'"; }
 
-# Ends a job of Intarsia's, and waits for that: libvirt deletes the scratch files then. A daemon that is started again gets a minute.
+# Ends Intarsia's backup job and waits until libvirt has deleted the scratch files. A restarting daemon gets a minute.
 end_job() {
   deadline=$(($(date +%s) + 60))
   while [ "$(date +%s)" -lt "$deadline" ]; do
     if ! v uri >/dev/null; then
       sleep 1
-    elif v backup-dumpxml "$vm" | grep -qF "/intarsia.sock'"; then
+    elif has_job; then
       v domjobabort "$vm" >/dev/null
     else
-      rm -f "$socket"
+      rm -f "$directory/intarsia.sock"
       return 0
     fi
   done
   return 1
 }
 
-while read -r order value; do
-  case $order in
-  frozen) frozen=$value ;;
+# watch BYTES PATH: ends the job when less than BYTES are free in PATH. Guest writes would fail on a full scratch file.
+watch() {
+  while [ -d "$directory" ] && free=$(stat -f -c '%a * %S' "$2"); do
+    if [ $(($free)) -lt "$1" ] && has_job; then
+      echo "full $2"
+      # While libvirt ends the job, its exports would serve what the guest has written since the backup began.
+      v qemu-monitor-command "$vm" '{"execute":"nbd-server-stop"}' >/dev/null
+      end_job
+      return
+    fi
+    sleep 0.2
+  done
+}
+
+stop_watchers() {
+  [ -z "$watchers" ] || kill -KILL $watchers 2>/dev/null
+  watchers=
+}
+
+while read -r command value; do
+  case $command in
   checkpoint) checkpoint=$value ;;
   destroy) destroy=yes ;;
   orderly) orderly=yes ;;
-  end-job) if end_job; then echo ended; else echo failed; fi ;;
+  watch)
+    watch "${value%% *}" "${value#* }" </dev/null &
+    watchers="$watchers $!"
+    ;;
+  end-job) if end_job; then stop_watchers && echo ended; else echo failed; fi ;;
   esac
 done
 
 exec >/dev/null
 if [ -z "$orderly" ]; then
-  # A virsh that the backup has started may still be on its way.
+  # A virsh that the backup has started may still be running.
   sleep 1
-  [ -z "$frozen" ] || v domfsthaw "$vm"
   end_job
-elif [ -n "$frozen" ]; then
-  v domfsthaw "$vm"
 fi
-# Only a running VM can delete bitmaps. The next backup finds those that stay.
+stop_watchers
+# Only a running VM can delete bitmaps. The next backup finds any that remain.
 [ -z "$checkpoint" ] || v checkpoint-delete "$vm" "$checkpoint" || v checkpoint-delete --metadata "$vm" "$checkpoint"
 [ -z "$destroy" ] || v destroy "$vm"
 exit 0

@@ -1,0 +1,60 @@
+package io.intarsia.backup.libvirt;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The QMP monitor of a running VM, reached through libvirt. libvirt marks the VM as tainted
+ * ("custom-monitor") from the first command until the VM stops.
+ */
+public record Monitor(Virsh virsh, String uuid) {
+
+  /**
+   * Runs a command and returns its result.
+   *
+   * @param arguments the members of its {@code arguments} object, with single quotes
+   * @throws LibvirtException if libvirt or QEMU refuses it
+   */
+  public Json run(String command, String arguments) throws IOException {
+    String request = "{'execute':'" + command + "','arguments':{" + arguments + "}}";
+    Json reply = Json.parse(virsh.run("qemu-monitor-command", uuid, request.replace('\'', '"')));
+    // virsh exits with 0 even if QEMU replies with an error.
+    if (!reply.members().containsKey("return")) {
+      throw new LibvirtException("QEMU refused " + command + ": " + reply.text("error/desc"));
+    }
+    return reply.at("return");
+  }
+
+  /** One step of a {@link #transaction}. */
+  public static String action(String command, String arguments) {
+    return "{'type':'" + command + "','data':{" + arguments + "}}";
+  }
+
+  /** Runs all of the actions or none. */
+  public void transaction(List<String> actions) throws IOException {
+    if (!actions.isEmpty()) {
+      run("transaction", "'actions':[" + String.join(",", actions) + "]");
+    }
+  }
+
+  /** All block nodes. */
+  public List<Json> nodes() throws IOException {
+    return run("query-named-block-nodes", "'flat':true").elements();
+  }
+
+  /**
+   * Activates the disks of a paused VM. From QEMU 10 on, a VM that was restored from a saved state
+   * keeps them inactive until it resumes, and no backup can begin.
+   *
+   * @return whether any was inactive
+   */
+  public boolean activateDisks() throws IOException {
+    // In the state "postmigrate" the disks belong to another host.
+    if (nodes().stream().noneMatch(node -> node.text("active").equals("false"))
+        || !run("query-status", "").text("status").equals("paused")) {
+      return false;
+    }
+    run("blockdev-set-active", "'active':true");
+    return true;
+  }
+}

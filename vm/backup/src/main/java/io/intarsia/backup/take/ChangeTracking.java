@@ -1,0 +1,248 @@
+package io.intarsia.backup.take;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.LibvirtException;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.take.BackupRequest.Tracking;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out what has changed on each disk since the last backup, and starts tracking changes for
+ * the next one. The old bitmaps keep recording until {@link #commit}, so a failed backup loses
+ * nothing.
+ */
+final class ChangeTracking {
+  private final LockedVm vm;
+  private final @Nullable LastBackup last;
+  private final Policy policy;
+  private final Consumer<String> warnings;
+  private final Checkpoints checkpoints;
+  private final String newCheckpoint;
+  private final String newBitmap;
+  private final Map<VmDisk, DiskPlan> plans = new HashMap<>();
+  private final Map<VmDisk, DiskFiles> files = new HashMap<>();
+  private final Map<VmDisk, String> fingerprints = new HashMap<>();
+  private final Map<VmDisk, String> oldBitmaps = new HashMap<>();
+  private List<VmDisk> inNewCheckpoint;
+  private List<VmDisk> withNewBitmap = List.of();
+  private DirtyBitmaps bitmaps;
+
+  /**
+   * What a backup may do to a VM's checkpoints.
+   *
+   * @param existing the store's checkpoints that libvirt has a record of
+   * @param mayWrite whether checkpoints may be deleted, which writes to the disks
+   * @param mayCreate whether a checkpoint is to be created
+   */
+  record Policy(
+      Tracking tracking,
+      BitmapNames names,
+      Set<String> existing,
+      boolean mayWrite,
+      boolean mayCreate) {
+    Policy readOnly() {
+      return new Policy(tracking, names, existing, false, false);
+    }
+  }
+
+  ChangeTracking(LockedVm vm, @Nullable LastBackup last, Policy policy, Consumer<String> warnings) {
+    this.vm = vm;
+    this.last = last;
+    this.policy = policy;
+    this.warnings = warnings;
+    this.checkpoints = new Checkpoints(vm, policy.names());
+    this.newCheckpoint = policy.names().newCheckpoint();
+    this.newBitmap = policy.names().newBitmap();
+    this.inNewCheckpoint =
+        vm.disks().stream()
+            .filter(each -> policy.mayCreate() && each.supportsCheckpoints())
+            .toList();
+    this.bitmaps = DirtyBitmaps.none(vm);
+  }
+
+  /** Must precede the job: the new bitmaps then cover slightly too much, never too little. */
+  void start() throws IOException {
+    if (policy.mayWrite()) {
+      checkpoints.keepOnly(oldCheckpoint(), policy.existing());
+    }
+    try {
+      bitmaps = needsMonitor() ? DirtyBitmaps.query(vm) : bitmaps;
+      planAll();
+      List<VmDisk> tracked =
+          vm.disks().stream().filter(d -> wantsBitmap(d) && bitmaps.canTrack(d)).toList();
+      bitmaps.start(newBitmap, tracked, policy.names()::isBitmap, oldBitmaps);
+      withNewBitmap = tracked;
+    } catch (LibvirtException e) {
+      warnings.accept("cannot track changes, so disks are read in full: " + e.getMessage());
+      bitmaps = DirtyBitmaps.none(vm);
+      oldBitmaps.clear();
+      planAll();
+    }
+  }
+
+  /** The monitor taints a VM, so it is left alone if checkpoints are enough. */
+  private boolean needsMonitor() {
+    return !vm.isRunning()
+        || vm.disks().stream().anyMatch(this::wantsBitmap)
+        || (last != null && last.hasDirtyBitmaps());
+  }
+
+  private boolean wantsBitmap(VmDisk disk) {
+    return vm.isRunning()
+        && policy.tracking() != Tracking.NONE
+        && disk.whyUntrackable() == null
+        && !inNewCheckpoint.contains(disk);
+  }
+
+  private void planAll() throws IOException {
+    for (VmDisk disk : vm.disks()) {
+      if (!vm.isRunning() && !(policy.mayWrite() && disk.supportsCheckpoints())) {
+        DiskFiles chain =
+            DiskFiles.of(vm.virsh(), vm.element(disk), bitmaps.topNode(disk).at("image"));
+        files.put(disk, chain);
+        fingerprints.put(disk, chain.fingerprint());
+      }
+      plans.put(disk, choose(disk));
+      if (plan(disk) instanceof DiskPlan.Bitmap(String name) && policy.names().isBitmap(name)) {
+        oldBitmaps.put(disk, name);
+      }
+    }
+  }
+
+  private DiskPlan choose(VmDisk disk) {
+    if (policy.tracking() == Tracking.NONE) {
+      return new DiskPlan.Full("change tracking is turned off");
+    }
+    Set<String> ours = new HashSet<>(bitmaps.intact(disk));
+    ours.removeIf(name -> !policy.names().isBitmap(name) && !policy.names().isCheckpoint(name));
+    return DiskPlan.choose(
+        last == null ? null : last.previous(disk),
+        new DiskPlan.Current(
+            vm.isRunning(),
+            disk.source(),
+            disk.whyUntrackable(),
+            conclusiveFingerprint(disk),
+            ours,
+            policy.existing()));
+  }
+
+  private String conclusiveFingerprint(VmDisk disk) {
+    DiskFiles chain = files.get(disk);
+    return chain != null && chain.conclusive() ? fingerprints.getOrDefault(disk, "") : "";
+  }
+
+  DiskPlan plan(VmDisk disk) {
+    return Objects.requireNonNull(plans.get(disk));
+  }
+
+  DirtyBitmaps bitmaps() {
+    return bitmaps;
+  }
+
+  /** The disks that are not read in full. */
+  List<VmDisk> incremental() {
+    return vm.disks().stream().filter(disk -> !(plan(disk) instanceof DiskPlan.Full)).toList();
+  }
+
+  void readInFull(VmDisk disk, String reason) {
+    plans.put(disk, new DiskPlan.Full(reason));
+  }
+
+  /** The checkpoint for the job to create; null for none. */
+  @Nullable Xml checkpointDocument() {
+    return inNewCheckpoint.isEmpty()
+        ? null
+        : Checkpoints.document(newCheckpoint, inNewCheckpoint, vm::target);
+  }
+
+  /**
+   * Asks for less after libvirt has refused a job: first no changes since the old checkpoint, then
+   * no new checkpoint.
+   *
+   * @return false if nothing is left to give up
+   */
+  boolean fallBack(LibvirtException refusal) {
+    List<VmDisk> affected =
+        vm.disks().stream().filter(disk -> plan(disk) instanceof DiskPlan.Checkpoint).toList();
+    for (VmDisk disk : affected) {
+      readInFull(disk, "the checkpoint is unusable, as after a crash: " + refusal.getMessage());
+    }
+    if (affected.isEmpty() && !inNewCheckpoint.isEmpty()) {
+      warnings.accept("cannot create a checkpoint: " + refusal.getMessage());
+      inNewCheckpoint = List.of();
+      return true;
+    }
+    return !affected.isEmpty();
+  }
+
+  private String oldCheckpoint() {
+    return last == null ? "" : last.machine().checkpoint();
+  }
+
+  /** With {@code --checkpoint}, read-only disks keep the old one, which still covers all writes. */
+  private boolean keepsOldCheckpoint(VmDisk disk) {
+    StoredMachine.Disk stored = last == null ? null : last.previous(disk).disk();
+    return policy.tracking() == Tracking.CHECKPOINT
+        && !policy.mayWrite()
+        && stored != null
+        && stored.inCheckpoint()
+        && incremental().contains(disk);
+  }
+
+  /** The checkpoint that the new version refers to; empty for none. */
+  String checkpoint() {
+    if (!inNewCheckpoint.isEmpty()) {
+      return newCheckpoint;
+    }
+    return vm.disks().stream().anyMatch(this::keepsOldCheckpoint) ? oldCheckpoint() : "";
+  }
+
+  /** What the new version records about its disks. */
+  List<StoredMachine.Disk> storedDisks() {
+    List<StoredMachine.Disk> stored = new ArrayList<>();
+    for (VmDisk disk : vm.disks()) {
+      stored.add(
+          new StoredMachine.Disk(
+              disk.target(),
+              disk.source(),
+              inNewCheckpoint.contains(disk) || keepsOldCheckpoint(disk),
+              withNewBitmap.contains(disk) ? newBitmap : "",
+              conclusiveFingerprint(disk)));
+    }
+    return stored;
+  }
+
+  /** A disk of a stopped VM whose files have changed since {@link #start}, or null. */
+  @Nullable VmDisk modifiedMeanwhile() throws IOException {
+    for (Map.Entry<VmDisk, DiskFiles> each : files.entrySet()) {
+      if (!each.getValue().fingerprint().equals(fingerprints.get(each.getKey()))) {
+        return each.getKey();
+      }
+    }
+    return null;
+  }
+
+  /** Keeps the new checkpoint. Call it as soon as the version is stored. */
+  void commit() throws IOException {
+    if (!inNewCheckpoint.isEmpty()) {
+      checkpoints.keep(newCheckpoint, inNewCheckpoint);
+    }
+  }
+
+  /** Removes the previous backup's bitmaps and checkpoint, after {@link #commit} and the job. */
+  void removeOld() throws IOException {
+    bitmaps.remove(oldBitmaps);
+    if (policy.mayWrite() && policy.existing().contains(oldCheckpoint())) {
+      checkpoints.delete(oldCheckpoint());
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.intarsia.backup.take;
+
+import io.intarsia.backup.libvirt.LibvirtException;
+import io.intarsia.backup.libvirt.Xml;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Freezes a guest's file systems through its agent. A separate process, {@code freeze.sh}, both
+ * freezes and thaws, so the guest is thawed even if the agent replies after the backup has ended.
+ */
+final class Freeze implements AutoCloseable {
+  /** The limit for each of three steps: freezing, beginning the job, and thawing. */
+  private static final int TIMEOUT_SECONDS = 60;
+
+  private static final String TIMED_OUT = "timeout";
+
+  /** How a freeze went. The names are stored with the backup. */
+  enum Outcome {
+    /** None was attempted. */
+    NONE,
+    /** The file systems were frozen until the job had begun. */
+    HELD,
+    /** They were frozen, but perhaps thawed before the job began. */
+    LAPSED,
+    /** The agent refused or timed out. */
+    FAILED
+  }
+
+  private final Process process;
+  private final Consumer<String> warnings;
+  private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+  private Outcome outcome = Outcome.FAILED;
+  private boolean agentIsBusy;
+
+  private Freeze(Process process, Consumer<String> warnings) {
+    this.process = process;
+    this.warnings = warnings;
+    BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
+    Thread.ofPlatform()
+        .daemon()
+        .start(() -> {
+          lines.lines().forEach(line -> replies.add(line.strip()));
+          replies.addAll(List.of("failed the freeze process exited", "stuck it was killed"));
+        });
+  }
+
+  /** Whether a VM is running and has a connected guest agent. */
+  static boolean isPossible(LockedVm vm) throws IOException {
+    for (Xml target : vm.state().all("devices/channel/target")) {
+      if (target.get("name").equals("org.qemu.guest_agent.0")
+          && target.get("state").equals("connected")) {
+        return !vm.virsh().lists(vm.uuid(), "--state-paused");
+      }
+    }
+    return false;
+  }
+
+  /** Returns when the guest is frozen, the agent has refused, or the time is up. */
+  static Freeze begin(LockedVm vm, Consumer<String> warnings) throws IOException {
+    List<String> command = new ArrayList<>(outsideOfService());
+    // systemd-run would expand the script's variables if it were an argument.
+    command.addAll(List.of("setsid", "sh", "-c", "eval \"$SCRIPT\"", "intarsia-freeze"));
+    command.addAll(List.of(vm.virsh().uri(), vm.uuid(), vm.directory().toString()));
+    command.add(Integer.toString(TIMEOUT_SECONDS));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put("SCRIPT", Scripts.text("freeze.sh"));
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    Freeze freeze =
+        new Freeze(builder.redirectError(ProcessBuilder.Redirect.DISCARD).start(), warnings);
+    freeze.awaitFreeze();
+    return freeze;
+  }
+
+  /** systemd kills what a service leaves running, unless it is in a scope of its own. */
+  private static List<String> outsideOfService() {
+    String scope = "systemd-run --quiet --scope --no-ask-password";
+    String script = scope + " true </dev/null >/dev/null && exec " + scope + " \"$@\"; exec \"$@\"";
+    return System.getenv("INVOCATION_ID") == null ? List.of() : List.of("sh", "-c", script, "sh");
+  }
+
+  private void awaitFreeze() throws IOException {
+    String reply = nextReply();
+    if (reply.equals("frozen")) {
+      outcome = Outcome.HELD;
+    } else if (reply.equals(TIMED_OUT)) {
+      agentIsBusy = true;
+      process.getOutputStream().close();
+      warnings.accept(
+          "the guest agent did not freeze the file systems within "
+              + TIMEOUT_SECONDS
+              + " seconds; a background process will thaw the guest as soon as the agent replies");
+    } else {
+      warnings.accept("the file systems were not frozen: " + reason(reply));
+    }
+  }
+
+  private String nextReply() throws IOException {
+    try {
+      String reply = replies.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return reply == null ? TIMED_OUT : reply;
+    } catch (InterruptedException e) {
+      process.getOutputStream().close();
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private static String reason(String reply) {
+    String text = reply.substring(reply.indexOf(' ') + 1);
+    return text.startsWith("error: ")
+        ? String.valueOf(new LibvirtException(text.replace("  error: ", "\n")).getMessage())
+        : text;
+  }
+
+  /** Valid after {@link #close}. */
+  Outcome outcome() {
+    return outcome;
+  }
+
+  /** Thaws the guest. */
+  @Override
+  public void close() throws IOException {
+    process.getOutputStream().close();
+    String reply = agentIsBusy ? "thawed" : nextReply();
+    if (reply.equals("thawed")) {
+      return;
+    }
+    if (!reply.startsWith("lapsed")) {
+      warnings.accept(
+          "the guest may still be frozen; a background process keeps trying to thaw it: "
+              + reason(reply));
+    } else if (outcome == Outcome.HELD) {
+      warnings.accept("the freeze ended too early: " + reason(reply));
+    }
+    outcome = outcome == Outcome.HELD ? Outcome.LAPSED : outcome;
+  }
+}

@@ -1,0 +1,59 @@
+package io.intarsia.backup.take;
+
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The domain XML that a backup stores: the persistent one, in which libvirt has not yet resolved
+ * the CPU model or firmware for this host.
+ */
+final class PersistentDefinition {
+  private PersistentDefinition() {}
+
+  /**
+   * Reads it, and adds the stored disks that are only attached to the running VM.
+   *
+   * @param state the VM's current XML
+   */
+  static String of(Virsh virsh, Vm vm, Xml state, List<VmDisk> stored, Consumer<String> warnings)
+      throws IOException {
+    String text = virsh.run("dumpxml", "--inactive", "--security-info", vm.uuid());
+    Xml definition = Xml.parse(text);
+    List<String> attached = VmDisk.elements(state).stream().map(d -> target(d)).toList();
+    boolean changed = false;
+    for (VmDisk disk : stored) {
+      List<Xml> defined = VmDisk.elements(definition);
+      if (defined.stream().noneMatch(each -> target(each).equals(disk.target()))) {
+        // The same disk may be configured under another name for the next start.
+        defined.stream()
+            .filter(each -> source(each).equals(source(disk.xml())))
+            .forEach(Xml::remove);
+        Xml copy = definition.all("devices").getFirst().add(disk.xml());
+        List.of("alias", "address", "boot", "backingStore")
+            .forEach(name -> copy.all(name).forEach(Xml::remove));
+        changed = true;
+      }
+    }
+    for (Xml disk : VmDisk.elements(definition)) {
+      if (!attached.contains(target(disk))) {
+        warnings.accept(
+            target(disk) + " is not backed up: it is only attached from the next start on");
+      }
+    }
+    return changed ? definition.toString() : text;
+  }
+
+  private static String target(Xml disk) {
+    return disk.get("target", "dev");
+  }
+
+  private static Map<String, String> source(Xml disk) {
+    Map<String, String> attributes = disk.all("source").getFirst().attributes();
+    attributes.remove("index");
+    return attributes;
+  }
+}
