@@ -34,10 +34,9 @@ public final class Libraries {
   private Libraries() {}
 
   /**
-   * Starts, on threads of its own, to load what a library needs and takes long to load: for a
-   * program that is about to open one and has its command line to read first.
+   * Starts loading slow dependencies in background threads. A program can call this before it parses its command line, so that opening a library afterwards is faster.
    *
-   * @param checkIn whether a disk is going to be checked in
+   * @param checkIn whether a disk will be checked in
    */
   public static void prepare(boolean checkIn) {
     if (checkIn) {
@@ -50,41 +49,41 @@ public final class Libraries {
    * Creates a store.
    *
    * @param chunkSize in bytes, a power of two from 4 KiB to 4 MiB
-   * @throws io.intarsia.store.error.StoreExistsException when the directory holds something already
+   * @throws io.intarsia.store.error.StoreExistsException if the directory is not empty
    */
   public static Library create(Path store, int chunkSize) throws IOException {
     return create(store, StoreOptions.ofChunkSize(chunkSize));
   }
 
   /**
-   * Creates a store with other sizes.
+   * Creates a store with the given options.
    *
-   * @throws io.intarsia.store.error.StoreExistsException when the directory holds something already
+   * @throws io.intarsia.store.error.StoreExistsException if the directory is not empty
    */
   public static Library create(Path store, StoreOptions options) throws IOException {
     return create(StoreLocation.of(LocalPath.ofStore(store)), options);
   }
 
-  /** The same, in another place than a directory. */
+  /** Creates a store at any location, such as a cluster. */
   public static Library create(StoreLocation store, StoreOptions options) throws IOException {
     return new LocalLibrary(new Workspace(Store.create(store, options)));
   }
 
-  /** An encrypted library that was just created. */
+  /** A newly created encrypted library and its recovery key. */
   public record Encrypted(Library library, String recoveryKey) {}
 
   /**
    * Creates an encrypted store.
    *
-   * @param first opens it from now on
-   * @throws io.intarsia.store.error.StoreExistsException when the directory holds something already
+   * @param first the first secret that unlocks the store
+   * @throws io.intarsia.store.error.StoreExistsException if the directory is not empty
    */
   public static Encrypted createEncrypted(Path store, StoreOptions options, Secret first)
       throws IOException {
     return createEncrypted(StoreLocation.of(LocalPath.ofStore(store)), options, first);
   }
 
-  /** The same, in another place than a directory. */
+  /** Creates an encrypted store at any location, such as a cluster. */
   public static Encrypted createEncrypted(StoreLocation store, StoreOptions options, Secret first)
       throws IOException {
     Store.Encrypted created = Store.createEncrypted(store, options, first);
@@ -92,29 +91,29 @@ public final class Libraries {
   }
 
   /**
-   * Opens a store that exists. Nothing is written until a method that changes something is called.
+   * Opens an existing store. Nothing is written until a modifying method is called.
    *
-   * @throws NoSuchStoreException when there is no store
-   * @throws LibraryException when this user may not look for one there, or its header is gone
+   * @throws NoSuchStoreException if there is no store
+   * @throws LibraryException if this user cannot access the directory, or the store's header is missing
    */
   public static Library open(Path store) throws IOException {
     return open(store, KeySource.NONE);
   }
 
   /**
-   * The same, of a store that may be encrypted.
+   * Opens an existing store that may be encrypted.
    *
-   * @param keys asked if it is
+   * @param keys supplies the key if the store is encrypted
    */
   public static Library open(Path store, KeySource keys) throws IOException {
     return open(StoreLocation.of(store), keys, Principal.ofProcess());
   }
 
   /**
-   * The same, on behalf of a user, and of a store that may lie elsewhere than in a directory.
+   * Opens an existing store at any location on behalf of a user.
    *
-   * @param keys asked if the store is encrypted
-   * @param principal owns the images that are new
+   * @param keys supplies the key if the store is encrypted
+   * @param principal the user whose permissions apply and who owns new images
    */
   public static Library open(StoreLocation store, KeySource keys, Principal principal)
       throws IOException {
@@ -125,46 +124,45 @@ public final class Libraries {
   }
 
   /**
-   * The same library on behalf of another user, with the keys that it was opened with. Each is
-   * closed by itself.
+   * Opens the same store for another user, reusing the keys. The two libraries are closed independently.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static Library forUser(Library library, Principal principal) {
     return ((LocalLibrary) library).forUser(principal);
   }
 
   /**
-   * The user on whose behalf a library works.
+   * Returns the user on whose behalf a library works.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static Principal principal(Library library) {
     return ((LocalLibrary) library).principal();
   }
 
   /**
-   * Whether a library's store is encrypted.
+   * Returns whether a library's store is encrypted.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static boolean isEncrypted(Library library) throws IOException {
     return ((LocalLibrary) library).isEncrypted();
   }
 
   /**
-   * What services keep in the store of a library.
+   * Returns the files that services, such as the server, keep in the store.
    *
-   * @param library was made by this class, for an administrator
+   * @param library must have been opened by this class, for an administrator
    */
   public static ServiceFiles serviceFiles(Library library) throws IOException {
     return ((LocalLibrary) library).serviceFiles();
   }
 
   /**
-   * Gives the images and rights of one name of a user to another name.
+   * Transfers a user's images and permissions to another user name.
    *
-   * @param library was made by this class, for an administrator
+   * @param library must have been opened by this class, for an administrator
    * @throws LibraryException if the user has live images
    */
   public static void renameUser(Library library, String from, String to) throws IOException {
@@ -172,52 +170,51 @@ public final class Libraries {
   }
 
   /**
-   * What starts of versions read.
+   * Returns the boot traces, which record what each version reads while it boots.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static Boots boots(Library library) {
     return ((LocalLibrary) library).boots();
   }
 
   /**
-   * The hosts, nodes and servers that share the store of a library.
+   * Returns the hosts, nodes and servers that share the store.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static StoreHosts hosts(Library library) {
     return ((LocalLibrary) library).hosts();
   }
 
   /**
-   * What scans have found.
+   * Returns the stored results of scans.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static StoredFindings findings(Library library) {
     return ((LocalLibrary) library).findings();
   }
 
   /**
-   * How a whole library stands: damage, bases and room.
+   * Returns a summary of the library: damage, outdated images and space usage.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static Overview overview(Library library) throws IOException {
     return ((LocalLibrary) library).overview();
   }
 
   /**
-   * The images of a library as its catalog has them, by name. That is faster than {@link
-   * Library#list}.
+   * Returns the catalog entries of all images, keyed by name. Faster than {@link Library#list}.
    *
-   * @param library was made by this class
+   * @param library must have been opened by this class
    */
   public static Map<String, Image> images(Library library) throws IOException {
     return ((LocalLibrary) library).images();
   }
 
-  /** Why there is no store to open. */
+  /** Returns the exception that explains why no store can be opened at a location. */
   private static IOException missing(StoreLocation location) throws IOException {
     Path store = location.directory();
     if (!Files.exists(store.resolve("store")) && !Files.notExists(store.resolve("store"))) {
@@ -244,11 +241,7 @@ public final class Libraries {
     }
   }
 
-  /**
-   * The name of the file system that a store lies on, if other hosts may write to it at the same
-   * time; else null. Such a store is safe from one host only: SQLite shares its log through memory,
-   * and the other hosts see changed directories late.
-   */
+  /** Returns the type of the store's file system if other hosts can write to it concurrently, otherwise null. Such a store must be used from one host only: SQLite shares its log through memory, and other hosts see directory changes with a delay. */
   public static @Nullable String sharedFileSystem(Path store) throws IOException {
     return HostFileSystem.sharedName(store);
   }

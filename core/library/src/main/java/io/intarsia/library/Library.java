@@ -70,32 +70,26 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A library of images in one store: what the commands do. Every method opens what it needs and no
- * more, so that listing names does not open the chunk store.
+ * A library of images in one store, with the operations that the commands offer. Obtain one from {@link Libraries}. Each method opens only what it needs; for example, listing images does not open the chunk store.
  *
- * <p>Several threads may use a library at once, and several libraries, in one process or many, may
- * be open on one store. A call that reads sees what was committed before it began. A call beside
- * others takes memory of its own, up to 64 MiB for data that it reads. {@link #close} lets calls
- * under way end.
+ * <p>A library is thread-safe, and several libraries may be open on one store, in one process or many. A read sees everything that was committed before it began. Each concurrent call uses up to 64 MiB of memory for the data that it reads. {@link #close} lets running calls finish.
  *
- * <p>Errors: {@link LibraryException} for what cannot be done as asked (unknown names, refused
- * sources), the store's exceptions for damage and version mismatch, {@link IOException} for the
- * host.
+ * <p>Methods throw {@link LibraryException} if a request cannot be carried out (an unknown name, a rejected source), the store's exceptions for damage and format version mismatches, and {@link IOException} for I/O errors on the host.
  */
 public interface Library extends AutoCloseable {
 
   /** The store's directory. */
   Path directory();
 
-  /** Bytes up to which a chunk is cut. */
+  /** The maximum size of a chunk, in bytes. */
   int chunkSize() throws IOException;
 
   CheckInResult checkIn(CheckInRequest request, Progress progress) throws IOException;
 
   /**
-   * Checks in an image of which the caller has the bytes.
+   * Checks in an image from a stream or a byte source that the caller supplies.
    *
-   * @param request names no file
+   * @param request must not specify a file
    */
   default CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException {
@@ -103,11 +97,9 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Checks a disk in of which only some ranges may differ from a stored one. All else is taken from
-   * the store: of the disk only these ranges are read, and what its file systems say of their
-   * files.
+   * Checks in a disk incrementally. Only the changed ranges and file system metadata are read from the disk; everything else is taken from the stored base version.
    *
-   * @param request names no file, and no format
+   * @param request must not specify a file or a format
    */
   default CheckInResult checkIn(ChangedDisk disk, CheckInRequest request, Progress progress)
       throws IOException {
@@ -115,110 +107,93 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Checks the disks of a machine in as one version. Of disks with changes only these are read.
+   * Checks in the disks of a VM as one version. If a disk has a list of changed ranges, only those ranges are read.
    *
-   * @param request names no file, and no format
+   * @param request must not specify a file or a format
    */
   default CheckInResult checkIn(GivenMachine machine, CheckInRequest request, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support checking in VMs");
   }
 
-  /** Checks a disk out; without a file in the request, to {@code out}. */
+  /** Checks out a disk to the file in the request, or to {@code out} if the request has no file. */
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
       throws IOException;
 
-  /**
-   * Makes a file the disk of a version, from what lies there or near; only what differs is written.
-   * When this fails, or is interrupted, the file is no disk until the call is repeated.
-   */
+  /** Updates a file to match a version's disk, reusing data in the file or in a local cache and writing only the differences. After a failure or interruption, the file is not a valid disk until the call is repeated. */
   default DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support deploying disks");
   }
 
-  /**
-   * Fills a cache of this host with the contents that most default versions need. Called again, it
-   * fetches only what is missing, and gives up what is not chosen any more.
-   */
+  /** Fills a local cache with the contents that the most default versions share. A repeated call fetches only what is missing and evicts contents that are no longer selected. */
   default CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support filling a cache");
   }
 
-  /** The contents of this library, for caches and deployments on other machines. */
+  /** Gives caches and deployments on other hosts access to the contents of this library. */
   default Contents contents() {
     throw new UnsupportedOperationException("this library does not support reading file contents");
   }
 
   /**
-   * Opens a stored disk to read any of its bytes, in any order and by several threads. Disks count
-   * from 0.
+   * Opens a stored disk for thread-safe random access. Disks are numbered from 0.
    *
-   * <p>gc deletes nothing that an open disk needs, also when the version is removed, and when this
-   * library is closed before the disk. An open disk keeps nothing else: gc frees the rest within
-   * about a minute, or after the disk is closed if its version was removed. Reads from a closed
-   * disk fail with a {@link java.nio.channels.ClosedChannelException}.
+   * <p>Garbage collection keeps the data of an open disk, even if its version is removed or this library is closed first. It frees unrelated data within about a minute, and the data of a removed version after the disk is closed. Reading from a closed disk throws {@link java.nio.channels.ClosedChannelException}.
    */
   default ByteSource openDisk(ImageReference image, int disk) throws IOException {
     throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
-  /**
-   * The same of a version by its id, the fingerprint of its image manifest in hexadecimal. The
-   * version may have been removed, as long as the store still has what it needs: it does where
-   * something else keeps it, such as a live image.
-   */
+  /** Opens a stored disk by version id, which is the hexadecimal fingerprint of the image manifest. This also works for a removed version whose data is still in the store, for example because it backs a live image. */
   default ByteSource openDisk(String id, int disk) throws IOException {
     throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
   /**
-   * Opens the image file that a version was checked in from, byte for byte: to read any of it, in
-   * any order and by several threads. It is there after a check-in {@link
-   * CheckInRequest#withFileKept}. What {@link #openDisk(ImageReference, int)} says of gc and of
-   * closing is true of this, too.
+   * Opens the original image file of a version for thread-safe random access. The file is available if it was checked in with {@link CheckInRequest#withFileKept}. Garbage collection and closing behave as for {@link #openDisk(ImageReference, int)}.
    *
-   * @throws LibraryException when the file was not kept
+   * @throws LibraryException if the file was not kept
    */
   default ByteSource openFile(ImageReference image) throws IOException {
     throw new UnsupportedOperationException("this library does not support opening image files");
   }
 
-  /** The live images: writable disks that stand on stored ones. */
+  /** The live images: writable copy-on-write disks backed by stored versions. */
   default LiveRecords liveRecords() {
     throw new UnsupportedOperationException("this library does not support live images");
   }
 
-  /** How the backups of VMs went. */
+  /** The outcomes of VM backups. */
   default BackupRecords backups() {
     throw new UnsupportedOperationException("this library does not support backups");
   }
 
-  /** Opens the files in all versions, to read them in any order and by several threads. */
+  /** Opens the file trees of all versions for thread-safe random access. */
   default OpenTrees openTrees() throws IOException {
     throw new UnsupportedOperationException("this library does not support opening file trees");
   }
 
-  /** This library as one side of a transfer between two stores. */
+  /** Returns this library as the sender or receiver of a transfer between two stores. */
   default Transfer transfer() {
     throw new UnsupportedOperationException("this library does not support transferring versions");
   }
 
-  /** Images with at least one version, by name. */
+  /** Lists the images that have at least one version, sorted by name. */
   List<ImageSummary> list() throws IOException;
 
-  /** Versions of an image that are not removed, ascending. */
+  /** Lists the versions of an image in ascending order, excluding removed ones. */
   List<VersionSummary> versions(String name) throws IOException;
 
-  /** One line of {@link #list}. */
+  /** Returns the entry of {@link #list} for one image. */
   default ImageSummary image(String name) throws IOException {
     throw new UnsupportedOperationException(
         "this library does not support filtering the image list");
   }
 
   /**
-   * Versions that were removed, by image and number, with all that is still known of them.
+   * Lists removed versions, sorted by image and number.
    *
-   * @param name of the only image that is asked about, or null for all
+   * @param name the image to list, or null for all images
    */
   default List<VersionSummary> removed(@Nullable String name) throws IOException {
     throw new UnsupportedOperationException(
@@ -227,33 +202,24 @@ public interface Library extends AutoCloseable {
 
   VersionDetails show(ImageReference image) throws IOException;
 
-  /** The operating system of a version, and the packages that are installed in it. */
+  /** Returns the operating system and the installed packages of a version. */
   default InstalledSoftware software(ImageReference image) throws IOException {
     throw new UnsupportedOperationException("this library does not support listing software");
   }
 
-  /**
-   * SHA-256 of a disk's raw content in hexadecimal; computed on first demand and remembered. Disks
-   * count from 0.
-   */
+  /** Returns the hexadecimal SHA-256 of a disk's raw content. It is computed on first use and then cached. Disks are numbered from 0. */
   String digest(ImageReference image, int disk, Progress progress) throws IOException;
 
-  /** Lists a file or directory: itself, then what is in it, then (recursively) below. */
+  /** Visits a file, or a directory followed by its entries and, if {@code recursive}, all descendants. */
   void ls(PathReference path, boolean recursive, FileVisitor visitor) throws IOException;
 
   /** Writes a regular file's bytes; symbolic links are followed inside the image. */
   void cat(PathReference path, OutputStream out) throws IOException;
 
-  /**
-   * Writes a file or a tree into a directory of the host, never outside it. Returns what could not
-   * be kept or written, damaged files among it.
-   */
+  /** Extracts a file or a tree into a host directory, and never writes outside it. The result lists what could not be preserved or written, including damaged files. */
   ExtractResult extract(PathReference path, Path directory, Progress progress) throws IOException;
 
-  /**
-   * Sends a file or a tree to a machine that extracts it there, by {@link
-   * io.intarsia.library.extract.ReceivedTree}.
-   */
+  /** Streams a file or a tree to another host, which extracts it with {@link io.intarsia.library.extract.ReceivedTree}. */
   default void sendTree(PathReference path, OutputStream out, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support sending files");
@@ -261,47 +227,37 @@ public interface Library extends AutoCloseable {
 
   Comparison compare(ImageReference a, ImageReference b) throws IOException;
 
-  /**
-   * The paths that one means whose names may hold {@code *}, {@code ?} and {@code [...]}, at least
-   * one.
-   */
+  /** Expands a path that may contain {@code *}, {@code ?} and {@code [...]}. The result is never empty. */
   default List<PathReference> expand(PathReference pattern) throws IOException {
     return List.of(pattern);
   }
 
-  /**
-   * Writes files and trees as a tar archive, under the names that {@link #extract} gives them.
-   * Returns what could not be kept or written, damaged files among it.
-   */
+  /** Writes files and trees as a tar archive, with the same names as {@link #extract}. The result lists what could not be preserved or written, including damaged files. */
   default ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support writing archives");
   }
 
-  /**
-   * Compares two files or directories with what is below them; symbolic links are followed to them.
-   * Paths in the result are those of the second version, also of what only the first has.
-   */
+  /** Compares two files or directory trees, following symbolic links to reach them. All paths in the result are expressed under the second path, even for files that exist only under the first. */
   default Comparison compare(PathReference a, PathReference b) throws IOException {
     throw new UnsupportedOperationException("this library can only compare whole versions");
   }
 
-  /** Visits the files that differ between two versions, with a patch of each text file. */
+  /** Visits the files that differ between two versions, with a patch for each text file. */
   default void patch(ImageReference a, ImageReference b, PatchVisitor visitor) throws IOException {
     throw new UnsupportedOperationException("this library does not support patches");
   }
 
-  /** The same of two files or directories with what is below them. */
+  /** Visits the differences between two files or directory trees, with a patch for each text file. */
   default void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
     throw new UnsupportedOperationException("this library does not support patches");
   }
 
   /**
-   * Says how many bytes of files versions have in common.
+   * Reports how many bytes of file content versions have in common.
    *
-   * @param versions to compare with each other; one alone is compared with the default versions of
-   *     all other images, and none means all of these
-   * @param bySystem whether versions with the same operating system count as one
+   * @param versions the versions to compare with each other; a single version is compared with the default versions of all other images, and an empty list compares all default versions
+   * @param bySystem whether to group versions by operating system
    */
   default List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem)
       throws IOException {
@@ -311,11 +267,10 @@ public interface Library extends AutoCloseable {
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
 
   /**
-   * Finds what {@link #search} finds, but each path once, however many versions have it. Without an
-   * index of words, a query for words finds nothing, and all versions count as unread.
+   * Like {@link #search}, but reports each path once, regardless of how many versions contain it. Without a full-text index, a text query finds nothing and all versions count as unread.
    *
-   * @param query names no owner
-   * @param most how many of the best paths are wanted; all are counted
+   * @param query must not specify an owner
+   * @param most the maximum number of paths to return; the total counts all matches
    */
   default RankedPaths searchPaths(SearchQuery query, PathRanking ranking, int most)
       throws IOException {
@@ -323,8 +278,7 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * The versions that have a SHA-256 as their id, or as that of a disk or of their image file. That
-   * of a disk is known once {@link #digest} has computed it.
+   * Finds the versions whose id, disk or image file has the given SHA-256. A disk matches only after {@link #digest} has computed its SHA-256.
    *
    * @param sha256 64 hexadecimal digits
    */
@@ -332,32 +286,29 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library can only find versions by name");
   }
 
-  /** The versions that a query for words is about whose text was not all read yet. */
+  /** Lists the versions in the scope of a text query that are not fully indexed yet. */
   default List<ImageReference> withUnreadText(SearchQuery query) throws IOException {
     return List.of();
   }
 
-  /** Visits the packages that a query means, in each version that has one for every condition. */
+  /** Visits the matching packages of each version that satisfies all conditions of the query. */
   default void searchPackages(PackageQuery query, PackageVisitor visitor) throws IOException {
     throw new UnsupportedOperationException("this library does not support package search");
   }
 
   /**
-   * Reads words of text files for {@link SearchQuery#text}, a part of them: so whoever calls this
-   * until nothing is left can stop in between.
+   * Adds one batch of text files to the full-text index for {@link SearchQuery#text}. Call it repeatedly until no files are left; it is safe to stop between calls.
    *
-   * @param maxBytes after which no other file is begun
+   * @param maxBytes no new file is started once this many bytes have been read
    */
   default TextIndexed indexText(long maxBytes, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support text indexing");
   }
 
   /**
-   * Has a scanner look at the files of some versions, and visits those in which it finds something.
-   * A content that several files have is scanned once.
+   * Runs a scanner on the files of the given versions, and visits the files with findings. Identical contents are scanned only once.
    *
-   * @param temporary a directory of this machine, for up to 256 MiB of files at a time or one that
-   *     is larger
+   * @param temporary a local directory with space for 256 MiB of files, or for the largest file if that is larger
    */
   default ScanResult scan(
       List<ImageReference> versions,
@@ -370,34 +321,33 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Keeps what a scan has found in default versions, for the start page of a server. Outcomes of
-   * images that the user may not add versions to are left out.
+   * Stores scan results for default versions, for display on the server's start page. Results are ignored for images to which the user may not add versions.
    *
-   * @param command of the scanner; empty where advisories were compared
+   * @param command the scanner's command; empty for a comparison with advisories
    */
   default void reportScan(String command, List<ScanOutcome> outcomes) throws IOException {}
 
-  /** The tree that holds the version: from its oldest ancestor down. */
+  /** Returns the derivation tree that contains a version, rooted at its oldest ancestor. */
   ProvenanceNode provenance(ImageReference image) throws IOException;
 
-  /** The versions that one was made from, the nearest first. */
+  /** Lists the versions that a version is derived from, nearest first. */
   default List<Ancestor> ancestors(ImageReference image) throws IOException {
     throw new UnsupportedOperationException("this library does not support listing ancestors");
   }
 
-  /** The versions of other images that were made from some version of an image, directly. */
+  /** Lists the versions of other images that are directly derived from any version of an image. */
   default List<VersionSummary> derived(String name) throws IOException {
     throw new UnsupportedOperationException("this library does not support tracking parent images");
   }
 
-  /** Images whose base has a newer default version, by name. */
+  /** Lists the images whose parent image has a newer default version, sorted by name. */
   default List<OutdatedImage> outdated() throws IOException {
     throw new UnsupportedOperationException("this library does not support tracking parent images");
   }
 
   void setDefault(String name, int version) throws IOException;
 
-  /** Has a bare name mean the newest version again, whichever that is. */
+  /** Clears the default version, so that the bare name refers to the newest version again. */
   default void unsetDefault(String name) throws IOException {
     throw new UnsupportedOperationException("this library does not support default versions");
   }
@@ -407,39 +357,36 @@ public interface Library extends AutoCloseable {
   /** Removes one version. */
   RemoveResult remove(ImageReference version, boolean dryRun) throws IOException;
 
-  /** Removes all versions but the newest {@code keep} (and never the default version). */
+  /** Removes all versions except the newest {@code keep} and the default version. */
   RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException;
 
-  /**
-   * Removes all versions of an image but those that are to stay. A default version that was set
-   * goes only with all others ({@link Retention#NOTHING}).
-   */
+  /** Removes the versions that a retention policy does not keep. An explicitly set default version is removed only by {@link Retention#NOTHING}. */
   default RemoveResult removeAllBut(String name, Retention stay, boolean dryRun)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support retention policies");
   }
 
-  /** What gc would free if some versions of an image were removed; nothing is changed. */
+  /** Reports what garbage collection would free if the given versions were removed. Changes nothing. */
   default GcResult gcWithout(String name, List<Integer> versions, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library cannot estimate reclaimable space");
   }
 
-  /** A locked image takes no new versions, and none can be removed. */
+  /** Locks or unlocks an image. While it is locked, versions cannot be added or removed. */
   void setLocked(String name, boolean locked) throws IOException;
 
   /**
    * Locks an image.
    *
-   * @param reason for people, or null
-   * @param holderMayCommit whether the user of this library may go on to add versions
+   * @param reason free text, or null
+   * @param holderMayCommit whether the user of this library may still add versions
    */
   default void lock(String name, @Nullable String reason, boolean holderMayCommit)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support lock holders");
   }
 
-  /** Gives rights to an image, or takes them away. The owner and administrators have all. */
+  /** Grants or revokes permissions on an image. The owner and administrators always have all permissions. */
   default void changeAccess(String name, List<AccessGrant> grants) throws IOException {
     throw new UnsupportedOperationException("this library does not support permissions");
   }
@@ -449,34 +396,30 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Says what an image is.
+   * Sets the description of an image.
    *
-   * @param description null for none
+   * @param description null to remove it
    */
   default void describe(String name, @Nullable String description) throws IOException {
     throw new UnsupportedOperationException("this library does not support descriptions");
   }
 
-  /** Gives an image labels, changes them, or takes them away. */
+  /** Adds, changes or removes labels of an image. */
   default void label(String name, List<ImageLabel> labels) throws IOException {
     throw new UnsupportedOperationException("this library does not support labels");
   }
 
   /**
-   * Who changed what, the oldest first.
+   * Returns the change log, oldest entry first.
    *
-   * @param name of the only image that is asked about, or null for all; all of its versions may be
-   *     removed
-   * @param since the first moment that is asked about, or null
+   * @param name the image to report on, even if all its versions are removed; null for all images
+   * @param since the earliest time to include, or null
    */
   default List<LogEntry> log(@Nullable String name, @Nullable Instant since) throws IOException {
     throw new UnsupportedOperationException("this library does not keep a change log");
   }
 
-  /**
-   * Looks again at a stored version with today's readers; returns what is understood now. The disk
-   * stays the same.
-   */
+  /** Indexes a stored version again with the current file system readers, and returns what they recognize. The disk's content does not change. */
   CheckInResult reindex(ImageReference image, Progress progress) throws IOException;
 
   LibraryStats stats() throws IOException;
@@ -484,45 +427,42 @@ public interface Library extends AutoCloseable {
   GcResult gc(boolean dryRun, Progress progress) throws IOException;
 
   /**
-   * Brings together in the store what some versions need, and frees what nobody needs.
+   * Repacks the data of the given versions so that it is stored together, and frees unused data.
    *
    * @param versions empty for the newest version of each image
-   * @param dryRun only say what that would bring
+   * @param dryRun only report the expected effect
    */
   OptimizeResult optimize(List<ImageReference> versions, boolean dryRun, Progress progress)
       throws IOException;
 
-  /** Checks the store, and remembers what is damaged. */
+  /** Verifies the store and records any damage. */
   VerifyResult verify(VerifyRequest request, Progress progress) throws IOException;
 
   /**
-   * Runs gc if the store is set to do that by itself and enough is dead. For after a removal.
+   * Runs garbage collection if automatic collection is enabled and enough data is unused. Call it after removing versions.
    *
-   * @return what was done; null if gc was not due, or the user is no administrator
+   * @return the result; null if no collection was due or the user is not an administrator
    */
   @Nullable GcResult gcIfDue(Progress progress) throws IOException;
 
-  /** What may be changed as long as the store lives. */
+  /** Returns the settings that can be changed after the store is created. */
   StoreSettings settings() throws IOException;
 
   /**
-   * Changes settings; returns them as they are then.
+   * Changes the settings and returns the new values.
    *
-   * @throws IllegalArgumentException if the change makes impossible settings; nothing is changed
+   * @throws IllegalArgumentException if the new settings are invalid; nothing is changed
    */
   StoreSettings changeSettings(UnaryOperator<StoreSettings> change) throws IOException;
 
-  /**
-   * What is damaged of the files other than packs that reading has met so far, and done without:
-   * messages for people.
-   */
+  /** Returns messages about damage that reads have encountered and worked around so far, in files other than packs. */
   List<String> damages();
 
   /**
-   * Checks the store.
+   * Verifies the store.
    *
-   * @param quick only structures and tables of contents
-   * @param samplePercent how much of the packs to read, 0 exclusive to 100
+   * @param quick check only structures and tables of contents
+   * @param samplePercent the percentage of pack data to read, above 0 and up to 100
    */
   default VerifyResult verify(boolean quick, double samplePercent, Progress progress)
       throws IOException {
@@ -530,14 +470,14 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Verifies all of the store and repairs what can be.
+   * Verifies the whole store and repairs as much as possible.
    *
-   * @param from other stores, and image files, that may have what is lost
-   * @param fromKeys asked for the key of each of these stores that is encrypted
+   * @param from other stores and image files that may contain the lost data
+   * @param fromKeys supplies the keys for those stores that are encrypted
    */
   RepairResult repair(List<Path> from, KeySource fromKeys, Progress progress) throws IOException;
 
-  /** Heals damaged packs from their measurements alone. Needs no key of an encrypted store. */
+  /** Repairs damaged packs using only their parity data. An encrypted store needs no key for this. */
   default HealResult heal(Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support repair from parity");
   }
@@ -546,19 +486,19 @@ public interface Library extends AutoCloseable {
 
   void rebuildCatalog() throws IOException;
 
-  /** The keys that open the store. All that follow are of encrypted stores only. */
+  /** Lists the keys that unlock the store. This and the following methods require an encrypted store. */
   List<KeyInfo> keys() throws IOException;
 
-  /** Lets another secret open the store; returns the id of its slot. */
+  /** Adds a secret that unlocks the store, and returns the id of its key slot. */
   int addKey(Secret secret) throws IOException;
 
-  /** Takes a key away, never the last one. Data is not rewritten. */
+  /** Removes a key; the last key cannot be removed. Data is not re-encrypted. */
   void removeKey(int id) throws IOException;
 
-  /** Makes a new data key for what is stored from now on; returns its number, from 1. */
+  /** Creates a new data key for future writes, and returns its number, starting at 1. */
   int rotateKey() throws IOException;
 
-  /** Rewrites what is under older data keys. */
+  /** Re-encrypts the data that still uses older data keys. */
   ReencryptResult reencrypt(Progress progress) throws IOException;
 
   @Override

@@ -135,14 +135,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A library in a directory of this host. */
+/** A library whose store this process accesses directly. */
 final class LocalLibrary implements Library {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
-  /**
-   * @param first lent to the first call
-   */
+  /** @param first the workspace for the first call */
   LocalLibrary(Workspace first) {
     this.workspaces = new Workspaces(first);
   }
@@ -666,7 +664,7 @@ final class LocalLibrary implements Library {
             .callAlone(workspace ->
                 Optional.ofNullable(new CollectGarbage(workspace, progress).runIfDue()))
             .orElse(null);
-    // the figures are those of all images
+    // the totals cover all images
     return workspaces.rights().seesAll() ? done : null;
   }
 
@@ -688,7 +686,7 @@ final class LocalLibrary implements Library {
 
   @Override
   public List<String> damages() {
-    // they may name what this user may not know of
+    // the messages may reveal images that this user cannot see
     return workspaces.rights().seesAll() ? workspaces.damages() : List.of();
   }
 

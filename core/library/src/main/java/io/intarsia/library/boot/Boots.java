@@ -22,9 +22,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** What starts of versions read of their first disks. Thread-safe. */
+/** Boot traces: the ranges that versions read from their first disk while booting. Thread-safe. */
 public final class Boots {
-  /** Frames that are fetched at once. The guest's own reads have room beside them. */
+  /** The number of frames to prefetch concurrently, leaving capacity for the guest's own reads. */
   private static final int AHEAD = 6;
 
   private static final long STEP_BYTES = 4 << 20;
@@ -40,9 +40,7 @@ public final class Boots {
     this.disks = disks;
   }
 
-  /**
-   * What the last start of a version read, or of the one that it was made from; perhaps nothing.
-   */
+  /** The trace of the last boot of a version or of its parent; may be empty. */
   public BootTrace trace(ImageReference version) throws IOException {
     return workspaces.call(workspace ->
         workspace.read(catalog ->
@@ -50,7 +48,7 @@ public final class Boots {
                 workspace, catalog, VersionFinder.version(workspace, catalog, version).version())));
   }
 
-  /** Keeps what a start read, if that is news. */
+  /** Stores a boot trace if it has changed. */
   public void keep(ImageReference version, BootTrace read) throws IOException {
     if (read.replaces(trace(version))) {
       String name =
@@ -60,7 +58,7 @@ public final class Boots {
     }
   }
 
-  /** Loads what a start is going to read, in order, and returns when all is there. */
+  /** Prefetches the data of a boot trace in order, and returns when all of it is loaded. */
   public void load(ImageReference version, BootTrace trace)
       throws IOException, InterruptedException {
     Queue<BootTrace.Run> left = new ConcurrentLinkedQueue<>(trace.runs());
@@ -93,16 +91,15 @@ public final class Boots {
               }
             });
       } catch (IOException e) {
-        left.clear(); // the guest meets it again, and is told
+        left.clear(); // the guest gets the error when it reads that data itself
       }
     }
   }
 
   /**
-   * Reads all of a version's disk once, so that it is in the cache of this host. It takes half of
-   * the time at most, for the sake of others.
+   * Reads a version's whole disk into this host's cache. It pauses at least half of the time, to leave bandwidth for others.
    *
-   * @param isWanted asked now and then
+   * @param isWanted polled periodically; false cancels
    */
   public void fetchAll(ImageReference version, BooleanSupplier isWanted)
       throws IOException, InterruptedException {

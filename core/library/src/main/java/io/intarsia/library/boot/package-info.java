@@ -1,4 +1,4 @@
-/** What starts of a version read first, so that it is fetched ahead and lies together. */
+/** Boot traces: the data that a version reads first when it boots, used to prefetch and repack it. */
 @NullMarked
 package io.intarsia.library.boot;
 

@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cache to fill.
+ * Specifies which cache to fill.
  *
- * @param directory the cache of {@code deploy}; null for that of this host in a cluster
- * @param sizeBytes that the filled contents take at most, with those of earlier calls
+ * @param directory the cache directory of {@code deploy}; null for this host's cluster cache
+ * @param sizeBytes the size limit for the cached contents, including those from earlier calls
  */
 public record CacheRequest(@Nullable Path directory, long sizeBytes) {
   public CacheRequest {

@@ -3,14 +3,14 @@ package io.intarsia.library.cache;
 import java.util.List;
 
 /**
- * What a cache holds after it was filled.
+ * The state of a cache after it was filled.
  *
- * @param sizeBytes the limit: the size that was asked for, or less where the cache allows no more
- * @param filledBytes that the filled contents take
- * @param fetchedBytes of these that were missing
- * @param images the default versions that the user may read, by name
- * @param seconds wall time
- * @param warnings for people
+ * @param sizeBytes the effective limit: the requested size, or less if the cache is smaller
+ * @param filledBytes the size of the cached contents
+ * @param fetchedBytes the part of them that had to be fetched
+ * @param images the default versions that the user may read, sorted by name
+ * @param seconds elapsed time
+ * @param warnings messages for the user
  */
 public record CacheResult(
     long sizeBytes,

@@ -7,38 +7,36 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * The contents of a library, for a host that caches them or deploys from another machine. Versions
- * are named by their ids, chunks and objects as the store names them. Any call may be repeated. The
- * streams are specified in docs/internals/formats/cache.md.
+ * Serves the contents of a library to a remote host that caches or deploys them. Versions are identified by id, and chunks and objects by their names in the store. All calls are idempotent. The streams are specified in docs/internals/formats/cache.md.
  *
- * <p>Rights: only versions that the user may read are counted, named and sent.
+ * <p>Only versions that the user may read are counted, listed or sent.
  */
 public interface Contents {
-  /** Most names in one call of {@link #send}. */
+  /** The maximum number of names in one call of {@link #send}. */
   int MAX_NAMES = 1 << 16;
 
   /**
-   * Lists the chunks that most default versions need.
+   * Lists the chunks that the most default versions share.
    *
-   * @param sizeBytes of the cache; the list has about twice as much, since compression varies
+   * @param sizeBytes the cache size; the list covers about twice as much, because compression varies
    */
   void popular(long sizeBytes, OutputStream list, Progress progress) throws IOException;
 
   /**
-   * Says how much of each default version some chunks are.
+   * Reports how much of each default version a set of chunks covers.
    *
-   * @param names the first 8 bytes of each
+   * @param names the first 8 bytes of each chunk's name
    */
   List<NearShare> near(InputStream names, Progress progress) throws IOException;
 
-  /** Writes the objects that say which chunks a disk consists of. Disks count from 0. */
+  /** Writes the objects that map a disk to its chunks. Disks are numbered from 0. */
   void map(String version, int disk, OutputStream objects) throws IOException;
 
   /**
-   * Writes chunks of a version, compressed, in any order.
+   * Writes compressed chunks of a version, in any order.
    *
-   * @param names up to {@link #MAX_NAMES}, of 32 bytes each
-   * @throws io.intarsia.library.error.LibraryException if the version does not have one of them
+   * @param names up to {@link #MAX_NAMES} names of 32 bytes each
+   * @throws io.intarsia.library.error.LibraryException if one of them is not part of the version
    */
   void send(String version, InputStream names, OutputStream parcels) throws IOException;
 }

@@ -4,13 +4,12 @@ import io.intarsia.bytes.ByteSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk of which it is known where it may differ from a stored one.
+ * A disk and the ranges in which it may differ from a stored disk.
  *
- * @param disk what the guest sees; stays open, and must not change while it is checked in
- * @param base id of the version that has the stored disk: the hexadecimal fingerprint of its image
- *     manifest, as {@link CheckInResult#id}; null for a disk that stands on none
- * @param baseDisk number of the disk in that version, from 0
- * @param changes where the disk may differ from it; all behind its end may
+ * @param disk the guest-visible content; it is not closed, and must not change during the check-in
+ * @param base the id of the version that contains the stored disk (see {@link CheckInResult#id}); null if the disk has no base
+ * @param baseDisk the number of the disk in that version, starting at 0
+ * @param changes the ranges that may differ; everything past the end of the stored disk counts as changed
  */
 public record ChangedDisk(
     ByteSource disk, @Nullable String base, int baseDisk, ChangedRanges changes) {}

@@ -8,27 +8,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to check in, and how.
+ * The source and options of a check-in.
  *
  * @param file an image file or block device; null for standard input
- * @param name the image's name, valid by {@link ImageReference}'s rules
- * @param format container format, or null to recognise it by content
- * @param derivedFrom the version that this one was made from, or null
- * @param drop what else is stored as zeros
- * @param index whether to look for file systems; without, everything is stored as blocks
- * @param allowedBacking backing files that the image may name, and folders of such
- * @param message free text for people, or null
- * @param ignoreWriters whether to read a file that another program has open for writing; one that
- *     changes while it is read is refused all the same
- * @param skipManifest whether an appliance is taken although its files are not those of its
- *     manifest
- * @param backing the stored version whose disk is the one below a qcow2 image that holds only
- *     differences, or null: then the file that the image names is
- * @param keepDefault whether the bare name goes on meaning the version that it meant before
- * @param reuse whether a version that is there, of whatever image, is the result where it has the
- *     same disks; then nothing is added
- * @param keepFile whether the image file itself comes back, too: {@link
- *     io.intarsia.library.Library#openFile}
+ * @param name the image name, which must be valid for {@link ImageReference}
+ * @param format the container format, or null to detect it
+ * @param derivedFrom the parent version, or null
+ * @param drop additional data to store as zeros
+ * @param index whether to index file systems; if false, everything is stored as blocks
+ * @param allowedBacking backing files that the image may refer to, or directories that contain them
+ * @param message free text, or null
+ * @param ignoreWriters whether to read a file that another program has open for writing; a file that changes during the check-in is still rejected
+ * @param skipManifest whether to accept an appliance whose files do not match its manifest
+ * @param backing the stored version to use as the backing disk of a qcow2 overlay; null to use the backing file named in the image
+ * @param keepDefault whether to keep the current default version
+ * @param reuse whether to return an existing version of any image that has identical disks, instead of adding a new one
+ * @param keepFile whether to also keep the original image file, for {@link io.intarsia.library.Library#openFile}
  */
 public record CheckInRequest(
     @Nullable Path file,
@@ -51,7 +46,7 @@ public record CheckInRequest(
     allowedBacking = List.copyOf(allowedBacking);
   }
 
-  /** A check-in that keeps the disks, and of their container only what it says of them. */
+  /** Creates a request that does not keep the original image file. */
   public CheckInRequest(
       @Nullable Path file,
       String name,
@@ -85,7 +80,7 @@ public record CheckInRequest(
         false);
   }
 
-  /** A check-in that always makes a new version. */
+  /** Creates a request that always adds a new version. */
   public CheckInRequest(
       @Nullable Path file,
       String name,
@@ -117,7 +112,7 @@ public record CheckInRequest(
         false);
   }
 
-  /** A check-in whose version the bare name means, unless another one was set. */
+  /** Creates a request whose version becomes the default, unless a default was set explicitly. */
   public CheckInRequest(
       @Nullable Path file,
       String name,
@@ -147,7 +142,7 @@ public record CheckInRequest(
         false);
   }
 
-  /** A check-in of an image that holds a whole disk, or names the file below. */
+  /** Creates a request without a stored backing version. */
   public CheckInRequest(
       @Nullable Path file,
       String name,
@@ -175,7 +170,7 @@ public record CheckInRequest(
         null);
   }
 
-  /** A check-in that refuses files which are open for writing, and believes manifests. */
+  /** Creates a request that rejects files open for writing and verifies appliance manifests. */
   public CheckInRequest(
       @Nullable Path file,
       String name,
@@ -200,13 +195,13 @@ public record CheckInRequest(
         false);
   }
 
-  /** A check-in with all defaults. */
+  /** Creates a request with default options. */
   public static CheckInRequest of(Path file, String name) {
     return new CheckInRequest(
         file, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
   }
 
-  /** The same check-in of a version that was made from another one. */
+  /** Returns a copy with the given parent version. */
   public CheckInRequest withDerivedFrom(@Nullable ImageReference version) {
     return new CheckInRequest(
         file,
@@ -226,7 +221,7 @@ public record CheckInRequest(
         keepFile);
   }
 
-  /** The same check-in of an image that holds only differences to a stored version. */
+  /** Returns a copy for an overlay that is backed by the given stored version. */
   public CheckInRequest withBacking(ImageReference version) {
     return new CheckInRequest(
         file,
@@ -246,7 +241,7 @@ public record CheckInRequest(
         keepFile);
   }
 
-  /** The same check-in of an image that is given by other means than paths. */
+  /** Returns a copy without host paths, for an image that is supplied in another way. */
   public CheckInRequest withoutPaths() {
     return new CheckInRequest(
         null,
@@ -266,7 +261,7 @@ public record CheckInRequest(
         keepFile);
   }
 
-  /** The same check-in that leaves the bare name its meaning, or not. */
+  /** Returns a copy with the given value of {@link #keepDefault}. */
   public CheckInRequest withKeepDefault(boolean keep) {
     return new CheckInRequest(
         file,
@@ -286,7 +281,7 @@ public record CheckInRequest(
         keepFile);
   }
 
-  /** The same check-in that keeps the image file, too. */
+  /** Returns a copy that also keeps the original image file. */
   public CheckInRequest withFileKept() {
     return new CheckInRequest(
         file,

@@ -5,25 +5,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a check-in did. Bytes are plain bytes unless said otherwise.
+ * The result of a check-in. Sizes are uncompressed unless stated otherwise.
  *
- * @param image name
- * @param version number
- * @param id fingerprint of the image manifest, hexadecimal
- * @param virtualBytes size of all disks
- * @param dataBytes bytes read that were not holes
- * @param newFileBytes bytes of chunks of file contents that were not stored before
- * @param newSkeletonBytes bytes of all other chunks that were not stored before
- * @param blocks what else was found stored, outside of files
- * @param metadataBytes bytes of manifests, trees and maps that were written
+ * @param image the image name
+ * @param version the version number
+ * @param id the hexadecimal fingerprint of the image manifest
+ * @param virtualBytes the total size of all disks
+ * @param dataBytes bytes read, excluding holes
+ * @param newFileBytes bytes in new chunks of file contents
+ * @param newSkeletonBytes bytes in all other new chunks
+ * @param blocks data outside files that was already stored
+ * @param metadataBytes bytes written for manifests, trees and maps
  * @param storedBytes bytes that this check-in added to the store's files
- * @param droppedBytes bytes that were stored as zeros ({@link FreeSpace#DROP}, {@link
- *     CheckInRequest#drop})
- * @param dropped which they were
- * @param seconds wall time
- * @param understood one entry per place
- * @param leftOut features of the container that are not kept
- * @param notes what people should know of the container although it could be read, a sentence each
+ * @param droppedBytes bytes stored as zeros ({@link FreeSpace#DROP}, {@link CheckInRequest#drop})
+ * @param dropped what was stored as zeros
+ * @param seconds elapsed time
+ * @param understood one entry for each partition or volume
+ * @param leftOut container features that were not kept
+ * @param notes warnings about the container, one sentence each
  */
 public record CheckInResult(
     String image,
@@ -43,7 +42,7 @@ public record CheckInResult(
     List<String> leftOut,
     List<String> notes) {
 
-  /** The same version as another store numbers it. */
+  /** Returns a copy with the name and number that the version has in another store. */
   public CheckInResult as(String otherImage, int otherVersion) {
     return new CheckInResult(
         otherImage,
@@ -64,7 +63,7 @@ public record CheckInResult(
         notes);
   }
 
-  /** The same with one more of {@link #notes}. */
+  /** Returns a copy with an additional note. */
   public CheckInResult withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);

@@ -1,9 +1,9 @@
 package io.intarsia.library.checkin;
 
-/** What a check-in does with blocks that a file system says nobody uses. */
+/** How a check-in treats blocks that a file system marks as free. */
 public enum FreeSpace {
-  /** Stores them as they are: the disk comes back bit for bit. */
+  /** Stores them unchanged, so that the disk is restored bit for bit. */
   KEEP,
-  /** Stores them as zeros, where the allocation map is sound. */
+  /** Stores them as zeros if the allocation map is consistent. */
   DROP
 }

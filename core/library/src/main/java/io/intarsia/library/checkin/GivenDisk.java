@@ -6,7 +6,7 @@ import io.intarsia.formats.image.FileRuns;
 import java.io.IOException;
 import java.util.List;
 
-/** A disk of which the caller has the bytes, in no container. It stays open. */
+/** A raw disk that the caller supplies. It is not closed. */
 record GivenDisk(ByteSource disk) implements DiskImage {
   @Override
   public String format() {

@@ -8,13 +8,12 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image of which the caller has the bytes: on another machine, or of another user. No path is
- * opened for it.
+ * An image that the caller supplies, for example from another host or another user. The library opens no paths for it.
  *
- * @param stream all of it, in order; null where it is a file
- * @param file the image file, closed by the check-in; null where it is a stream
- * @param backing opens what the file names
- * @param unchanged asked before the version is made
+ * @param stream the whole image as a stream; null if {@code file} is set
+ * @param file the image file, which the check-in closes; null if {@code stream} is set
+ * @param backing opens the files that the image refers to
+ * @param unchanged run before the version is created
  */
 public record GivenImage(
     @Nullable InputStream stream,
@@ -22,27 +21,26 @@ public record GivenImage(
     BackingFiles backing,
     Check unchanged) {
 
-  /** Looks whether the files are as they were when they were opened. */
+  /** Checks that the files have not changed since they were opened. */
   @FunctionalInterface
   public interface Check {
     /**
-     * Returns if they are.
+     * Runs the check.
      *
-     * @throws io.intarsia.library.error.LibraryException if somebody changed them
+     * @throws io.intarsia.library.error.LibraryException if a file has changed
      */
     void run() throws IOException;
   }
 
-  /** An image that comes in order, such as an upload. */
+  /** An image that is read sequentially, such as an upload. */
   public static GivenImage ofStream(InputStream stream) {
     return new GivenImage(stream, null, BackingFiles.none("the image"), () -> {});
   }
 
   /**
-   * What a request names on this machine, opened for a library elsewhere.
+   * Opens the local files of a request, for a check-in to a remote library.
    *
-   * @throws io.intarsia.library.error.LibraryException when it cannot be read, is empty, or another
-   *     program has it open for writing
+   * @throws io.intarsia.library.error.LibraryException if the file is unreadable, empty, or open for writing by another program
    */
   public static GivenImage of(CheckInRequest request) throws IOException {
     Path path = request.file();

@@ -7,18 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disks of a machine at one moment, and the files that describe it. They become one version.
+ * The disks of a VM at one point in time, and the files that describe the VM. Together they become one version.
  *
- * @param disks at least one, in the order in which the machine has them
- * @param files kept as attachments
- * @param base id of the version that {@link Changes} refer to, as {@link CheckInResult#id}; null
- *     where no disk has any
+ * @param disks at least one disk, in the VM's order
+ * @param files stored as attachments
+ * @param base the id of the version that {@link Changes} refer to (see {@link CheckInResult#id}); null if no disk is incremental
  */
 public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable String base) {
-  /** Most disks of a machine. */
+  /** The maximum number of disks. */
   public static final int MAX_DISKS = 256;
 
-  /** Most files of a machine. */
+  /** The maximum number of attached files. */
   public static final int MAX_FILES = 16;
 
   public GivenMachine {
@@ -27,9 +26,9 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   }
 
   /**
-   * Returns where a library takes so many disks and files, and files of these sizes.
+   * Checks the number of disks and the number and sizes of the files.
    *
-   * @throws LibraryException otherwise
+   * @throws LibraryException if a limit is exceeded
    */
   public void requireBounds() throws LibraryException {
     if (disks.isEmpty() || disks.size() > MAX_DISKS) {
@@ -46,16 +45,16 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   /**
    * One disk.
    *
-   * @param bytes what the guest sees; stays open, and must not change while it is checked in
-   * @param sectorBytes size of the sectors that the guest sees
-   * @param changes null where all of the disk is read
+   * @param bytes the guest-visible content; it is not closed, and must not change during the check-in
+   * @param sectorBytes the guest-visible sector size
+   * @param changes null to read the whole disk
    */
   public record Disk(ByteSource bytes, int sectorBytes, @Nullable Changes changes) {}
 
   /**
-   * Where a disk may differ from a stored one of the same size. No other byte of it is read.
+   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read.
    *
-   * @param baseDisk number of the stored disk in the base, from 0
+   * @param baseDisk the number of the stored disk in the base version, starting at 0
    */
   public record Changes(int baseDisk, ChangedRanges ranges) {}
 }

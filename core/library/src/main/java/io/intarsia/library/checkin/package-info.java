@@ -1,4 +1,4 @@
-/** From an image file to a version: plan who owns which bytes, cut, store, record. */
+/** Turns an image file into a version: maps bytes to files, splits them into chunks, stores them and writes the record. */
 @NullMarked
 package io.intarsia.library.checkin;
 

@@ -6,17 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to check out, and where to.
+ * The source, destination and options of a check-out.
  *
- * @param file target file or block device; null for standard output (raw only)
- * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code vmdk-stream} (streamOptimized),
- *     {@code vdi}, {@code vhd} or {@code vhdx}
- * @param disk number of the disk, from 0; null for all: an image of several goes to {@code file.0},
- *     {@code file.1} ...
- * @param verify whether to check each chunk's fingerprint beside the frames' checksums
- * @param qcow2 of format {@code qcow2} only: null for neither compression nor a backing file
- * @param skipSync whether a file gets its name before it is on the disk; a power failure may then
- *     leave it incomplete. Block devices are always synced
+ * @param file the target file or block device; null for standard output (raw only)
+ * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code vmdk-stream} (streamOptimized), {@code vdi}, {@code vhd} or {@code vhdx}
+ * @param disk the disk number, starting at 0; null for all disks, which are written to {@code file.0}, {@code file.1} and so on if there are several
+ * @param verify whether to verify each chunk's fingerprint in addition to the frame checksums
+ * @param qcow2 options for the {@code qcow2} format; null for no compression and no backing file
+ * @param skipSync whether to rename the file into place without syncing it, so that a power failure may leave it incomplete. Block devices are always synced
  */
 public record CheckOutRequest(
     ImageReference image,
@@ -27,7 +24,7 @@ public record CheckOutRequest(
     @Nullable Qcow2Options qcow2,
     boolean skipSync) {
 
-  /** A check-out that is durable when it ends. */
+  /** Creates a request that syncs the output before it returns. */
   public CheckOutRequest(
       ImageReference image,
       @Nullable Path file,
@@ -38,7 +35,7 @@ public record CheckOutRequest(
     this(image, file, format, disk, verify, qcow2, false);
   }
 
-  /** A check-out in the format's plain way. */
+  /** Creates a request without format-specific options. */
   public CheckOutRequest(
       ImageReference image,
       @Nullable Path file,
@@ -48,17 +45,17 @@ public record CheckOutRequest(
     this(image, file, format, disk, verify, null);
   }
 
-  /** The formats that a disk can be written in. */
+  /** The supported output formats. */
   public static List<String> formats() {
     return ContainerFormat.names();
   }
 
   /**
-   * Why what is asked for does not go together, whatever the image is; null if it does.
+   * Returns an error message if the options are incompatible, otherwise null.
    *
    * @param format one of {@link #formats}
-   * @param streams whether it goes to standard output
-   * @param asQcow2 whether it is to have what only {@code qcow2} has
+   * @param streams whether the output is standard output
+   * @param asQcow2 whether options specific to {@code qcow2} are set
    */
   public static @Nullable String contradiction(String format, boolean streams, boolean asQcow2) {
     if (asQcow2 && !format.equals("qcow2")) {

@@ -3,12 +3,12 @@ package io.intarsia.library.checkout;
 import java.util.List;
 
 /**
- * What a check-out did.
+ * The result of a check-out.
  *
- * @param virtualBytes size of the disk
- * @param writtenBytes bytes of data written, without holes and container structures
- * @param seconds wall time
- * @param warnings what the target format could not keep, such as a size rounded up
+ * @param virtualBytes the size of the disk
+ * @param writtenBytes bytes of data written, excluding holes and container structures
+ * @param seconds elapsed time
+ * @param warnings what the target format could not preserve, such as the exact size
  */
 public record CheckOutResult(
     long virtualBytes, long writtenBytes, double seconds, List<String> warnings) {}

@@ -14,7 +14,7 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A format that a disk can be written in. */
+/** An output format for disks. */
 enum ContainerFormat {
   RAW("raw", Long.MAX_VALUE),
   QCOW2("qcow2", Long.MAX_VALUE),
@@ -36,9 +36,9 @@ enum ContainerFormat {
   }
 
   /**
-   * The format of a name.
+   * Looks up a format by name.
    *
-   * @throws LibraryException when there is none
+   * @throws LibraryException if the name is unknown
    */
   static ContainerFormat of(String name) throws LibraryException {
     for (ContainerFormat format : values()) {
@@ -50,7 +50,6 @@ enum ContainerFormat {
         "unsupported output format '" + name + "'; use one of " + String.join(", ", names()));
   }
 
-  /** The names of all. */
   static List<String> names() {
     List<String> names = new ArrayList<>();
     for (ContainerFormat format : values()) {
@@ -64,9 +63,9 @@ enum ContainerFormat {
   }
 
   /**
-   * Refuses disks that the format cannot hold.
+   * Checks that the format supports a disk of this size.
    *
-   * @throws LibraryException with formats that can
+   * @throws LibraryException if not; the message suggests other formats
    */
   void requireHolds(long diskSize) throws LibraryException {
     if (diskSize > maxDiskBytes) {
@@ -81,15 +80,15 @@ enum ContainerFormat {
     }
   }
 
-  /** Whether an image can say how large the sectors of its disk are. */
+  /** Whether the format can record the sector size. */
   boolean statesSectors() {
     return this == VMDK || this == VMDK_STREAM || this == VHDX;
   }
 
   /**
-   * Bytes of the disk in an image of the format, which may be more: whole sectors, at least one.
+   * The disk size in this format, rounded up to whole sectors and at least one sector.
    *
-   * @param sectorBytes that the guest sees
+   * @param sectorBytes the guest-visible sector size
    */
   long paddedSize(long diskSize, int sectorBytes) {
     long sectors = (diskSize + SECTOR_BYTES - 1) & -SECTOR_BYTES;
@@ -101,7 +100,7 @@ enum ContainerFormat {
     };
   }
 
-  /** Bytes of the blocks that {@link #writer} takes, for a disk of this size. */
+  /** The block size that {@link #writer} expects for a disk of this size. */
   int blockBytes(long diskSize) {
     return switch (this) {
       case QCOW2 -> Qcow2Writer.BLOCK_BYTES;
@@ -114,10 +113,10 @@ enum ContainerFormat {
   }
 
   /**
-   * Begins an image of a format that is written in blocks.
+   * Starts an image in a block-based format.
    *
-   * @param name of the file
-   * @param sectorBytes that the guest sees
+   * @param name the file name
+   * @param sectorBytes the guest-visible sector size
    */
   BlockWriter writer(FileChannel file, DataBlocks data, String name, int sectorBytes)
       throws IOException {

@@ -1,4 +1,4 @@
-/** From a version to a disk image file, frame by frame. */
+/** Writes a version to a disk image file, frame by frame. */
 @NullMarked
 package io.intarsia.library.checkout;
 

@@ -1,4 +1,4 @@
-/** What differs between two versions, file by file. */
+/** Compares two versions file by file. */
 @NullMarked
 package io.intarsia.library.compare;
 

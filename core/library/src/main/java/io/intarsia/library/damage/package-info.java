@@ -1,4 +1,4 @@
-/** What is known to be damaged, remembered from the last verification. */
+/** Records the damage found by the last verification. */
 @NullMarked
 package io.intarsia.library.damage;
 

@@ -1,4 +1,4 @@
-/** What commands say where the bare name of an image does not mean its newest version. */
+/** Warnings for images whose default version is not the newest version. */
 @NullMarked
 package io.intarsia.library.defaults;
 

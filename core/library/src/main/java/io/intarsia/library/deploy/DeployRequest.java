@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to deploy, and where to.
+ * The source and destination of a deployment.
  *
- * @param file a raw disk that is made this one, a block device, or the name of a new file
- * @param disk number of the disk, from 0; null for the only one
- * @param cache a directory with disks that were deployed before or with filled contents, or null
+ * @param file a raw disk to update, a block device, or a new file
+ * @param disk the disk number, starting at 0; null if the version has only one disk
+ * @param cache a directory with previously deployed disks or cached contents, or null
  */
 public record DeployRequest(
     ImageReference image, Path file, @Nullable Integer disk, @Nullable Path cache) {}

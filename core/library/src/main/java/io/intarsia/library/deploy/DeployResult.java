@@ -4,17 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a deployment did.
+ * The result of a deployment.
  *
- * @param version {@code NAME@V} that was deployed
- * @param virtualBytes size of the disk
- * @param writtenBytes bytes from the store, or from filled contents, that were written
- * @param copiedBytes bytes that were cloned or copied from a disk in the cache
- * @param cachedBytes bytes of the disk that came from the contents with which the cache was filled
- * @param source what the disk was made from
- * @param from {@code NAME@V} of that disk, or null where it has no name
- * @param seconds wall time
- * @param warnings what a raw disk cannot say, such as the size of its sectors
+ * @param version the deployed version, as {@code NAME@V}
+ * @param virtualBytes the size of the disk
+ * @param writtenBytes bytes written from the store or from cached contents
+ * @param copiedBytes bytes cloned or copied from a disk in the cache
+ * @param cachedBytes bytes of the disk that came from cached contents
+ * @param source what the deployment started from
+ * @param from the version of the starting disk as {@code NAME@V}, or null if it has no name
+ * @param seconds elapsed time
+ * @param warnings what a raw disk cannot record, such as the sector size
  */
 public record DeployResult(
     String version,
@@ -30,7 +30,7 @@ public record DeployResult(
     warnings = List.copyOf(warnings);
   }
 
-  /** The same without filled contents. */
+  /** Creates a result that used no cached contents. */
   public DeployResult(
       String version,
       long virtualBytes,
@@ -43,15 +43,15 @@ public record DeployResult(
     this(version, virtualBytes, writtenBytes, copiedBytes, 0, source, from, seconds, warnings);
   }
 
-  /** What a disk was made from. */
+  /** What a deployment started from. */
   public enum Source {
-    /** The version that lay in the file, by the note beside it. */
+    /** The version already in the file, as identified by its sidecar file. */
     NOTE,
-    /** What lay in the file, which was read and compared. */
+    /** The file's previous content, which was read and compared. */
     FILE,
-    /** A disk in the cache, or its filled contents. */
+    /** A disk or contents in the cache. */
     CACHE,
-    /** The store alone. */
+    /** Only the store. */
     STORE
   }
 }

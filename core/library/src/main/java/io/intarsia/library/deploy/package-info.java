@@ -1,4 +1,4 @@
-/** From a version to a disk image file, beginning with what is near. */
+/** Writes a version to a raw disk, reusing data that is available locally. */
 @NullMarked
 package io.intarsia.library.deploy;
 

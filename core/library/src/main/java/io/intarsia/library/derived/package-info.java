@@ -1,4 +1,4 @@
-/** What was derived from stored contents, kept until it is deleted, and made again then. */
+/** A cache of data derived from stored contents, recomputed if it is deleted. */
 @NullMarked
 package io.intarsia.library.derived;
 

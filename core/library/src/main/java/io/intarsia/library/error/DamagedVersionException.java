@@ -5,10 +5,10 @@ public final class DamagedVersionException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Says what is damaged and which version that touches.
+   * Describes the damage and the affected version.
    *
    * @param version {@code NAME@V}
-   * @param cause names file, frame and chunk
+   * @param cause identifies the file, frame and chunk
    */
   public DamagedVersionException(String version, Exception cause) {
     super(

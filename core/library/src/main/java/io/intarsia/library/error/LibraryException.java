@@ -3,10 +3,7 @@ package io.intarsia.library.error;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something asked for cannot be done; the message is one line for people that says what and what to
- * do.
- */
+/** A request cannot be carried out. The message is one line for the user, with the cause and the next step. */
 public class LibraryException extends IOException {
   private static final long serialVersionUID = 1L;
 

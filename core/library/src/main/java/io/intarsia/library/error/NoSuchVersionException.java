@@ -1,6 +1,6 @@
 package io.intarsia.library.error;
 
-/** There is no such image or version, or no more. */
+/** The image or version does not exist or has been removed. */
 public final class NoSuchVersionException extends NotFoundException {
   private static final long serialVersionUID = 1L;
 

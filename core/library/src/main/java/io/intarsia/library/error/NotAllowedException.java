@@ -1,6 +1,6 @@
 package io.intarsia.library.error;
 
-/** The user may not do that. Others may. */
+/** The user lacks permission for an operation. */
 public final class NotAllowedException extends LibraryException {
   private static final long serialVersionUID = 1L;
 

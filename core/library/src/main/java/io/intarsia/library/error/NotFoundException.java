@@ -1,6 +1,6 @@
 package io.intarsia.library.error;
 
-/** A name leads to nothing that the user may see: no file, disk, live image, account or token. */
+/** A file, disk, live image, account or token does not exist or is not visible to the user. */
 public class NotFoundException extends LibraryException {
   private static final long serialVersionUID = 1L;
 

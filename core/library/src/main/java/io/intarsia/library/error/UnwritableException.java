@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A file of this machine, not of the store, cannot be written. */
+/** A local file outside the store cannot be written. */
 public final class UnwritableException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
@@ -16,25 +16,22 @@ public final class UnwritableException extends LibraryException {
   }
 
   /**
-   * Says why a file could not be made, and what to do.
+   * Creates an exception with the cause and, if possible, advice.
    *
-   * @param file as the user knows it
-   * @param reason the system's words, in English
+   * @param file the file name as the user specified it
+   * @param reason the operating system's error message, in English
    */
   public static UnwritableException of(String file, String reason) {
     return of(file, reason, null);
   }
 
-  /** The same, of what went wrong when the file was created. */
+  /** Converts an error that occurred while creating a file. */
   public static UnwritableException ofCreation(String file, FileSystemException e) {
     String reason = e instanceof AccessDeniedException ? "permission denied" : e.getReason();
     return of(file, reason == null ? "it cannot be created" : reason, e);
   }
 
-  /**
-   * The same, of what went wrong while a file was written from the store: what is only about
-   * writing, and does not name the file, becomes one of these; all else stays what it is.
-   */
+  /** Converts an error that occurred while writing a file from the store, if it is a write error that does not name the file. Other errors are returned unchanged. */
   public static IOException ofWriting(String file, IOException e) {
     String message = e.getMessage();
     boolean isNamed =
@@ -51,7 +48,7 @@ public final class UnwritableException extends LibraryException {
         "'" + file + "' cannot be written: " + why + (advice == null ? "" : "; " + advice), cause);
   }
 
-  /** What helps; null where the reason is not one of writing, or says it all. */
+  /** Advice for a write error; null if the reason is not a write error or needs no advice. */
   private static @Nullable String advice(String reason) {
     String lower = reason.toLowerCase(Locale.ROOT);
     if (lower.contains("no space left") || lower.contains("quota exceeded")) {

@@ -1,4 +1,4 @@
-/** What the library cannot do, said to people. */
+/** The library's exceptions, whose messages are written for users. */
 @NullMarked
 package io.intarsia.library.error;
 

@@ -4,19 +4,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What an extraction could not do.
+ * What an extraction could not preserve or write.
  *
- * @param notKept kinds of things that were not kept or written
- * @param missing files and directories that should stand in the directory and do not; sockets,
- *     devices and links that this machine cannot have do not count, nor does what is damaged
- * @param damaged paths inside the image, in the bytes of the disk, of the files that the store has
- *     lost something of, and were not written, and of directories of which files may be missing
- * @param damagedLeftOut how many more there are
+ * @param notKept the problems, grouped by kind
+ * @param missing the number of files and directories that were not created, excluding damaged files and any sockets, devices and links that this host does not support
+ * @param damaged raw paths of files that were skipped because of damage in the store, and of directories that may be incomplete
+ * @param damagedLeftOut the number of damaged paths not listed
  */
 public record ExtractResult(
     List<NotKept> notKept, long missing, List<byte[]> damaged, long damagedLeftOut) {
 
-  /** What this and a later extraction could not do. */
+  /** Combines this result with that of a later extraction. */
   public ExtractResult and(ExtractResult later) {
     return new ExtractResult(
         joined(notKept, later.notKept),
@@ -30,16 +28,16 @@ public record ExtractResult(
   }
 
   /**
-   * Files that have the same thing amiss.
+   * Files with the same problem.
    *
-   * @param what was not kept, as the beginning of a sentence
-   * @param files how many there are
-   * @param first path of one inside the image, in the bytes of the disk
+   * @param what the problem, phrased as the start of a sentence
+   * @param files the number of affected files
+   * @param first the raw path of one of them inside the image
    */
   public record NotKept(String what, long files, byte[] first) {
     private static final int MAX_PATH_CHARACTERS = 200;
 
-    /** One sentence for people. */
+    /** A one-sentence message for the user. */
     @Override
     public String toString() {
       String path = HostPath.text(first);

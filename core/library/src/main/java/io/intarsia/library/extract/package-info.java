@@ -1,8 +1,4 @@
-/**
- * Files of a stored version written to this machine, with their metadata, below one directory and
- * nowhere else. Names and link targets come from a disk that nobody vouches for, so every call
- * names one entry relative to an open directory and follows no symbolic link.
- */
+/** Extracts files and their metadata from a stored version into one host directory. Names and link targets come from an untrusted disk, so every system call addresses a single entry relative to an open directory and never follows symbolic links. */
 @NullMarked
 package io.intarsia.library.extract;
 

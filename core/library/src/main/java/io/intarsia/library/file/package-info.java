@@ -1,7 +1,4 @@
-/**
- * Keeps image files byte for byte: a recipe makes them again of their stored disk, and of what the
- * disk does not have.
- */
+/** Preserves image files byte for byte: a recipe reconstructs each file from its stored disk plus the bytes that are not part of the disk. */
 @NullMarked
 package io.intarsia.library.file;
 

@@ -1,9 +1,9 @@
 package io.intarsia.library.history;
 
 /**
- * A version that another one was made from, directly or not.
+ * A version that another version is derived from, directly or indirectly.
  *
- * @param removed whether it has been removed since
+ * @param removed whether it has since been removed
  */
 public record Ancestor(String image, int version, boolean removed) {
   /** {@code NAME@V}. */

@@ -4,16 +4,14 @@ import io.intarsia.catalog.ImageDetails;
 import java.util.List;
 
 /**
- * A line of {@code list}.
+ * An entry in the list of images.
  *
- * @param defaultVersion what the bare name means
- * @param virtualBytes size of the default version's disk
- * @param created RFC 3339, of the default version
- * @param damagedVersions those of which the last verification or repair found something lost,
- *     ascending
- * @param details who may use the image, and what people say of it
- * @param id stays when the image is renamed, and no other image of the store ever has it; 0 if it
- *     is not known
+ * @param defaultVersion the version that the bare name refers to
+ * @param virtualBytes the disk size of the default version
+ * @param created the creation time of the default version, in RFC 3339 format
+ * @param damagedVersions the versions in which the last verification or repair found lost data, in ascending order
+ * @param details the permissions, description, labels and lock
+ * @param id unique within the store and unchanged by renaming; 0 if unknown
  */
 public record ImageSummary(
     String name,
@@ -27,7 +25,7 @@ public record ImageSummary(
     ImageDetails details,
     long id) {
 
-  /** An image whose id is not known. */
+  /** Creates a summary with an unknown id. */
   public ImageSummary(
       String name,
       String owner,
@@ -51,7 +49,7 @@ public record ImageSummary(
         0);
   }
 
-  /** An image of which nothing is said. */
+  /** Creates a summary without details. */
   public ImageSummary(
       String name,
       String owner,

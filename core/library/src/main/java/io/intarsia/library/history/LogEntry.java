@@ -3,15 +3,15 @@ package io.intarsia.library.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of the log: something that a user changed.
+ * An entry in the change log.
  *
- * @param record number of the record that says so
- * @param time RFC 3339, or null if the record does not say it, as those of older releases
- * @param user or null for the same reason
+ * @param record the number of the record of this change
+ * @param time in RFC 3339 format; null for records of older releases, which do not store it
+ * @param user null for records of older releases
  * @param action one word, such as {@code checkin}
- * @param image name of the image or live image, as it is called today
- * @param version number of the version, or null if the action concerns none
- * @param detail for people, such as the message of a check-in, or null
+ * @param image the current name of the image or live image
+ * @param version the version number, or null if the action does not concern a version
+ * @param detail free text, such as a check-in message, or null
  */
 public record LogEntry(
     long record,

@@ -1,10 +1,10 @@
 package io.intarsia.library.history;
 
 /**
- * An image that builds on an old version of another one.
+ * An image that is derived from an old version of its parent image.
  *
- * @param version the one that the bare name means
- * @param base {@code NAME@V} that it was made from
- * @param newest the same of the version that the base's bare name means
+ * @param version the image's default version
+ * @param base the version that it is derived from, as {@code NAME@V}
+ * @param newest the parent image's default version, as {@code NAME@V}
  */
 public record OutdatedImage(String image, int version, String base, String newest) {}

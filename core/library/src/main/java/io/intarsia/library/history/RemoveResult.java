@@ -3,7 +3,7 @@ package io.intarsia.library.history;
 import java.util.List;
 
 /**
- * Versions that were removed, or would be.
+ * The versions that were removed, or would be in a dry run.
  *
  * @param versions their numbers in ascending order
  */

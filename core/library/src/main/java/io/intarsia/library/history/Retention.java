@@ -11,17 +11,15 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Which versions of an image stay when it is thinned out, by the rules of restic's {@code forget}:
- * of each of the last days, weeks or months that have a version, the newest one. A version stays
- * that any rule keeps. Days are those of UTC, weeks begin on Monday.
+ * A retention policy with the rules of restic's {@code forget}. It keeps the newest version in each of the most recent days, weeks or months that have a version. A version is kept if any rule keeps it. Days are in UTC, and weeks begin on Monday.
  *
- * @param last how many of the newest versions stay
- * @param daily of how many days
- * @param weekly of how many weeks
- * @param monthly of how many months
+ * @param last the number of newest versions to keep
+ * @param daily the number of daily versions to keep
+ * @param weekly the number of weekly versions to keep
+ * @param monthly the number of monthly versions to keep
  */
 public record Retention(int last, int daily, int weekly, int monthly) {
-  /** No version stays. */
+  /** Keeps no versions. */
   public static final Retention NOTHING = new Retention(0, 0, 0, 0);
 
   public Retention {
@@ -31,9 +29,9 @@ public record Retention(int last, int daily, int weekly, int monthly) {
   }
 
   /**
-   * The places of those that stay.
+   * Returns the indexes of the versions to keep.
    *
-   * @param created times of all versions, the oldest first
+   * @param created the creation times of all versions, oldest first
    */
   Set<Integer> kept(List<Instant> created) {
     Set<Integer> kept = new TreeSet<>();

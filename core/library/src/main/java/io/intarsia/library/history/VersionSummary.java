@@ -3,14 +3,14 @@ package io.intarsia.library.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of the list of versions.
+ * An entry in the list of versions.
  *
- * @param id fingerprint of the image manifest, hexadecimal
- * @param created RFC 3339
+ * @param id the hexadecimal fingerprint of the image manifest
+ * @param created in RFC 3339 format
  * @param derivedFrom {@code NAME@V} or null
- * @param lost chunks and objects of it that the last verification or repair found lost
- * @param author who checked it in, or null if the store does not know that
- * @param removed when it was removed, as RFC 3339, or null while it is there
+ * @param lost the number of its chunks and objects that the last verification or repair found lost
+ * @param author the user who checked it in, or null if unknown
+ * @param removed the time of removal in RFC 3339 format, or null if it has not been removed
  */
 public record VersionSummary(
     String image,
@@ -28,7 +28,7 @@ public record VersionSummary(
     @Nullable String author,
     @Nullable String removed) {
 
-  /** A version that is there, of an unknown author. */
+  /** Creates a summary of an existing version with an unknown author. */
   public VersionSummary(
       String image,
       int version,

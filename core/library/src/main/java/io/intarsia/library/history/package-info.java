@@ -1,4 +1,4 @@
-/** Names, versions, provenance, and what changes them. */
+/** Lists and changes image names, versions and provenance. */
 @NullMarked
 package io.intarsia.library.history;
 

@@ -1,4 +1,4 @@
-/** The files of all versions in one compact index, which searches read instead of the trees. */
+/** A compact index of the files in all versions, which searches use instead of the directory trees. */
 @NullMarked
 package io.intarsia.library.index;
 

@@ -1,4 +1,4 @@
-/** Chains of qcow2 images, in which each version is written and read as its difference. */
+/** Reads and writes qcow2 backing chains in which each layer is one version. */
 @NullMarked
 package io.intarsia.library.layers;
 

@@ -3,14 +3,14 @@ package io.intarsia.library.live;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live image, and what it stands on.
+ * A live image and its backing version.
  *
- * @param id is never used again
+ * @param id never reused
  * @param name unique among live images
- * @param virtualBytes size of the disk
- * @param base null for one that began empty and was not committed yet
- * @param firstLayer number of the first layer of its overlay that the base does not have
- * @param home the host that has its overlay; null where no other host has the store
+ * @param virtualBytes the size of the disk
+ * @param base null if it was created empty and has not been committed
+ * @param firstLayer the number of the first overlay layer that is not included in the base
+ * @param home the host that stores its overlay; null if the store is not shared between hosts
  */
 public record LiveRecord(
     long id,
@@ -21,60 +21,60 @@ public record LiveRecord(
     int firstLayer,
     @Nullable Home home) {
 
-  /** A live image of a store that no other host has. */
+  /** Creates a record for a store that is not shared between hosts. */
   public LiveRecord(
       long id, String name, String owner, long virtualBytes, @Nullable Base base, int firstLayer) {
     this(id, name, owner, virtualBytes, base, firstLayer, null);
   }
 
-  /** The same with another name, and what is known of its host. */
+  /** Returns a copy with a different name and host. */
   public LiveRecord withName(String otherName, @Nullable Home otherHome) {
     return new LiveRecord(id, otherName, owner, virtualBytes, base, firstLayer, otherHome);
   }
 
-  /** The name that it had until another host went on with it; null if none did. */
+  /** Its name before another host took it over; null if there was no takeover. */
   public @Nullable String formerName() {
     return home == null ? null : home.formerName();
   }
 
-  /** Whether this host has its overlay. */
+  /** Whether its overlay is stored on this host. */
   public boolean isHere() {
     return home == null || home.state() == State.HERE;
   }
 
-  /** What is known of a live image on its host. */
+  /** The state of a live image on its host. */
   public enum State {
-    /** That is this host. */
+    /** On this host. */
     HERE,
     /** Open on another host. */
     OPEN,
-    /** Not open on another host, which is there. */
+    /** Closed, on another host that is running. */
     CLOSED,
-    /** On a host that gave no sign lately. */
+    /** On a host that has not sent a heartbeat recently. */
     GONE
   }
 
   /**
-   * The host that has the overlay of a live image.
+   * The host that stores the overlay of a live image.
    *
-   * @param host its name
-   * @param formerName as {@link LiveRecord#formerName}
-   * @param id of the host, since several may have one name; empty if it is not known
+   * @param host the host name
+   * @param formerName see {@link LiveRecord#formerName}
+   * @param id the host id, since names need not be unique; empty if unknown
    */
   public record Home(String host, State state, @Nullable String formerName, String id) {
-    /** A host that is known by its name alone. */
+    /** Creates a host with an unknown id. */
     public Home(String host, State state, @Nullable String formerName) {
       this(host, state, formerName, "");
     }
   }
 
   /**
-   * A stored disk. It is kept, whatever becomes of its version.
+   * A backing disk. Its data is kept even if its version is removed.
    *
-   * @param image name
-   * @param version number
-   * @param id fingerprint of the image manifest, hexadecimal
-   * @param disk number, from 0
+   * @param image the image name
+   * @param version the version number
+   * @param id the hexadecimal fingerprint of the image manifest
+   * @param disk the disk number, starting at 0
    */
   public record Base(String image, long version, String id, int disk) {
     /** {@code NAME@V}. */

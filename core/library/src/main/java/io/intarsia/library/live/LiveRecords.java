@@ -7,35 +7,34 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The live images of a library. What they stand on is kept by gc, also when it is removed. */
+/** The live images of a library. Garbage collection keeps their backing versions, even removed ones. */
 public interface LiveRecords {
 
-  /** All live images, by name. */
+  /** All live images, sorted by name. */
   List<LiveRecord> list() throws IOException;
 
   /**
-   * The live image of that name.
+   * Looks up a live image by name.
    *
-   * @throws io.intarsia.library.error.LibraryException if there is none
+   * @throws io.intarsia.library.error.LibraryException if it does not exist
    */
   LiveRecord find(String name) throws IOException;
 
-  /** The key of its overlay; empty where the store is not encrypted. */
+  /** The encryption key of its overlay; empty if the store is not encrypted. */
   byte[] key(LiveRecord live) throws IOException;
 
-  /** Makes the overlay of a live image, durably. Its record is written after that. */
+  /** Durably creates the overlay of a live image, before its record is written. */
   @FunctionalInterface
   interface Preparation {
     void prepare(long id, long virtualBytes, byte[] key) throws IOException;
   }
 
   /**
-   * Makes a live image of a stored disk.
+   * Creates a live image backed by a stored disk.
    *
-   * @param disk number, from 0; null for the only one
-   * @param virtualBytes at least the size of the stored disk; null for that
-   * @throws io.intarsia.library.error.LibraryException if the name is taken, or there is no such
-   *     disk
+   * @param disk the disk number, starting at 0; null if the version has only one disk
+   * @param virtualBytes at least the size of the stored disk; null for the same size
+   * @throws io.intarsia.library.error.LibraryException if the name is taken or the disk does not exist
    */
   void create(
       String name,
@@ -46,49 +45,46 @@ public interface LiveRecords {
       throws IOException;
 
   /**
-   * Makes a live image that reads as zeros.
+   * Creates a live image that reads as zeros.
    *
    * @throws io.intarsia.library.error.LibraryException if the name is taken
    */
   void createEmpty(String name, long virtualBytes, Preparation preparation) throws IOException;
 
   /**
-   * Has a live image stand on the only disk of another version.
+   * Changes the backing version of a live image to another single-disk version.
    *
-   * @param firstLayer the first layer that the version does not have
-   * @return the live image as it is then
-   * @throws io.intarsia.library.error.LibraryException if the version was removed, or the live
-   *     image discarded
+   * @param firstLayer the first layer that is not included in that version
+   * @return the updated live image
+   * @throws io.intarsia.library.error.LibraryException if the version was removed or the live image was discarded
    */
   LiveRecord rebase(LiveRecord live, ImageReference version, int firstLayer) throws IOException;
 
   /**
-   * Has a live image that another host has go on here, from the version that it stands on. What was
-   * written there stays as a live image with another name.
+   * Moves a live image from another host to this one, starting from its backing version. The data written on the other host remains there as a live image with a different name.
    *
-   * @throws io.intarsia.library.error.LibraryException if it is here, open on the other host, or
-   *     was never committed and began empty
+   * @throws io.intarsia.library.error.LibraryException if it is already on this host, is open on the other host, or was created empty and never committed
    */
   void takeOver(String name, Preparation preparation) throws IOException;
 
-  /** The same with a live image that was found before, and not with a later one of its name. */
+  /** Takes over exactly this live image, never a later one with the same name. */
   default void takeOver(LiveRecord live, Preparation preparation) throws IOException {
     takeOver(live.name(), preparation);
   }
 
-  /** Tells other hosts that a live image is open here, until that is closed. */
+  /** Tells other hosts that a live image is open here, until the result is closed. */
   Closeable use(LiveRecord live) throws IOException;
 
-  /** Tells other hosts that this one is there, also while no live image is open, until closed. */
+  /** Sends heartbeats for this host, even while no live image is open, until the result is closed. */
   Closeable attend() throws IOException;
 
-  /** How many disks the version has that a live image stands on; 0 if there is none. */
+  /** The number of disks in a live image's backing version; 0 if it has none. */
   int disksOfBase(LiveRecord live) throws IOException;
 
-  /** Whether a live image was discarded. Its id is never used again. */
+  /** Whether a live image was discarded. Ids are never reused. */
   boolean isDiscarded(long id) throws IOException;
 
-  /** Those of many ids that are {@linkplain #isDiscarded discarded}. */
+  /** Returns the subset of the ids that are {@linkplain #isDiscarded discarded}. */
   default List<Long> discarded(List<Long> ids) throws IOException {
     List<Long> discarded = new ArrayList<>();
     for (long id : ids) {
@@ -99,6 +95,6 @@ public interface LiveRecords {
     return discarded;
   }
 
-  /** Removes a live image. What it stood on is left to gc. */
+  /** Removes a live image and releases its backing version for garbage collection. */
   void discard(LiveRecord live) throws IOException;
 }

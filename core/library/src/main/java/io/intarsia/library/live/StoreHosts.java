@@ -15,17 +15,16 @@ public final class StoreHosts {
     this.workspaces = workspaces;
   }
 
-  /** The name of this host; null where no other host has the store. */
+  /** The name of this host; null if the store is not shared between hosts. */
   public @Nullable String here() {
     StoreHost host = workspaces.location().host();
     return host == null ? null : host.name();
   }
 
   /**
-   * The nodes and servers, by kind and address; none where no other host has the store. This asks
-   * the database and no node.
+   * The nodes and servers, sorted by kind and address; empty if the store is not shared between hosts. Queries only the database, not the nodes.
    *
-   * @throws io.intarsia.library.error.NotAllowedException if the user may not know of all images
+   * @throws io.intarsia.library.error.NotAllowedException if the user may not see all images
    */
   public List<StoreNode> nodes() throws IOException {
     workspaces.rights().requireOverview();

@@ -1,4 +1,4 @@
-/** Which live images there are, and what they stand on. Their bytes are in the module live. */
+/** The records of live images and their backing versions. The module {@code live} manages their data. */
 @NullMarked
 package io.intarsia.library.live;
 

@@ -1,14 +1,13 @@
 package io.intarsia.library.maintenance;
 
 /**
- * What gc did, or would do.
+ * The result of a garbage collection or its dry run.
  *
- * @param freedBytes on disk
- * @param waitingBytes condemned, to be freed by a later gc once the processes that may use them
- *     have ended
- * @param blockedBytes of packs that could not be rewritten or deleted because the disk is full
- * @param rewrittenPacks packs whose live chunks were moved to free the rest
- * @param keptBytes deleted, but kept by a cluster for a time, so that backups find them
+ * @param freedBytes disk space freed
+ * @param waitingBytes bytes pending deletion, which a later run frees once the processes that may use them have exited
+ * @param blockedBytes bytes in packs that could not be rewritten or deleted because the disk is full
+ * @param rewrittenPacks the number of packs whose live chunks were moved to free the rest
+ * @param keptBytes deleted bytes that a cluster retains for a time, so that its backups remain usable
  */
 public record GcResult(
     long freedBytes,
@@ -17,7 +16,7 @@ public record GcResult(
     int rewrittenPacks,
     boolean dryRun,
     long keptBytes) {
-  /** What was done where nothing is kept. */
+  /** Creates a result with no retained bytes. */
   public GcResult(
       long freedBytes, long waitingBytes, long blockedBytes, int rewrittenPacks, boolean dryRun) {
     this(freedBytes, waitingBytes, blockedBytes, rewrittenPacks, dryRun, 0);

@@ -1,14 +1,14 @@
 package io.intarsia.library.maintenance;
 
 /**
- * What {@code stats} tells.
+ * Statistics of a library.
  *
- * @param virtualBytes sum over all versions that are not removed
- * @param dataBytes likewise, without holes
- * @param chunks distinct chunks
- * @param chunkBytes their plain bytes
- * @param storedBytes all files of the store on disk
- * @param indexBytes index segments on disk
+ * @param virtualBytes the total disk size of all versions, excluding removed ones
+ * @param dataBytes the same total, excluding holes
+ * @param chunks the number of distinct chunks
+ * @param chunkBytes their uncompressed size
+ * @param storedBytes the size of all files in the store
+ * @param indexBytes the size of the index segments
  */
 public record LibraryStats(
     long images,

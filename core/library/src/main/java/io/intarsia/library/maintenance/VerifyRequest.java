@@ -3,8 +3,8 @@ package io.intarsia.library.maintenance;
 /**
  * How thoroughly to verify.
  *
- * @param percent how much of the packs to read, 0 to 100; 0 checks structures only
- * @param resume go on where a verification of all was interrupted
+ * @param percent the percentage of pack data to read, 0 to 100; 0 checks only structures
+ * @param resume whether to resume an interrupted full verification
  */
 public record VerifyRequest(double percent, boolean resume) {
   public static VerifyRequest full() {

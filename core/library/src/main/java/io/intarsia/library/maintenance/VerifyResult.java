@@ -5,17 +5,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What verify found.
+ * The result of a verification.
  *
- * @param checkedChunks chunks and objects whose fingerprints were computed
- * @param checkedBytes bytes read, of all files
- * @param dataBytes stored bytes of all frames
- * @param readBytes those of them that were read
- * @param skippedBytes those that an interrupted verification had found sound
- * @param damaged empty for a sound store
- * @param damagedLeftOut how many more are damaged than {@code damaged} lists
- * @param healable damaged packs that {@code repair} and {@code heal} can heal without another copy
- * @param unprotected sound packs that could not be healed if they were damaged
+ * @param checkedChunks the number of chunks and objects whose fingerprints were computed
+ * @param checkedBytes bytes read from all files
+ * @param dataBytes the stored size of all frames
+ * @param readBytes the part of {@code dataBytes} that was read
+ * @param skippedBytes the part that an interrupted verification had already found intact
+ * @param damaged empty if the store is intact
+ * @param damagedLeftOut the number of damaged items not listed in {@code damaged}
+ * @param healable damaged packs that {@code repair} and {@code heal} can repair from parity
+ * @param unprotected intact packs that could not be repaired from parity if they were damaged
  */
 public record VerifyResult(
     long checkedChunks,
@@ -31,7 +31,7 @@ public record VerifyResult(
     damaged = List.copyOf(damaged);
   }
 
-  /** A result that says nothing about healing. */
+  /** Creates a result without information about parity. */
   public VerifyResult(
       long checkedChunks,
       long checkedBytes,
@@ -52,13 +52,13 @@ public record VerifyResult(
         0);
   }
 
-  /** What is damaged. */
+  /** The kind of damaged item. */
   public enum Kind {
-    /** Bytes of an image: lost. */
+    /** Lost image data. */
     CHUNK,
-    /** A directory, a block map, a manifest: lost. */
+    /** A lost directory, block map or manifest. */
     OBJECT,
-    /** A file of packed chunks of which nothing that a version needs is lost. */
+    /** A damaged pack in which no data needed by any version is lost. */
     PACK,
     INDEX,
     RECORD,
@@ -79,16 +79,16 @@ public record VerifyResult(
   }
 
   /**
-   * One damaged thing.
+   * One damaged item.
    *
-   * @param file of the store, relative to it; "packs" for what no pack has
-   * @param what what is wrong with it
-   * @param kind what it is
-   * @param pack the pack that it was in, 24 hexadecimal digits; null where there is none
-   * @param fingerprint of a lost chunk or object in hexadecimal, else null
-   * @param versions {@code NAME@V} of each version that cannot be read in full because of it
-   * @param touches where in these versions it is needed
-   * @param touchesLeftOut how many more places there are
+   * @param file the path relative to the store; "packs" for data that is missing from all packs
+   * @param what a description of the damage
+   * @param kind the kind of item
+   * @param pack the id of its pack, as 24 hexadecimal digits, or null
+   * @param fingerprint the hexadecimal fingerprint of a lost chunk or object, otherwise null
+   * @param versions the versions that cannot be read in full as a result, as {@code NAME@V}
+   * @param touches the affected locations in those versions
+   * @param touchesLeftOut the number of affected locations not listed
    */
   public record Damage(
       String file,
@@ -106,11 +106,11 @@ public record VerifyResult(
   }
 
   /**
-   * A place in a version that cannot be read.
+   * A location in a version that cannot be read.
    *
-   * @param partition as paths call it; null where it is in none
-   * @param path of the file in the bytes of the disk; null for what is no file
-   * @param offset in bytes on the disk for what is no file; null where that is not known
+   * @param partition the partition name as used in paths; null outside partitions
+   * @param path the raw path of the file; null if the location is not in a file
+   * @param offset the byte offset on the disk if the location is not in a file; null if unknown
    */
   public record Touch(
       String image,

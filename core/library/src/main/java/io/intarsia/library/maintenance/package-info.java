@@ -1,4 +1,4 @@
-/** Garbage collection, verification and rebuilding as seen from versions. */
+/** Garbage collection, verification and rebuilding at the level of versions. */
 @NullMarked
 package io.intarsia.library.maintenance;
 

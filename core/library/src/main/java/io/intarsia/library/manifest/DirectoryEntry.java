@@ -13,14 +13,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a directory tree: what a file is, wherever it lies. Equal entries in different images
- * are equal bytes.
+ * An entry of a directory tree, independent of its position on the disk. Equal entries in different images have the same encoding.
  *
- * @param name in the bytes of the disk; empty for a root
- * @param size logical size of a regular file in bytes, else 0
- * @param content of a regular file; {@link ContentId#UNKNOWN} for all else
- * @param directory fingerprint of a directory's object, null for all else
- * @param target of a symbolic link, else null
+ * @param name the raw name; empty for a root
+ * @param size the logical size of a regular file in bytes, otherwise 0
+ * @param content the content of a regular file, otherwise {@link ContentId#UNKNOWN}
+ * @param directory the fingerprint of a directory's object, otherwise null
+ * @param target the target of a symbolic link, otherwise null
  */
 public record DirectoryEntry(
     byte[] name,
@@ -52,7 +51,7 @@ public record DirectoryEntry(
     return directory;
   }
 
-  /** The same with its content known in another way. */
+  /** Returns a copy with a different content id. */
   public DirectoryEntry withContent(ContentId known) {
     return new DirectoryEntry(
         name,
@@ -71,7 +70,7 @@ public record DirectoryEntry(
         deviceMinor);
   }
 
-  /** The same with another name of its directory's object. */
+  /** Returns a copy with a different directory fingerprint. */
   DirectoryEntry withDirectory(@Nullable Fingerprint object) {
     return new DirectoryEntry(
         name,

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the images stand that a user may read, from one walk over all versions.
+ * A summary of the images that a user may read, computed in one pass over all versions.
  *
- * @param images those with a version, by name
- * @param damaged their versions in which the last verification found something lost
- * @param use of the whole store; null unless the user may know of all images
+ * @param images the images that have a version, sorted by name
+ * @param damaged their versions in which the last verification found lost data
+ * @param use the space usage of the whole store; null unless the user may see all images
  */
 public record Overview(
     Map<String, Image> images,
@@ -29,7 +29,6 @@ public record Overview(
     List<OutdatedImage> outdated,
     @Nullable StoreUse use) {
 
-  /** Reads it. */
   public static Overview of(Workspace workspace) throws IOException {
     DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
     return workspace.read(catalog -> of(workspace, catalog, marks));

@@ -1,4 +1,4 @@
-/** How a whole library stands, from one reading of its catalog. */
+/** A summary of the whole library, computed in one pass over the catalog. */
 @NullMarked
 package io.intarsia.library.overview;
 

@@ -2,7 +2,7 @@ package io.intarsia.library.patch;
 
 import java.io.IOException;
 
-/** Takes files that differ, one by one. */
+/** Receives the files that differ, one at a time. */
 @FunctionalInterface
 public interface PatchVisitor {
   void file(FilePatch patch) throws IOException;

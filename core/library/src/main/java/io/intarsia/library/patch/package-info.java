@@ -1,4 +1,4 @@
-/** How text files differ between two versions, line by line. */
+/** Line-by-line differences between the text files of two versions. */
 @NullMarked
 package io.intarsia.library.patch;
 

@@ -1,13 +1,13 @@
 package io.intarsia.library.progress;
 
-/** Told how long work goes on. Safe for use by several threads at once. */
+/** Receives progress reports from long-running operations. Implementations must be thread-safe. */
 public interface Progress {
 
   /**
-   * A piece of work begins; pieces do not nest.
+   * Starts a task. Tasks do not nest.
    *
-   * @param what for people: {@code checking in}
-   * @param totalBytes how much there is to do, -1 when unknown
+   * @param what a description for the user, such as {@code checking in}
+   * @param totalBytes the amount of work, or -1 if unknown
    */
   void begin(String what, long totalBytes);
 
@@ -21,7 +21,7 @@ public interface Progress {
    */
   default void note(String text) {}
 
-  /** Tells nobody. */
+  /** Returns an implementation that discards all reports. */
   static Progress none() {
     return new Progress() {
       @Override

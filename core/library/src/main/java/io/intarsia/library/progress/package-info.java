@@ -1,4 +1,4 @@
-/** How services tell of long work. */
+/** Progress reporting for long-running operations. */
 @NullMarked
 package io.intarsia.library.progress;
 

@@ -1,4 +1,4 @@
-/** Version records: the log of everything that happened to the library's images. */
+/** Version records: the log of all changes to the library's images. */
 @NullMarked
 package io.intarsia.library.record;
 

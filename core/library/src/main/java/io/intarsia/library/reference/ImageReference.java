@@ -6,18 +6,16 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code NAME}, {@code NAME@VERSION}, {@code NAME@latest} or {@code NAME@2026-12-01}.
+ * {@code NAME}, {@code NAME@VERSION}, {@code NAME@latest} or {@code NAME@2026-12-01}. If both {@code version} and {@code lastDay} are null, it refers to the default version.
  *
- * @param version from 1, or null
- * @param lastDay means the newest version that was checked in up to the end of that day in UTC;
- *     {@link LocalDate#MAX} for the newest of all. Null, as {@code version}, for the default
- *     version
+ * @param version starting at 1, or null
+ * @param lastDay selects the newest version checked in by the end of that day in UTC; {@link LocalDate#MAX} selects the newest of all
  */
 public record ImageReference(String name, @Nullable Integer version, @Nullable LocalDate lastDay) {
   private static final int MAX_NAME_LENGTH = 200;
   private static final String LATEST = "latest";
 
-  /** A version by its number, or the default version. */
+  /** Refers to a version by number, or to the default version if the number is null. */
   public ImageReference(String name, @Nullable Integer version) {
     this(name, version, null);
   }
@@ -25,7 +23,7 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
   /**
    * Parses a reference.
    *
-   * @throws LibraryException when it is none; the message says what is allowed
+   * @throws LibraryException if it is invalid; the message describes the syntax
    */
   public static ImageReference parse(String text) throws LibraryException {
     int at = text.indexOf('@');
@@ -50,7 +48,7 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
     }
   }
 
-  /** Whether a version is named at all, by number or by time. */
+  /** Whether a version is specified, by number or by date. */
   public boolean hasVersion() {
     return version != null || lastDay != null;
   }
@@ -62,7 +60,7 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
         return version;
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new LibraryException(
         "invalid version in '"
@@ -71,9 +69,9 @@ public record ImageReference(String name, @Nullable Integer version, @Nullable L
   }
 
   /**
-   * Checks a name: letters, digits, {@code . _ -}, up to 200, the first a letter or digit.
+   * Validates a name: up to 200 letters, digits and {@code . _ -}, starting with a letter or digit.
    *
-   * @throws LibraryException when it is not allowed
+   * @throws LibraryException if it is invalid
    */
   public static void checkName(String name) throws LibraryException {
     boolean good =

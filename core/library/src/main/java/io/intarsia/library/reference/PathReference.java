@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code NAME[@V]:[PART:]/path}.
  *
- * @param partition as {@code show} lists it ({@code p1}, {@code d1/p2}), or null for the root file
- *     system
- * @param path absolute, in bytes; not to be changed
+ * @param partition as listed by {@code show} ({@code p1}, {@code d1/p2}), or null for the root file system
+ * @param path the absolute path as raw bytes; must not be modified
  */
 public record PathReference(ImageReference image, @Nullable String partition, byte[] path) {
 
@@ -19,9 +18,9 @@ public record PathReference(ImageReference image, @Nullable String partition, by
   }
 
   /**
-   * Parses a reference given as bytes, so that the path may be no valid text.
+   * Parses a reference given as bytes, so that the path need not be valid UTF-8.
    *
-   * @throws LibraryException when it is none; the message says what one looks like
+   * @throws LibraryException if it is invalid; the message describes the syntax
    */
   public static PathReference parse(byte[] bytes) throws LibraryException {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);

@@ -1,4 +1,4 @@
-/** How people name images, versions and paths inside them. */
+/** Parses references to images, versions and paths inside them. */
 @NullMarked
 package io.intarsia.library.reference;
 

@@ -3,12 +3,12 @@ package io.intarsia.library.repair;
 import java.util.List;
 
 /**
- * What healing did to the packs of a store.
+ * The result of repairing a store's packs from parity.
  *
- * @param packs how many there are
- * @param healed files that were damaged and are as before
- * @param damaged files of which too much is damaged to be healed; the rest of them was healed
- * @param unprotected packs without measurements, of which it is not known whether they are sound
+ * @param packs the total number of packs
+ * @param healed files that were damaged and are fully repaired
+ * @param damaged files with too much damage for a full repair; they were repaired as far as possible
+ * @param unprotected packs without parity data, whose integrity is unknown
  */
 public record HealResult(
     long packs, List<String> healed, List<String> damaged, long unprotected, double seconds) {

@@ -4,15 +4,15 @@ import io.intarsia.library.maintenance.VerifyResult.Damage;
 import java.util.List;
 
 /**
- * What a repair did.
+ * The result of a repair.
  *
- * @param damagedFiles files of the store that were damaged before
- * @param lost chunks and objects that versions need and of which no copy in the store was intact
+ * @param damagedFiles the store files that were damaged before the repair
+ * @param lost the number of needed chunks and objects that had no intact copy in the store
  * @param restored how many of them were found elsewhere
- * @param reindexed {@code NAME@V} of the versions whose trees were made anew from their disks
- * @param notes what people should know: sources of no use, parts that were rebuilt or written again
- * @param damaged what is still damaged; empty after a complete repair
- * @param damagedLeftOut how much more is still damaged
+ * @param reindexed the versions whose trees were rebuilt from their disks, as {@code NAME@V}
+ * @param notes messages about unusable sources and about rebuilt or restored parts
+ * @param damaged the remaining damage; empty after a complete repair
+ * @param damagedLeftOut the number of damaged items not listed
  */
 public record RepairResult(
     long damagedFiles,

@@ -1,4 +1,4 @@
-/** Repair: what is lost is taken from other stores and from image files. */
+/** Restores lost data from parity, other stores and image files. */
 @NullMarked
 package io.intarsia.library.repair;
 

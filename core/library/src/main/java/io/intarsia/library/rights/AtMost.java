@@ -4,11 +4,10 @@ import io.intarsia.catalog.AccessRight;
 import java.util.Set;
 
 /**
- * What a user may do at most, whatever other rights there are: that of the token with which the
- * user came.
+ * The upper limit that a token places on a user's permissions.
  *
- * @param right to images; {@code WRITE} stands for adding versions, and no other change
- * @param images names of those that are meant; empty for all
+ * @param right the highest permission on images; {@code WRITE} allows only adding versions
+ * @param images the names of the images that the token covers; empty for all
  */
 public record AtMost(AccessRight right, Set<String> images) {
   /** No limit. */
@@ -18,17 +17,17 @@ public record AtMost(AccessRight right, Set<String> images) {
     images = Set.copyOf(images);
   }
 
-  /** Whether this leaves the user a right to an image, should there be one. */
+  /** Whether the limit allows a permission on an image. The user must also hold that permission. */
   boolean allows(AccessRight needed, String image) {
     return (needed == AccessRight.READ || right == AccessRight.ADMIN) && isMeant(image);
   }
 
-  /** Whether this lets the user add versions to an image, should there be the right to it. */
+  /** Whether the limit allows adding versions to an image. The user must also hold that permission. */
   boolean allowsVersions(String image) {
     return allowsVersions() && isMeant(image);
   }
 
-  /** The same of some image. */
+  /** Whether the limit allows adding versions to at least one image. */
   boolean allowsVersions() {
     return right.includes(AccessRight.WRITE);
   }

@@ -21,27 +21,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user may do with images. Every service asks here, and no front end decides. An
- * administrator and the owner of an image have all rights to it, others those that its access list
- * gives to them or to one of their groups. A lock holds for all of them.
+ * Decides what a user may do with images. All services ask this class; front ends make no decisions of their own. Administrators and the owner have all permissions on an image. Other users have the permissions that its access list grants to them or their groups. A lock applies to everyone.
  *
  * @param principal the user
  */
 public record ImageRights(Principal principal) {
-  /** The subject in access lists that means all users. */
+  /** The access list subject that stands for all users. */
   public static final String EVERYBODY = "@everybody";
 
-  /** Whether the user may know of the image and read its versions. */
+  /** Whether the user may see the image and read its versions. */
   public boolean mayRead(Image image) {
     return has(AccessRight.READ, image);
   }
 
-  /** Whether the user has a right, or one that includes it. */
+  /** Whether the user has a permission or a higher one. */
   public boolean has(AccessRight needed, Image image) {
     return has(needed, image.name(), image.owner(), image.details());
   }
 
-  /** The same of an image by what its line in lists says. */
+  /** Like {@link #has(AccessRight, Image)}, using the fields of an image summary. */
   public boolean has(AccessRight needed, String image, String owner, ImageDetails details) {
     if (isOfService(image)) {
       return principal.name().equals(image);
@@ -58,23 +56,20 @@ public record ImageRights(Principal principal) {
     return principal.atMost().allowsVersions(image) && isGiven(AccessRight.WRITE, owner, details);
   }
 
-  /** Whether the user may know of all images, and of what concerns the whole store. */
+  /** Whether the user may see all images and store-wide information. */
   public boolean seesAll() {
     return principal.administrator() && principal.atMost().images().isEmpty();
   }
 
-  /**
-   * Whether an image belongs to a part of the program, which is a user of the same name. Nobody
-   * else sees it.
-   */
+  /** Whether an image belongs to an internal service. Only the service user of the same name can see it. */
   public static boolean isOfService(String image) {
     return image.startsWith(".");
   }
 
   /**
-   * Asked before a version is stored under a name.
+   * Validates the name under which a version will be stored.
    *
-   * @throws LibraryException if no image can have the name
+   * @throws LibraryException if the name is invalid
    */
   public void requireName(String image) throws LibraryException {
     if (!isOfService(image) || !principal.name().equals(image)) {
@@ -100,17 +95,16 @@ public record ImageRights(Principal principal) {
         : subject.equals(principal.name());
   }
 
-  /** Whether the user may know of a version's image and read it. */
+  /** Whether the user may see and read a version's image. */
   public boolean mayRead(Catalog catalog, VersionId version) throws IOException {
     Image image = catalog.image(version.imageId());
     return image != null && mayRead(image);
   }
 
   /**
-   * Whether the user may read what an image manifest names: that of a version of an image that the
-   * user may read, removed or not, or one that a live image of the user stands on.
+   * Whether the user may read the data of an image manifest. It must belong to a version (even a removed one) of a readable image, or back one of the user's live images.
    *
-   * @param manifest fingerprint, 32 bytes
+   * @param manifest the 32-byte fingerprint
    */
   public boolean mayRead(Catalog catalog, byte[] manifest) throws IOException {
     if (principal.administrator() && !principal.isLimited()) {
@@ -134,22 +128,21 @@ public record ImageRights(Principal principal) {
     return false;
   }
 
-  /** Whether the user may know of a live image, and do everything with it. */
+  /** Whether the user has full access to a live image. */
   public boolean mayUse(LiveEntry live) {
     return mayUse(live.owner());
   }
 
-  /** The same of a live image, which may be discarded, by its owner. */
+  /** Whether the user has full access to the live images of an owner, including discarded ones. */
   public boolean mayUse(String ownerOfLiveImage) {
     return mayHaveLiveImages()
         && (principal.administrator() || principal.name().equals(ownerOfLiveImage));
   }
 
   /**
-   * Whether the user may know of work on an image, by whoever asked for it. A token for some images
-   * sees that on these alone.
+   * Whether the user may see a job that {@code owner} started on an image. A token limited to specific images sees only jobs on those images.
    *
-   * @param needed {@code WRITE} to break it off
+   * @param needed {@code WRITE} to cancel the job
    * @param image empty for the whole store
    */
   public boolean mayFollow(AccessRight needed, String owner, String image) {
@@ -163,9 +156,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Whether the user may go on with a file that was sent for a check-in.
+   * Whether the user may continue an upload.
    *
-   * @param images that the sender's token was for; empty for all
+   * @param images the images that the uploader's token covered; empty for all
    */
   public boolean mayUpload(String owner, Set<String> images) {
     Set<String> own = principal.atMost().images();
@@ -176,9 +169,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before the store takes anything that is going to be a version.
+   * Checks that the user may send data for a new version.
    *
-   * @throws NotAllowedException if the user came with a token that may only read
+   * @throws NotAllowedException if the user's token is read-only
    */
   public void requireSending() throws NotAllowedException {
     if (!principal.atMost().allowsVersions()) {
@@ -187,9 +180,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before an image is begun whose name follows only later.
+   * Checks that the user may create an image whose name is not known yet.
    *
-   * @throws NotAllowedException if the user came with a token that may only read, or is for others
+   * @throws NotAllowedException if the user's token is read-only or limited to specific images
    */
   public void requireNewImages() throws NotAllowedException {
     requireSending();
@@ -199,9 +192,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before something of the user changes that is no image.
+   * Checks that the user may change their own data other than images.
    *
-   * @throws NotAllowedException if the user came with a limited token
+   * @throws NotAllowedException if the user's token is restricted
    */
   public void requireAllRights() throws NotAllowedException {
     if (principal.isLimited()) {
@@ -214,9 +207,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before a live image is made.
+   * Checks that the user may create live images.
    *
-   * @throws NotAllowedException if the user came with a token that is not for that
+   * @throws NotAllowedException if the user's token is restricted
    */
   public void requireLiveImages() throws NotAllowedException {
     if (!mayHaveLiveImages()) {
@@ -229,9 +222,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before anything is done that concerns the whole store.
+   * Checks that the user may run store-wide operations.
    *
-   * @throws NotAllowedException if the user is no administrator
+   * @throws NotAllowedException if the user is not an administrator
    */
   public void requireAdministrator() throws NotAllowedException {
     if (!principal.administrator()) {
@@ -245,9 +238,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before figures of the whole store are shown.
+   * Checks that the user may see store-wide statistics.
    *
-   * @throws NotAllowedException if the user may not know of all images
+   * @throws NotAllowedException if the user may not see all images
    */
   public void requireOverview() throws NotAllowedException {
     if (!seesAll()) {
@@ -258,10 +251,10 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before something of a user is shown or changed that is no image, such as the password.
+   * Checks that the user may view or change an account, such as its password.
    *
-   * @param name of the user
-   * @throws NotAllowedException if it is another one, unless an administrator asks
+   * @param name the account's user name
+   * @throws NotAllowedException if it is another user's account and the caller is not an administrator
    */
   public void requireUser(String name) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(name)) {
@@ -273,11 +266,11 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asks for the right to add versions, whether the image is locked or not.
+   * Checks the permission to add versions, ignoring locks.
    *
-   * @param name of the image
-   * @param image null for one that is new
-   * @throws LibraryException if the user lacks the right
+   * @param name the image name
+   * @param image null for a new image
+   * @throws LibraryException if the user lacks the permission
    */
   public void requireAdding(String name, @Nullable Image image) throws LibraryException {
     if (!principal.atMost().allowsVersions(name)) {
@@ -295,11 +288,11 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before a version is added.
+   * Checks that the user may add a version now.
    *
-   * @param name of the image
-   * @param image null for one that is new
-   * @throws LibraryException if the image takes no new versions from this user
+   * @param name the image name
+   * @param image null for a new image
+   * @throws LibraryException if the user lacks the permission or the image is locked
    */
   public void requireCheckIn(String name, @Nullable Image image) throws LibraryException {
     requireAdding(name, image);
@@ -313,7 +306,7 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * The access list that a new image begins with.
+   * The initial access list of a new image.
    *
    * @param accessOfAll 1 if all users may read it, 2 if they may also write to it
    */
@@ -325,7 +318,7 @@ public record ImageRights(Principal principal) {
     };
   }
 
-  /** Says the same of all names that cannot be had. */
+  /** The error for an unavailable name. It is the same for every cause, so that it reveals nothing. */
   public static LibraryException nameTaken(String name) {
     return new LibraryException(
         "the name '"
@@ -335,9 +328,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before versions are removed.
+   * Checks that the user may remove versions.
    *
-   * @throws LibraryException if the image keeps its versions
+   * @throws LibraryException if the user lacks the permission or the image is locked
    */
   public void requireRemoval(Image image) throws LibraryException {
     require(AccessRight.ADMIN, image);
@@ -345,9 +338,9 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Asked before anything else of an image changes.
+   * Checks a permission before any other change to an image.
    *
-   * @throws NotAllowedException if the user lacks the right
+   * @throws NotAllowedException if the user lacks the permission
    */
   public void require(AccessRight needed, Image image) throws NotAllowedException {
     if (!has(needed, image)) {
@@ -379,10 +372,7 @@ public record ImageRights(Principal principal) {
             + right);
   }
 
-  /**
-   * Asked before an image is unlocked. The holder of the lock may do that, and users with the right
-   * {@code admin}.
-   */
+  /** Checks that the user may unlock an image: the lock's holder and users with {@code admin} permission may. */
   public void requireUnlocking(Image image) throws LibraryException {
     ImageLock lock = image.details().lock();
     boolean isHolder = lock == null || lock.holder().equals(principal.name());

@@ -3,20 +3,19 @@ package io.intarsia.library.rights;
 import java.util.Set;
 
 /**
- * The user on whose behalf a library works. A user who can open the files of a store is its
- * administrator.
+ * The user on whose behalf a library works. Anyone who can open a store's files is its administrator.
  *
- * @param name becomes the owner of the images that the user checks in first
- * @param groups names of the user's groups
- * @param administrator may do everything
- * @param atMost holds for administrators, too
+ * @param name becomes the owner of the images that the user creates
+ * @param groups the names of the user's groups
+ * @param administrator whether the user has all permissions
+ * @param atMost the token's limit, which also applies to administrators
  */
 public record Principal(String name, Set<String> groups, boolean administrator, AtMost atMost) {
   public Principal {
     groups = Set.copyOf(groups);
   }
 
-  /** A user without such a limit. */
+  /** Creates a user without a token limit. */
   public Principal(String name, Set<String> groups, boolean administrator) {
     this(name, groups, administrator, AtMost.ALL);
   }
@@ -26,7 +25,7 @@ public record Principal(String name, Set<String> groups, boolean administrator, 
     this(name, Set.of(), true);
   }
 
-  /** Whether the user may do less than the rights say. */
+  /** Whether a token restricts the user's permissions. */
   public boolean isLimited() {
     return !atMost.equals(AtMost.ALL);
   }

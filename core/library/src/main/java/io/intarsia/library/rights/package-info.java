@@ -1,4 +1,4 @@
-/** Who may do what with images. */
+/** Permissions on images. */
 @NullMarked
 package io.intarsia.library.rights;
 

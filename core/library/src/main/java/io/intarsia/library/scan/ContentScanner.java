@@ -5,22 +5,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Looks for something in files. What it finds must not depend on their names. */
+/** Scans files. Its findings must not depend on file names. */
 public interface ContentScanner {
-  /** What it does. Results of one scanner are never taken for those of another. */
+  /** Identifies the scanner. Results are cached separately for each name. */
   String name();
 
-  /** By which rules, such as the date of its signatures. Results by former rules do not count. */
+  /** Identifies the rule set, such as the date of the signatures. Results from earlier rule sets are not reused. */
   String rules();
 
   /**
-   * Looks at some files.
+   * Scans a batch of files.
    *
-   * @return what it found, for people, by file; nothing for the others
+   * @return a description of the finding for each file that has one
    */
   Map<Path, String> scan(List<Path> files) throws IOException;
 
-  /** Whether what {@link #scan} says of a file means that the scanner could not look at it. */
+  /** Whether a result of {@link #scan} means that the file could not be scanned. */
   default boolean isFailure(String finding) {
     return false;
   }

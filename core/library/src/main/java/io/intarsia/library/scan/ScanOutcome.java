@@ -7,12 +7,12 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * What a scan has found in one version.
+ * The findings of a scan in one version.
  *
- * @param isWhole whether the scan looked at all of the version
- * @param count of the findings
- * @param examples the first findings, for people
- * @param marks stand for the findings, and show whether a later scan finds another one
+ * @param isWhole whether the whole version was scanned
+ * @param count the number of findings
+ * @param examples the first few findings, for display
+ * @param marks hashes of the findings, used to detect new findings in a later scan
  */
 public record ScanOutcome(
     ImageReference version,
@@ -20,7 +20,7 @@ public record ScanOutcome(
     int count,
     List<String> examples,
     List<Integer> marks) {
-  /** Of more findings in one version, a new one may go unnoticed. */
+  /** The maximum number of hashes for one version. Beyond it, a new finding may go unnoticed. */
   private static final int MOST_MARKS = 2000;
 
   private static final int MOST_EXAMPLES = 3;
@@ -33,9 +33,9 @@ public record ScanOutcome(
   }
 
   /**
-   * Sums up findings.
+   * Summarizes findings.
    *
-   * @param findings each in words that stay the same from scan to scan, the worst first
+   * @param findings descriptions that are stable between scans, most severe first
    */
   public static ScanOutcome of(ImageReference version, boolean isWhole, List<String> findings) {
     List<String> distinct = findings.stream().distinct().toList();

@@ -3,12 +3,12 @@ package io.intarsia.library.scan;
 import java.util.List;
 
 /**
- * What a scan has looked at.
+ * Statistics of a scan.
  *
- * @param contents distinct contents of the files
- * @param scanned those of them that the scanner did not know yet
- * @param scannedBytes how long these are
- * @param notes what was not scanned, with the reason, for people
+ * @param contents the number of distinct file contents
+ * @param scanned how many of them had no cached result
+ * @param scannedBytes the size of the scanned contents
+ * @param notes messages about what was not scanned, and why
  */
 public record ScanResult(long contents, long scanned, long scannedBytes, List<String> notes) {
   public ScanResult {

@@ -1,4 +1,4 @@
-/** Has programs of others look at stored contents, at each one once. */
+/** Runs external scanners on stored files, once for each distinct content. */
 @NullMarked
 package io.intarsia.library.scan;
 

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which packages to look for.
+ * A package search.
  *
- * @param conditions versions must have a package for each
- * @param image only versions of this image, or null
- * @param allVersions whether to look at every version or only at default versions
+ * @param conditions a version matches if it has a package for every condition
+ * @param image the only image to search, or null for all
+ * @param allVersions whether to search all versions instead of only default versions
  */
 public record PackageQuery(
     List<PackageCondition> conditions, @Nullable String image, boolean allVersions) {

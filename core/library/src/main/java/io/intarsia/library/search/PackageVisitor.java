@@ -4,11 +4,9 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.packages.InstalledPackage;
 import java.io.IOException;
 
-/** Takes packages as they are found. */
+/** Receives packages as they are found. */
 @FunctionalInterface
 public interface PackageVisitor {
-  /**
-   * @param version that has the package
-   */
+  /** @param version the version that contains the package */
   void found(ImageReference version, InstalledPackage each) throws IOException;
 }

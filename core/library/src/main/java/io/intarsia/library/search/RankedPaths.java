@@ -3,12 +3,12 @@ package io.intarsia.library.search;
 import java.util.List;
 
 /**
- * What a search found, with each path once.
+ * Search results with one entry for each path.
  *
- * @param best by rank, then those that most versions have, then short ones, then by their bytes
- * @param total how many paths were found
- * @param searched how many versions the search was about
- * @param unread for a search for words: how many of these have text that was not read yet
+ * @param best sorted by rank, then by number of versions (descending), then by length, then by byte order
+ * @param total the number of matching paths
+ * @param searched the number of versions searched
+ * @param unread for a text search, the number of those versions that are not fully indexed
  */
 public record RankedPaths(List<Found> best, int total, int searched, int unread) {
   public RankedPaths {
@@ -16,10 +16,10 @@ public record RankedPaths(List<Found> best, int total, int searched, int unread)
   }
 
   /**
-   * A path.
+   * A matching path.
    *
-   * @param first the file in the first version that has it, by the names of the images
-   * @param versions how many versions have it
+   * @param first the file in the first version that contains it, in order of image name
+   * @param versions the number of versions that contain it
    */
   public record Found(SearchHit first, int versions) {}
 }

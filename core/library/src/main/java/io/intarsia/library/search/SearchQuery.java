@@ -3,16 +3,15 @@ package io.intarsia.library.search;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to look for; what is not null must all hold.
+ * A file search. A file must match all criteria that are not null.
  *
- * @param glob matched against the last component of the path, or against the whole path when it
- *     holds a slash
- * @param sha256 of the content, hexadecimal in lower case
- * @param image only versions of this image, or null
- * @param allVersions whether to look at every version or only at default versions
- * @param ignoreCase whether the glob's letters also match those of the other case
- * @param conditions on other attributes
- * @param text words that the file has, all of them
+ * @param glob matched against the last path component, or against the whole path if it contains a slash
+ * @param sha256 the content's SHA-256 in lower-case hexadecimal
+ * @param image the only image to search, or null for all
+ * @param allVersions whether to search all versions instead of only default versions
+ * @param ignoreCase whether the glob is case-insensitive
+ * @param conditions conditions on other attributes
+ * @param text words that must all occur in the file
  */
 public record SearchQuery(
     byte @Nullable [] glob,
@@ -23,7 +22,7 @@ public record SearchQuery(
     FileConditions conditions,
     @Nullable String text) {
 
-  /** Looks for names and contents. */
+  /** Creates a search by name and SHA-256 only. */
   public SearchQuery(
       byte @Nullable [] glob,
       @Nullable String sha256,
@@ -33,7 +32,7 @@ public record SearchQuery(
     this(glob, sha256, image, allVersions, ignoreCase, FileConditions.NONE, null);
   }
 
-  /** Looks for names as they are. */
+  /** Creates a case-sensitive search. */
   public SearchQuery(
       byte @Nullable [] glob,
       @Nullable String sha256,

@@ -2,7 +2,7 @@ package io.intarsia.library.search;
 
 import java.io.IOException;
 
-/** Takes hits as they are found. */
+/** Receives matches as they are found. */
 @FunctionalInterface
 public interface SearchVisitor {
   void hit(SearchHit hit) throws IOException;

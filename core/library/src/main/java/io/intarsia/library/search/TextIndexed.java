@@ -1,10 +1,10 @@
 package io.intarsia.library.search;
 
 /**
- * What a step of indexing has done.
+ * The result of one batch of text indexing.
  *
- * @param files distinct contents that were read
- * @param bytes that were read of them
- * @param filesLeft distinct contents that are to be read yet
+ * @param files the number of distinct contents read
+ * @param bytes the number of bytes read
+ * @param filesLeft the number of distinct contents not yet indexed
  */
 public record TextIndexed(long files, long bytes, long filesLeft) {}

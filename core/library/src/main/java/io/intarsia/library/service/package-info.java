@@ -1,4 +1,4 @@
-/** What services keep in the store beside its images. */
+/** Files that services, such as the server, keep in the store. */
 @NullMarked
 package io.intarsia.library.service;
 

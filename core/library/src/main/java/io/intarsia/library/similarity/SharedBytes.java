@@ -4,14 +4,13 @@ import io.intarsia.library.reference.ImageReference;
 import java.util.List;
 
 /**
- * How much a version, or all of one system, has in common with others. Equal contents of files are
- * counted once, with the length of the file.
+ * How much file content a version, or all versions of one operating system, shares with others. Identical contents are counted once, at their file size.
  *
- * @param name {@code NAME@V}, or the system as {@code debian 12}; empty for versions without one
- * @param versions that this is about
- * @param bytes of files
- * @param sharedBytes of them that at least one of the others has
- * @param others those that share most, first; at most {@value #MAX_OTHERS}
+ * @param name {@code NAME@V}, or an operating system such as {@code debian 12}; empty for versions without one
+ * @param versions the versions that this entry covers
+ * @param bytes the size of their files
+ * @param sharedBytes the part that also occurs in at least one other entry
+ * @param others sorted by shared bytes, largest first; at most {@value #MAX_OTHERS}
  */
 public record SharedBytes(
     String name, List<ImageReference> versions, long bytes, long sharedBytes, List<Other> others) {
@@ -23,9 +22,9 @@ public record SharedBytes(
   }
 
   /**
-   * One that has some of the same files.
+   * Another entry that shares some of the files.
    *
-   * @param bytes of all its files
+   * @param bytes the size of all its files
    */
   public record Other(String name, long bytes, long sharedBytes) {}
 }

@@ -1,4 +1,4 @@
-/** How much images have in common. */
+/** Measures how much content images have in common. */
 @NullMarked
 package io.intarsia.library.similarity;
 

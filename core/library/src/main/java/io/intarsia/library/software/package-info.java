@@ -1,4 +1,4 @@
-/** What software the stored versions have, read from their files. */
+/** Detects the software installed in stored versions. */
 @NullMarked
 package io.intarsia.library.software;
 

@@ -10,103 +10,90 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * One side of a transfer between two stores. {@link PushVersion} asks one of them, the sender, and
- * tells the other one, the receiver; either may be on another machine.
+ * One side of a transfer between two stores. {@link PushVersion} reads from the sender and writes to the receiver; either may be remote.
  *
- * <p>Versions have ids: 64 hexadecimal digits that are the same in all stores that hold the same
- * objects, encrypted or not. Chunks and objects have the names of a store that is not encrypted.
+ * <p>A version id is 64 hexadecimal digits, and is the same in every store that holds the same objects, encrypted or not. Chunks and objects use the names that they have in an unencrypted store.
  *
- * <p>No call depends on one before it, apart from what that stored. So any call may be repeated,
- * each in a request of its own, and a transfer that was interrupted begins again with {@link
- * #offer}.
+ * <p>Calls are stateless apart from the data that they store. Any call can therefore be repeated in a separate request, and an interrupted transfer restarts with {@link #offer}.
  *
- * <p>Rights: a sender sends what the user may read. A receiver says that it has something, and
- * takes references to it, only if it is in a version that the caller names and may read, or if the
- * same user sent it within a day. To administrators everything is known.
+ * <p>A sender sends only what the user may read. A receiver reports data as present, and accepts references to it, only if the data is in a readable version that the caller specifies, or if the same user sent it within the last day. Administrators can refer to all data.
  */
 public interface Transfer {
-  /** Most versions in a list of common ones. */
+  /** The maximum number of common versions in one call. */
   int MAX_COMMON = 8;
 
-  /** Most names in one call of {@link #missing}. */
+  /** The maximum number of names in one call of {@link #missing}. */
   int MAX_NAMES = 1 << 16;
 
-  /** Plain bytes after which {@link PushVersion} begins another call of {@link #send}. */
+  /** The number of uncompressed bytes after which {@link PushVersion} starts a new call of {@link #send}. */
   long CALL_BYTES = 256L << 20;
 
   // The sender
 
-  /** What there is to say about a version, and which other versions the receiver may have. */
+  /** Returns a version's metadata, and related versions that the receiver may already have. */
   Offer offer(ImageReference version) throws IOException;
 
   /**
-   * Writes what a version needs beyond others, in the order of its disks: groups of names, each
-   * with what it is to be compressed after. What something references comes before it.
+   * Lists the data that a version needs in addition to the common versions, in disk order. The list consists of groups of names, each with its delta bases. Referenced data precedes the objects that refer to it.
    *
-   * @param version its id
-   * @param common ids of versions that the receiver has, the most similar first
+   * @param version the version id
+   * @param common the ids of versions that the receiver has, most similar first
    */
   void needed(String version, List<String> common, OutputStream groups) throws IOException;
 
   /**
-   * Writes groups with their bytes, compressed: parcels.
+   * Writes parcels, which are groups with their compressed data.
    *
-   * @param version its id
-   * @param common the same as of {@link #needed}
-   * @param groups those of {@link #needed} that are wanted, or parts of them, up to {@link
-   *     #CALL_BYTES}; read to the end before anything is written
+   * @param version the version id
+   * @param common as for {@link #needed}
+   * @param groups the wanted groups from {@link #needed}, or parts of them, up to {@link #CALL_BYTES}; read completely before anything is written
    */
   void send(String version, List<String> common, InputStream groups, OutputStream parcels)
       throws IOException;
 
-  /** All images that the user may read, with their versions, for {@link #adopt} elsewhere. */
+  /** Lists all images that the user may read, with their versions, for {@link #adopt} on the receiver. */
   List<MirroredImage> images() throws IOException;
 
   // The receiver
 
-  /** Those of some versions that this store has and that the user may read, in the same order. */
+  /** Returns the given versions that exist in this store and that the user may read, in the same order. */
   List<String> known(List<String> versions) throws IOException;
 
   /**
-   * Says what this store lacks.
+   * Reports which names this store lacks.
    *
-   * @param common ids of versions that may have some of it
-   * @param names up to {@link #MAX_NAMES}, of 32 bytes each
-   * @return a bit for each name, the lowest of a byte first: 1 if it is to be sent
+   * @param common the ids of versions that may contain some of them
+   * @param names up to {@link #MAX_NAMES} names of 32 bytes each
+   * @return one bit for each name, least significant bit first; 1 means that it must be sent
    */
   byte[] missing(List<String> common, InputStream names) throws IOException;
 
   /**
-   * Stores what {@link #send} has written. All of it is durable when this returns; what came before
-   * a failure may be.
+   * Stores the output of {@link #send}. All data is durable on return; after a failure, part of it may be.
    *
-   * @param common ids of versions that these parcels build on
-   * @throws LibraryException if the bytes are not those named, or build on what the user may not
-   *     read
+   * @param common the ids of versions that contain the delta bases of these parcels
+   * @throws LibraryException if the data does not match its names, or depends on data that the user may not read
    */
   void put(List<String> common, InputStream parcels) throws IOException;
 
   /**
-   * Adds a version all of whose parts are stored. A version that the image has already is not added
-   * again.
+   * Adds a version whose data is completely stored. Does nothing if the image already has that version.
    *
-   * @param version what the sender offered
-   * @param common ids of versions that it builds on
-   * @param name of the image here
-   * @throws NotAllowedException if the image takes no versions from this user
-   * @throws LibraryException if something is missing or no part of an image, or if the name means
-   *     another image
+   * @param version the sender's offer
+   * @param common the ids of versions that it depends on
+   * @param name the image name in this store
+   * @throws NotAllowedException if the user may not add versions to the image
+   * @throws LibraryException if data is missing or invalid, or if the name belongs to a different image
    */
   Received finish(SentVersion version, List<String> common, String name, Progress progress)
       throws IOException;
 
   /**
-   * Gives an image its default version, lock, labels, description, owner and access list, unless
-   * somebody has changed them here since the last time.
+   * Applies the sender's default version, lock, labels, description, owner and access list to an image, unless they were changed in this store since the last call.
    *
-   * @param isNew whether the caller has just made the image
-   * @return false if they stay as they are here
-   * @throws NotAllowedException if the user is no administrator
+   * @param isNew whether the caller has just created the image
+   * @return false if the local values were kept
+   * @throws NotAllowedException if the user is not an administrator
    */
   boolean adopt(MirroredImage image, boolean isNew) throws IOException;
 }

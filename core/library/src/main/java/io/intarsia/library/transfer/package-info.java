@@ -1,4 +1,4 @@
-/** Versions on their way from one store to another: only what the other one has not. */
+/** Transfers versions between stores, sending only data that is missing from the destination. */
 @NullMarked
 package io.intarsia.library.transfer;
 

@@ -12,10 +12,7 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
-/**
- * The file trees of all versions of a library, open until they are closed. Directories can be read
- * as long as their version is there, and open files to their end. Thread-safe.
- */
+/** Access to the file trees of all versions. Directories are readable as long as their version exists; files that are already open stay readable. Thread-safe. */
 public final class OpenTrees implements AutoCloseable {
   private final Workspaces library;
   private final DiskSession session;
@@ -29,7 +26,7 @@ public final class OpenTrees implements AutoCloseable {
     use.readsWhatIsKept();
   }
 
-  /** The trees of a version. Only what says which there are is read. */
+  /** Returns the trees of a version, reading only its manifests. */
   public StoredVersion version(ImageReference image) throws IOException {
     return new StoredVersion(
         library.call(workspace -> VersionFinder.version(workspace, image)), this);
@@ -58,7 +55,7 @@ public final class OpenTrees implements AutoCloseable {
     return cache;
   }
 
-  /** Has gc keep all that a version needs until the result is closed. */
+  /** Protects a version's data from garbage collection until the result is closed. */
   DiskSession.Use keep(Fingerprint imageManifest) throws IOException {
     DiskSession.Use kept = library.call(session::enter);
     kept.reads(imageManifest);

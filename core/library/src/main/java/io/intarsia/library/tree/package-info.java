@@ -1,4 +1,4 @@
-/** The file trees of stored versions, read in any order: for mounts. */
+/** Random access to the file trees of stored versions, for mounts. */
 @NullMarked
 package io.intarsia.library.tree;
 

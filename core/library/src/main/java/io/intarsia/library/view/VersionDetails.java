@@ -7,16 +7,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code show} tells of a version.
+ * The details of a version, as printed by {@code show}.
  *
- * @param format the container that it was checked in from
- * @param leftOut what of that container was not kept
- * @param notes what people should know of that container, a sentence each
- * @param droppedBytes bytes that were stored as zeros
- * @param dropped which they were
- * @param readers readers that made this representation: {@code ext4/1}
- * @param attachments files that came with the disks
- * @param file the image file, where it was kept; null for most
+ * @param format the container format that it was checked in from
+ * @param leftOut container features that were not kept
+ * @param notes warnings about the container, one sentence each
+ * @param droppedBytes bytes stored as zeros
+ * @param dropped what was stored as zeros
+ * @param readers the readers that indexed it, such as {@code ext4/1}
+ * @param attachments files stored with the disks
+ * @param file the original image file if it was kept, otherwise null
  */
 public record VersionDetails(
     VersionSummary summary,
@@ -30,7 +30,7 @@ public record VersionDetails(
     List<ListedFile> attachments,
     @Nullable FileDetails file) {
 
-  /** One of which only the disks were kept. */
+  /** Creates the details of a version whose image file was not kept. */
   public VersionDetails(
       VersionSummary summary,
       String format,
@@ -45,22 +45,21 @@ public record VersionDetails(
   }
 
   /**
-   * An image file that {@link io.intarsia.library.Library#openFile} gives back.
+   * An original image file, available from {@link io.intarsia.library.Library#openFile}.
    *
-   * @param format its container: {@code raw}, {@code qcow2}
-   * @param sha256 of all its bytes, hexadecimal
+   * @param format the container format, such as {@code raw} or {@code qcow2}
+   * @param sha256 the hexadecimal SHA-256 of the whole file
    */
   public record FileDetails(String format, long bytes, String sha256) {}
 
   /**
    * A disk.
    *
-   * @param name {@code d0}
-   * @param scheme of the partition table: {@code gpt mbr none}
-   * @param sha256 of the raw content if known, hexadecimal
-   * @param problems of the partition table
-   * @param sectorBytes size of the sectors that the guest saw, where the image stated one that is
-   *     not 512; else 0
+   * @param name such as {@code d0}
+   * @param scheme the partition table type: {@code gpt mbr none}
+   * @param sha256 the hexadecimal SHA-256 of the raw content, if known
+   * @param problems problems with the partition table
+   * @param sectorBytes the guest-visible sector size if the image specified one other than 512, otherwise 0
    */
   public record DiskDetails(
       String name,
@@ -71,7 +70,7 @@ public record VersionDetails(
       List<PartitionDetails> partitions,
       int sectorBytes) {
 
-    /** One with sectors of the usual size. */
+    /** Creates the details of a disk with the default sector size. */
     public DiskDetails(
         String name,
         long virtualBytes,
@@ -84,15 +83,14 @@ public record VersionDetails(
   }
 
   /**
-   * A partition, a logical volume, or a file that holds a file system.
+   * A partition, a logical volume, or a file that contains a file system.
    *
-   * @param offset on the disk; null for what lies in several pieces or in a file
-   * @param type of a partition as its table says; kind of a volume's segments; {@code file}
-   * @param segments of a volume
-   * @param root whether this holds the root file system, which paths without a partition mean
-   * @param problem why it was not, or not wholly, understood; null when it was
-   * @param rootDirectory directory that the system has as {@code /}, and where paths without a
-   *     partition begin; null where that is no other than the root of the file system
+   * @param offset the offset on the disk; null if it is fragmented or inside a file
+   * @param type the partition type, the volume's segment type, or {@code file}
+   * @param segments the segments of a volume
+   * @param root whether it contains the root file system, which paths without a partition refer to
+   * @param problem why it could not be read completely, or null
+   * @param rootDirectory the directory that the guest mounts as {@code /}, where paths without a partition start; null if that is the root of the file system
    */
   public record PartitionDetails(
       String name,
@@ -108,7 +106,7 @@ public record VersionDetails(
       @Nullable String problem,
       @Nullable String rootDirectory) {
 
-    /** One in which the system has the root of the file system, or is none. */
+    /** Creates the details of a partition without a separate root directory. */
     public PartitionDetails(
         String name,
         StoredPlace.Kind kind,
@@ -127,10 +125,10 @@ public record VersionDetails(
   }
 
   /**
-   * A file system, or what its signature says it is.
+   * A file system, possibly identified only by its signature.
    *
    * @param understood whether its files can be listed
-   * @param notes what a reader had to say of it
+   * @param notes warnings from the file system reader
    */
   public record FileSystemDetails(
       String type,

@@ -1,4 +1,4 @@
-/** A stored version as a disk and as file trees, without rebuilding anything. */
+/** Reads a stored version as a disk or as file trees, without checking it out. */
 @NullMarked
 package io.intarsia.library.view;
 

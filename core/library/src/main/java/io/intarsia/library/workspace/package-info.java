@@ -1,4 +1,4 @@
-/** A store and its catalog, opened as far as they are needed and kept in step. */
+/** Opens a store and its catalog on demand and keeps them consistent. */
 @NullMarked
 package io.intarsia.library.workspace;
 

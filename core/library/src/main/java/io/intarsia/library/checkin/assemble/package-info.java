@@ -1,4 +1,4 @@
-/** Puts pieces into the store, in order, and builds contents, block map and trees from them. */
+/** Writes pieces to the store in order, and builds contents, the block map and directory trees from them. */
 @NullMarked
 package io.intarsia.library.checkin.assemble;
 

@@ -1,4 +1,4 @@
-/** What a stored disk has where the disk that is checked in is the same. */
+/** Reuses the stored base disk for the unchanged ranges of an incremental check-in. */
 @NullMarked
 package io.intarsia.library.checkin.base;
 

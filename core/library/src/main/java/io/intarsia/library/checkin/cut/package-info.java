@@ -1,4 +1,4 @@
-/** Cuts a planned disk into runs and the runs into fingerprinted pieces. */
+/** Splits a planned disk into runs, and the runs into fingerprinted pieces. */
 @NullMarked
 package io.intarsia.library.checkin.cut;
 

@@ -1,4 +1,4 @@
-/** Another version as a guide for cutting: where it had chunks, the same bytes may still lie. */
+/** Uses the chunk boundaries of another version as hints for finding data that is already stored. */
 @NullMarked
 package io.intarsia.library.checkin.guide;
 

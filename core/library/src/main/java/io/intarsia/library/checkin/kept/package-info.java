@@ -1,4 +1,4 @@
-/** Finds what of a disk's file systems a stored version has, so that only the rest is planned. */
+/** Finds the unchanged parts of a disk's file systems in a stored version, so that only the rest is planned. */
 @NullMarked
 package io.intarsia.library.checkin.kept;
 

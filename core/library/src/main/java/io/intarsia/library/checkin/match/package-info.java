@@ -1,4 +1,4 @@
-/** Whether a disk that is checked in has the bytes of one that is stored. */
+/** Checks whether a disk being checked in is identical to a stored disk. */
 @NullMarked
 package io.intarsia.library.checkin.match;
 

@@ -1,4 +1,4 @@
-/** Who owns which bytes of a disk: walks the file systems and settles overlapping claims. */
+/** Maps the bytes of a disk to files by walking its file systems and resolving overlapping extents. */
 @NullMarked
 package io.intarsia.library.checkin.plan;
 
