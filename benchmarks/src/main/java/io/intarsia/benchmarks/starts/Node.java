@@ -1,6 +1,6 @@
 package io.intarsia.benchmarks.starts;
 
-import io.intarsia.cluster.peer.Ask;
+import io.intarsia.cluster.peer.FetchStep;
 import io.intarsia.cluster.peer.FilterShape;
 import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
@@ -134,10 +134,10 @@ final class Node {
   /** The way to one range: peer after peer, then the store. */
   private final class Search {
     private final ObjectRange range;
-    private final List<Ask> order;
+    private final List<FetchStep> order;
     private int step;
 
-    Search(ObjectRange range, List<Ask> order) {
+    Search(ObjectRange range, List<FetchStep> order) {
       this.range = range;
       this.order = new ArrayList<>(order);
     }
@@ -156,7 +156,7 @@ final class Node {
         }
         return;
       }
-      Ask ask = order.get(mine - 1);
+      FetchStep ask = order.get(mine - 1);
       world.events.after(ask.patienceNanos(), () -> nextAfter(mine));
       ask(ask.peer(), ask.fetches(), () -> nextAfter(mine));
     }

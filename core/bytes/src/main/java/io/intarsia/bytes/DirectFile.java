@@ -20,7 +20,7 @@ public final class DirectFile implements Closeable {
   public static final int ALIGNMENT = 4096;
 
   /** For fewer bytes, waiting for the disk takes longer than finding pages for them. */
-  private static final int LEAST_BYTES = 1 << 16;
+  private static final int MIN_BYTES = 1 << 16;
 
   private static final @Nullable OpenOption DIRECT = directOption();
 
@@ -89,7 +89,7 @@ public final class DirectFile implements Closeable {
     int from = buffer.position();
     FileChannel channel = direct;
     boolean aligned = (position | from | buffer.limit()) % ALIGNMENT == 0;
-    if (channel != null && aligned && buffer.remaining() >= LEAST_BYTES) {
+    if (channel != null && aligned && buffer.remaining() >= MIN_BYTES) {
       try {
         FullWrites.write(channel, buffer, position);
       } catch (IOException e) {

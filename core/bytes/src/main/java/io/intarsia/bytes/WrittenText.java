@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * with the line ends of any system. The same words are the same text.
  */
 public final class WrittenText {
-  private static final int MOST_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final char MARK = '\uFEFF';
 
   private WrittenText() {}
@@ -28,9 +28,9 @@ public final class WrittenText {
   public static String read(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(MOST_BYTES + 1);
+      bytes = in.readNBytes(MAX_BYTES + 1);
     }
-    if (bytes.length > MOST_BYTES) {
+    if (bytes.length > MAX_BYTES) {
       throw new IOException(
           file + " is larger than 1 MiB; check that you specified the right file");
     }

@@ -252,7 +252,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   /** Deletes what dead sessions left here, and objects that nobody needs any more. */
   private void deleteUnused() throws IOException {
-    LeftFiles.delete(directory().resolve("tmp"), () -> coordination.live().keySet());
+    SessionTempFiles.delete(directory().resolve("tmp"), () -> coordination.live().keySet());
     for (List<String> unused = rows.unused(); !unused.isEmpty(); unused = rows.unused()) {
       for (String object : unused) {
         bucket.delete(object);

@@ -79,7 +79,7 @@ public record ClusterSettings(
   }
 
   private static final long DEFAULT_CACHE_BYTES = 10L << 30;
-  private static final long DEFAULT_PATIENCE_SECONDS = 60;
+  private static final long DEFAULT_TIMEOUT_SECONDS = 60;
 
   /**
    * Reads a file. Secrets that are not in it come from the environment.
@@ -137,7 +137,7 @@ public record ClusterSettings(
         entries.needed("database.password", database.password(), "PGPASSWORD"),
         directory(entries),
         entries.bytes("local.cache-size", DEFAULT_CACHE_BYTES),
-        Duration.ofSeconds(entries.number("local.timeout", DEFAULT_PATIENCE_SECONDS)));
+        Duration.ofSeconds(entries.number("local.timeout", DEFAULT_TIMEOUT_SECONDS)));
   }
 
   /** The same with another size of the cache. */

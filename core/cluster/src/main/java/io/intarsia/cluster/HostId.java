@@ -15,7 +15,7 @@ final class HostId {
   /** Reads it from a file in the host's directory, or makes it. */
   static long of(Path directory) throws IOException {
     String made = Long.toHexString(new SecureRandom().nextLong());
-    String kept = KeptWord.of(directory.resolve(FILE), HEXADECIMAL.asMatchPredicate(), made);
+    String kept = HostValue.of(directory.resolve(FILE), HEXADECIMAL.asMatchPredicate(), made);
     return Long.parseUnsignedLong(kept, 16);
   }
 }

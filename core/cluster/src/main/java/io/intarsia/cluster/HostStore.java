@@ -18,7 +18,7 @@ final class HostStore {
   /** Has the directory belong to a store from now on, unless it belongs to one. */
   static void own(Path directory, String store) {
     try {
-      KeptWord.of(directory.resolve(FILE), word -> !word.isEmpty(), store);
+      HostValue.of(directory.resolve(FILE), word -> !word.isEmpty(), store);
     } catch (IOException e) {
       return; // a full disk can be read on: the next command notes it
     }

@@ -21,7 +21,7 @@ final class ReadParts implements AutoCloseable {
   private static final int PART = 1 << 20;
 
   /** The first mapping of a process takes 50 ms; to read this much takes 1 ms. */
-  private static final int MOST_HEAP = 2 << 20;
+  private static final int MAX_HEAP_BYTES = 2 << 20;
 
   private final Path directory;
   private final long size;
@@ -138,7 +138,7 @@ final class ReadParts implements AutoCloseable {
 
   /** Bytes of the object, which stay valid after this is closed; mapped if there are many. */
   ByteBuffer map(long position, int length) throws IOException {
-    if (length > MOST_HEAP) {
+    if (length > MAX_HEAP_BYTES) {
       Kept now = file();
       long end = position + length;
       for (long part = position / PART; now != null && part * PART < end; part++) {

@@ -5,7 +5,7 @@ import io.intarsia.bytes.HostFileSystem;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.boot.Boots;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.history.NamesakeChange;
+import io.intarsia.library.history.UserRename;
 import io.intarsia.library.live.StoreHosts;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.reference.LocalPath;
@@ -34,7 +34,8 @@ public final class Libraries {
   private Libraries() {}
 
   /**
-   * Starts loading slow dependencies in background threads. A program can call this before it parses its command line, so that opening a library afterwards is faster.
+   * Starts loading slow dependencies in background threads. A program can call this before it
+   * parses its command line, so that opening a library afterwards is faster.
    *
    * @param checkIn whether a disk will be checked in
    */
@@ -94,7 +95,8 @@ public final class Libraries {
    * Opens an existing store. Nothing is written until a modifying method is called.
    *
    * @throws NoSuchStoreException if there is no store
-   * @throws LibraryException if this user cannot access the directory, or the store's header is missing
+   * @throws LibraryException if this user cannot access the directory, or the store's header is
+   *     missing
    */
   public static Library open(Path store) throws IOException {
     return open(store, KeySource.NONE);
@@ -124,7 +126,8 @@ public final class Libraries {
   }
 
   /**
-   * Opens the same store for another user, reusing the keys. The two libraries are closed independently.
+   * Opens the same store for another user, reusing the keys. The two libraries are closed
+   * independently.
    *
    * @param library must have been opened by this class
    */
@@ -166,7 +169,7 @@ public final class Libraries {
    * @throws LibraryException if the user has live images
    */
   public static void renameUser(Library library, String from, String to) throws IOException {
-    ((LocalLibrary) library).rename(new NamesakeChange(from, to));
+    ((LocalLibrary) library).rename(new UserRename(from, to));
   }
 
   /**
@@ -241,7 +244,11 @@ public final class Libraries {
     }
   }
 
-  /** Returns the type of the store's file system if other hosts can write to it concurrently, otherwise null. Such a store must be used from one host only: SQLite shares its log through memory, and other hosts see directory changes with a delay. */
+  /**
+   * Returns the type of the store's file system if other hosts can write to it concurrently,
+   * otherwise null. Such a store must be used from one host only: SQLite shares its log through
+   * memory, and other hosts see directory changes with a delay.
+   */
   public static @Nullable String sharedFileSystem(Path store) throws IOException {
     return HostFileSystem.sharedName(store);
   }

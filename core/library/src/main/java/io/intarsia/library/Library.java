@@ -70,11 +70,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A library of images in one store, with the operations that the commands offer. Obtain one from {@link Libraries}. Each method opens only what it needs; for example, listing images does not open the chunk store.
+ * A library of images in one store, with the operations that the commands offer. Obtain one from
+ * {@link Libraries}. Each method opens only what it needs; for example, listing images does not
+ * open the chunk store.
  *
- * <p>A library is thread-safe, and several libraries may be open on one store, in one process or many. A read sees everything that was committed before it began. Each concurrent call uses up to 64 MiB of memory for the data that it reads. {@link #close} lets running calls finish.
+ * <p>A library is thread-safe, and several libraries may be open on one store, in one process or
+ * many. A read sees everything that was committed before it began. Each concurrent call uses up to
+ * 64 MiB of memory for the data that it reads. {@link #close} lets running calls finish.
  *
- * <p>Methods throw {@link LibraryException} if a request cannot be carried out (an unknown name, a rejected source), the store's exceptions for damage and format version mismatches, and {@link IOException} for I/O errors on the host.
+ * <p>Methods throw {@link LibraryException} if a request cannot be carried out (an unknown name, a
+ * rejected source), the store's exceptions for damage and format version mismatches, and {@link
+ * IOException} for I/O errors on the host.
  */
 public interface Library extends AutoCloseable {
 
@@ -97,7 +103,8 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Checks in a disk incrementally. Only the changed ranges and file system metadata are read from the disk; everything else is taken from the stored base version.
+   * Checks in a disk incrementally. Only the changed ranges and file system metadata are read from
+   * the disk; everything else is taken from the stored base version.
    *
    * @param request must not specify a file or a format
    */
@@ -107,7 +114,8 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Checks in the disks of a VM as one version. If a disk has a list of changed ranges, only those ranges are read.
+   * Checks in the disks of a VM as one version. If a disk has a list of changed ranges, only those
+   * ranges are read.
    *
    * @param request must not specify a file or a format
    */
@@ -120,12 +128,19 @@ public interface Library extends AutoCloseable {
   CheckOutResult checkOut(CheckOutRequest request, OutputStream out, Progress progress)
       throws IOException;
 
-  /** Updates a file to match a version's disk, reusing data in the file or in a local cache and writing only the differences. After a failure or interruption, the file is not a valid disk until the call is repeated. */
+  /**
+   * Updates a file to match a version's disk, reusing data in the file or in a local cache and
+   * writing only the differences. After a failure or interruption, the file is not a valid disk
+   * until the call is repeated.
+   */
   default DeployResult deploy(DeployRequest request, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support deploying disks");
   }
 
-  /** Fills a local cache with the contents that the most default versions share. A repeated call fetches only what is missing and evicts contents that are no longer selected. */
+  /**
+   * Fills a local cache with the contents that the most default versions share. A repeated call
+   * fetches only what is missing and evicts contents that are no longer selected.
+   */
   default CacheResult fillCache(CacheRequest request, Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support filling a cache");
   }
@@ -138,19 +153,28 @@ public interface Library extends AutoCloseable {
   /**
    * Opens a stored disk for thread-safe random access. Disks are numbered from 0.
    *
-   * <p>Garbage collection keeps the data of an open disk, even if its version is removed or this library is closed first. It frees unrelated data within about a minute, and the data of a removed version after the disk is closed. Reading from a closed disk throws {@link java.nio.channels.ClosedChannelException}.
+   * <p>Garbage collection keeps the data of an open disk, even if its version is removed or this
+   * library is closed first. It frees unrelated data within about a minute, and the data of a
+   * removed version after the disk is closed. Reading from a closed disk throws {@link
+   * java.nio.channels.ClosedChannelException}.
    */
   default ByteSource openDisk(ImageReference image, int disk) throws IOException {
     throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
-  /** Opens a stored disk by version id, which is the hexadecimal fingerprint of the image manifest. This also works for a removed version whose data is still in the store, for example because it backs a live image. */
+  /**
+   * Opens a stored disk by version id, which is the hexadecimal fingerprint of the image manifest.
+   * This also works for a removed version whose data is still in the store, for example because it
+   * backs a live image.
+   */
   default ByteSource openDisk(String id, int disk) throws IOException {
     throw new UnsupportedOperationException("this library does not support opening disks");
   }
 
   /**
-   * Opens the original image file of a version for thread-safe random access. The file is available if it was checked in with {@link CheckInRequest#withFileKept}. Garbage collection and closing behave as for {@link #openDisk(ImageReference, int)}.
+   * Opens the original image file of a version for thread-safe random access. The file is available
+   * if it was checked in with {@link CheckInRequest#withFileKept}. Garbage collection and closing
+   * behave as for {@link #openDisk(ImageReference, int)}.
    *
    * @throws LibraryException if the file was not kept
    */
@@ -207,19 +231,31 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library does not support listing software");
   }
 
-  /** Returns the hexadecimal SHA-256 of a disk's raw content. It is computed on first use and then cached. Disks are numbered from 0. */
+  /**
+   * Returns the hexadecimal SHA-256 of a disk's raw content. It is computed on first use and then
+   * cached. Disks are numbered from 0.
+   */
   String digest(ImageReference image, int disk, Progress progress) throws IOException;
 
-  /** Visits a file, or a directory followed by its entries and, if {@code recursive}, all descendants. */
+  /**
+   * Visits a file, or a directory followed by its entries and, if {@code recursive}, all
+   * descendants.
+   */
   void ls(PathReference path, boolean recursive, FileVisitor visitor) throws IOException;
 
   /** Writes a regular file's bytes; symbolic links are followed inside the image. */
   void cat(PathReference path, OutputStream out) throws IOException;
 
-  /** Extracts a file or a tree into a host directory, and never writes outside it. The result lists what could not be preserved or written, including damaged files. */
+  /**
+   * Extracts a file or a tree into a host directory, and never writes outside it. The result lists
+   * what could not be preserved or written, including damaged files.
+   */
   ExtractResult extract(PathReference path, Path directory, Progress progress) throws IOException;
 
-  /** Streams a file or a tree to another host, which extracts it with {@link io.intarsia.library.extract.ReceivedTree}. */
+  /**
+   * Streams a file or a tree to another host, which extracts it with {@link
+   * io.intarsia.library.extract.ReceivedTree}.
+   */
   default void sendTree(PathReference path, OutputStream out, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support sending files");
@@ -227,18 +263,27 @@ public interface Library extends AutoCloseable {
 
   Comparison compare(ImageReference a, ImageReference b) throws IOException;
 
-  /** Expands a path that may contain {@code *}, {@code ?} and {@code [...]}. The result is never empty. */
+  /**
+   * Expands a path that may contain {@code *}, {@code ?} and {@code [...]}. The result is never
+   * empty.
+   */
   default List<PathReference> expand(PathReference pattern) throws IOException {
     return List.of(pattern);
   }
 
-  /** Writes files and trees as a tar archive, with the same names as {@link #extract}. The result lists what could not be preserved or written, including damaged files. */
+  /**
+   * Writes files and trees as a tar archive, with the same names as {@link #extract}. The result
+   * lists what could not be preserved or written, including damaged files.
+   */
   default ExtractResult extractTar(List<PathReference> paths, OutputStream out, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support writing archives");
   }
 
-  /** Compares two files or directory trees, following symbolic links to reach them. All paths in the result are expressed under the second path, even for files that exist only under the first. */
+  /**
+   * Compares two files or directory trees, following symbolic links to reach them. All paths in the
+   * result are expressed under the second path, even for files that exist only under the first.
+   */
   default Comparison compare(PathReference a, PathReference b) throws IOException {
     throw new UnsupportedOperationException("this library can only compare whole versions");
   }
@@ -248,7 +293,9 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library does not support patches");
   }
 
-  /** Visits the differences between two files or directory trees, with a patch for each text file. */
+  /**
+   * Visits the differences between two files or directory trees, with a patch for each text file.
+   */
   default void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
     throw new UnsupportedOperationException("this library does not support patches");
   }
@@ -256,7 +303,8 @@ public interface Library extends AutoCloseable {
   /**
    * Reports how many bytes of file content versions have in common.
    *
-   * @param versions the versions to compare with each other; a single version is compared with the default versions of all other images, and an empty list compares all default versions
+   * @param versions the versions to compare with each other; a single version is compared with the
+   *     default versions of all other images, and an empty list compares all default versions
    * @param bySystem whether to group versions by operating system
    */
   default List<SharedBytes> similarity(List<ImageReference> versions, boolean bySystem)
@@ -267,7 +315,8 @@ public interface Library extends AutoCloseable {
   void search(SearchQuery query, SearchVisitor visitor) throws IOException;
 
   /**
-   * Like {@link #search}, but reports each path once, regardless of how many versions contain it. Without a full-text index, a text query finds nothing and all versions count as unread.
+   * Like {@link #search}, but reports each path once, regardless of how many versions contain it.
+   * Without a full-text index, a text query finds nothing and all versions count as unread.
    *
    * @param query must not specify an owner
    * @param most the maximum number of paths to return; the total counts all matches
@@ -278,7 +327,8 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Finds the versions whose id, disk or image file has the given SHA-256. A disk matches only after {@link #digest} has computed its SHA-256.
+   * Finds the versions whose id, disk or image file has the given SHA-256. A disk matches only
+   * after {@link #digest} has computed its SHA-256.
    *
    * @param sha256 64 hexadecimal digits
    */
@@ -297,7 +347,8 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Adds one batch of text files to the full-text index for {@link SearchQuery#text}. Call it repeatedly until no files are left; it is safe to stop between calls.
+   * Adds one batch of text files to the full-text index for {@link SearchQuery#text}. Call it
+   * repeatedly until no files are left; it is safe to stop between calls.
    *
    * @param maxBytes no new file is started once this many bytes have been read
    */
@@ -306,9 +357,11 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Runs a scanner on the files of the given versions, and visits the files with findings. Identical contents are scanned only once.
+   * Runs a scanner on the files of the given versions, and visits the files with findings.
+   * Identical contents are scanned only once.
    *
-   * @param temporary a local directory with space for 256 MiB of files, or for the largest file if that is larger
+   * @param temporary a local directory with space for 256 MiB of files, or for the largest file if
+   *     that is larger
    */
   default ScanResult scan(
       List<ImageReference> versions,
@@ -321,7 +374,8 @@ public interface Library extends AutoCloseable {
   }
 
   /**
-   * Stores scan results for default versions, for display on the server's start page. Results are ignored for images to which the user may not add versions.
+   * Stores scan results for default versions, for display on the server's start page. Results are
+   * ignored for images to which the user may not add versions.
    *
    * @param command the scanner's command; empty for a comparison with advisories
    */
@@ -360,13 +414,18 @@ public interface Library extends AutoCloseable {
   /** Removes all versions except the newest {@code keep} and the default version. */
   RemoveResult removeAllButLast(String name, int keep, boolean dryRun) throws IOException;
 
-  /** Removes the versions that a retention policy does not keep. An explicitly set default version is removed only by {@link Retention#NOTHING}. */
+  /**
+   * Removes the versions that a retention policy does not keep. An explicitly set default version
+   * is removed only by {@link Retention#NOTHING}.
+   */
   default RemoveResult removeAllBut(String name, Retention stay, boolean dryRun)
       throws IOException {
     throw new UnsupportedOperationException("this library does not support retention policies");
   }
 
-  /** Reports what garbage collection would free if the given versions were removed. Changes nothing. */
+  /**
+   * Reports what garbage collection would free if the given versions were removed. Changes nothing.
+   */
   default GcResult gcWithout(String name, List<Integer> versions, Progress progress)
       throws IOException {
     throw new UnsupportedOperationException("this library cannot estimate reclaimable space");
@@ -386,7 +445,10 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library does not support lock holders");
   }
 
-  /** Grants or revokes permissions on an image. The owner and administrators always have all permissions. */
+  /**
+   * Grants or revokes permissions on an image. The owner and administrators always have all
+   * permissions.
+   */
   default void changeAccess(String name, List<AccessGrant> grants) throws IOException {
     throw new UnsupportedOperationException("this library does not support permissions");
   }
@@ -419,7 +481,10 @@ public interface Library extends AutoCloseable {
     throw new UnsupportedOperationException("this library does not keep a change log");
   }
 
-  /** Indexes a stored version again with the current file system readers, and returns what they recognize. The disk's content does not change. */
+  /**
+   * Indexes a stored version again with the current file system readers, and returns what they
+   * recognize. The disk's content does not change.
+   */
   CheckInResult reindex(ImageReference image, Progress progress) throws IOException;
 
   LibraryStats stats() throws IOException;
@@ -439,7 +504,8 @@ public interface Library extends AutoCloseable {
   VerifyResult verify(VerifyRequest request, Progress progress) throws IOException;
 
   /**
-   * Runs garbage collection if automatic collection is enabled and enough data is unused. Call it after removing versions.
+   * Runs garbage collection if automatic collection is enabled and enough data is unused. Call it
+   * after removing versions.
    *
    * @return the result; null if no collection was due or the user is not an administrator
    */
@@ -455,7 +521,10 @@ public interface Library extends AutoCloseable {
    */
   StoreSettings changeSettings(UnaryOperator<StoreSettings> change) throws IOException;
 
-  /** Returns messages about damage that reads have encountered and worked around so far, in files other than packs. */
+  /**
+   * Returns messages about damage that reads have encountered and worked around so far, in files
+   * other than packs.
+   */
   List<String> damages();
 
   /**
@@ -477,7 +546,9 @@ public interface Library extends AutoCloseable {
    */
   RepairResult repair(List<Path> from, KeySource fromKeys, Progress progress) throws IOException;
 
-  /** Repairs damaged packs using only their parity data. An encrypted store needs no key for this. */
+  /**
+   * Repairs damaged packs using only their parity data. An encrypted store needs no key for this.
+   */
   default HealResult heal(Progress progress) throws IOException {
     throw new UnsupportedOperationException("this library does not support repair from parity");
   }
@@ -486,7 +557,10 @@ public interface Library extends AutoCloseable {
 
   void rebuildCatalog() throws IOException;
 
-  /** Lists the keys that unlock the store. This and the following methods require an encrypted store. */
+  /**
+   * Lists the keys that unlock the store. This and the following methods require an encrypted
+   * store.
+   */
   List<KeyInfo> keys() throws IOException;
 
   /** Adds a secret that unlocks the store, and returns the id of its key slot. */

@@ -42,13 +42,13 @@ import io.intarsia.library.history.HistoryChanges;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.Lineage;
 import io.intarsia.library.history.LogEntry;
-import io.intarsia.library.history.NamesakeChange;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.Provenance;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.history.UserRename;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecords;
@@ -140,7 +140,9 @@ final class LocalLibrary implements Library {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
-  /** @param first the workspace for the first call */
+  /**
+   * @param first the workspace for the first call
+   */
   LocalLibrary(Workspace first) {
     this.workspaces = new Workspaces(first);
   }
@@ -150,7 +152,7 @@ final class LocalLibrary implements Library {
     return new ServiceFiles(workspaces);
   }
 
-  void rename(NamesakeChange user) throws IOException {
+  void rename(UserRename user) throws IOException {
     workspaces.rights().requireAdministrator();
     workspaces.run(user::run);
   }

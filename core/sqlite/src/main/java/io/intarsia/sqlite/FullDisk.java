@@ -21,7 +21,7 @@ public final class FullDisk {
   private static final Pattern FILE_LIMIT = Pattern.compile("Max file size +(\\d+) .*");
 
   /** More than SQLite wants at a time. */
-  private static final long ROOM_BYTES = 64 << 10;
+  private static final long MIN_FREE_BYTES = 64 << 10;
 
   private FullDisk() {}
 
@@ -46,7 +46,7 @@ public final class FullDisk {
       return limits
           .map(FILE_LIMIT::matcher)
           .anyMatch(
-              limit -> limit.matches() && Long.parseLong(limit.group(1)) < length + ROOM_BYTES);
+              limit -> limit.matches() && Long.parseLong(limit.group(1)) < length + MIN_FREE_BYTES);
     } catch (IOException | UncheckedIOException e) {
       return false; // another system than Linux
     }
@@ -56,6 +56,6 @@ public final class FullDisk {
     // by the file, since in a chroot the JDK finds no mount point for it
     return folder != null
         && folder.toFile().getTotalSpace() > 0
-        && folder.toFile().getUsableSpace() < ROOM_BYTES;
+        && folder.toFile().getUsableSpace() < MIN_FREE_BYTES;
   }
 }

@@ -12,7 +12,7 @@ package io.intarsia.store;
  *     database find them, 0 to 3650
  */
 public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
-  private static final int MOST_KEEP_DAYS = 3650;
+  private static final int MAX_KEEP_DAYS = 3650;
 
   public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14);
 
@@ -32,9 +32,9 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
       throw new IllegalArgumentException(
           "the threshold for automatic gc must be 1 to 100 % unused data, not " + auto);
     }
-    if (keepDays < 0 || keepDays > MOST_KEEP_DAYS) {
+    if (keepDays < 0 || keepDays > MAX_KEEP_DAYS) {
       throw new IllegalArgumentException(
-          "deleted files can be kept for 0 to " + MOST_KEEP_DAYS + " days, not " + keepDays);
+          "deleted files can be kept for 0 to " + MAX_KEEP_DAYS + " days, not " + keepDays);
     }
   }
 

@@ -30,7 +30,7 @@ import io.intarsia.store.read.StoreReader;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
-import io.intarsia.store.session.Onlooker;
+import io.intarsia.store.session.ReadOnlyCoordination;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -94,7 +94,9 @@ public final class Store implements AutoCloseable {
     this.parts =
         new StoreParts(
             blobs,
-            session == null ? new Onlooker(location.coordination()) : location.coordination(),
+            session == null
+                ? new ReadOnlyCoordination(location.coordination())
+                : location.coordination(),
             sessionId,
             index,
             new SegmentNames(sessionId),

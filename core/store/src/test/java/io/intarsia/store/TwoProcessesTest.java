@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.GcResult;
 import io.intarsia.store.session.LocalCoordination;
-import io.intarsia.store.session.Onlooker;
+import io.intarsia.store.session.ReadOnlyCoordination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ class TwoProcessesTest {
 
   @Test
   void whoOnlyReadsSeesWhoIsAliveAndDeletesNothing() throws IOException {
-    Onlooker onlooker = new Onlooker(new LocalCoordination(directory));
+    ReadOnlyCoordination onlooker = new ReadOnlyCoordination(new LocalCoordination(directory));
     try (OtherProcess reader = new OtherProcess(directory, "read")) {
       assertThat(onlooker.sweep()).hasSize(1);
       reader.close();

@@ -10,7 +10,7 @@ final class Answer {
   private static final float FINENESS = 2;
 
   private static final double COARSER = 1 + 1 / (12.0 * FINENESS * FINENESS);
-  private static final int MOST = (1 << NumberCoder.MOST_BITS) - 1;
+  private static final int MOST = (1 << NumberCoder.MAX_BITS) - 1;
 
   private Answer() {}
 

@@ -24,7 +24,7 @@ record Header(int samples, int planes, int width, int height, String id) {
   static final int BYTES = 40;
 
   /** Pixels of the padded picture; what a command's memory has room for. */
-  static final int MOST_PIXELS = 1 << 25;
+  static final int MAX_PIXELS = 1 << 25;
 
   private static final int VERSION = 1;
   private static final int MULTIPLE = 1 << Wavelets.LEVELS;
@@ -46,11 +46,11 @@ record Header(int samples, int planes, int width, int height, String id) {
 
   /** Whether a picture is not too large. */
   static boolean fits(int width, int height) {
-    return width > 0 && height > 0 && (long) padded(width) * padded(height) <= MOST_PIXELS;
+    return width > 0 && height > 0 && (long) padded(width) * padded(height) <= MAX_PIXELS;
   }
 
   private static int padded(int length) {
-    return Math.ceilDiv(Math.min(length, MOST_PIXELS), MULTIPLE) * MULTIPLE;
+    return Math.ceilDiv(Math.min(length, MAX_PIXELS), MULTIPLE) * MULTIPLE;
   }
 
   /** Width of a plane with its margin. */

@@ -13,12 +13,12 @@ package io.intarsia.pictures;
  */
 record Level(int plane, int number, int width, int height, int percent) {
   private static final int SHORTEST_ROW = 1 << 10;
-  private static final int LONGEST_ROW = 1 << 16;
+  private static final int MAX_ROW = 1 << 16;
 
   /** Rows of a level, roughly, if they are not of the shortest or longest kind. */
   private static final int USUAL_ROWS = 9;
 
-  private static final int LARGEST_GROUP = 1 << 20;
+  private static final int MAX_GROUP = 1 << 20;
   private static final int BANDS = 3;
 
   int size() {
@@ -27,7 +27,7 @@ record Level(int plane, int number, int width, int height, int percent) {
 
   /** A power of 4. */
   int rowLength() {
-    int length = LONGEST_ROW;
+    int length = MAX_ROW;
     while (length > SHORTEST_ROW && length * USUAL_ROWS > size()) {
       length /= 4;
     }
@@ -39,7 +39,7 @@ record Level(int plane, int number, int width, int height, int percent) {
   }
 
   int groups() {
-    return Math.ceilDiv(rows() * rowLength(), LARGEST_GROUP);
+    return Math.ceilDiv(rows() * rowLength(), MAX_GROUP);
   }
 
   /** The first row of a group; that of the group after the last is how many rows there are. */

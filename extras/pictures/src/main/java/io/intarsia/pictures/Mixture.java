@@ -6,7 +6,7 @@ package io.intarsia.pictures;
  * it is computed once for each bin of them. {@link StrictMath} gives the same on every machine.
  */
 final class Mixture {
-  private static final double LEAST_WEIGHT = 1e-6;
+  private static final double MIN_WEIGHT = 1e-6;
 
   private final double[] weights;
   private final double[] powers;
@@ -63,8 +63,8 @@ final class Mixture {
       all += counts[bin];
     }
     for (int i = 0; i < kinds; i++) {
-      weights[i] = Math.max(count[i] / all, LEAST_WEIGHT);
-      powers[i] = Math.max(energy[i] / all / weights[i], LEAST_WEIGHT);
+      weights[i] = Math.max(count[i] / all, MIN_WEIGHT);
+      powers[i] = Math.max(energy[i] / all / weights[i], MIN_WEIGHT);
     }
     return error / all;
   }

@@ -16,7 +16,7 @@ final class Neighbours {
   private static final int LESSONS = 6;
   private static final double[] WEIGHTS = {0.5, 0.35, 0.15};
   private static final double[] POWERS = {0.1, 0.7, 4};
-  private static final double LEAST_POWER = 1e-3;
+  private static final double MIN_POWER = 1e-3;
   private static final float SMALLEST = 1e-20f;
 
   /** Of a float this leaves its exponent and eight more bits, which keep its order. */
@@ -134,7 +134,7 @@ final class Neighbours {
     float[][] shares = new float[KINDS][BINS];
     for (int kind = 0; kind < KINDS; kind++) {
       if (count[kind] > 0) {
-        double own = Math.max(power[kind] / count[kind] - noise, LEAST_POWER * noise);
+        double own = Math.max(power[kind] / count[kind] - noise, MIN_POWER * noise);
         Mixture mixture = new Mixture(own, WEIGHTS, POWERS);
         for (int i = 0; i < LESSONS; i++) {
           mixture.learn(counts[kind], 1 / (double) bins[kind], noise, shares[kind]);

@@ -10,7 +10,7 @@ import java.util.Arrays;
  */
 abstract sealed class NumberCoder permits NumberWriter, NumberReader {
   /** The longest number, without its sign. */
-  static final int MOST_BITS = 24;
+  static final int MAX_BITS = 24;
 
   private static final int ODDS_BITS = 12;
   private static final short EVEN = 1 << (ODDS_BITS - 1);
@@ -24,8 +24,8 @@ abstract sealed class NumberCoder permits NumberWriter, NumberReader {
 
   private static final int HIGHEST_BYTE = 0xff << 24;
 
-  private final short[] lengths = new short[CONTEXTS * (MOST_BITS + 1)];
-  private final short[] details = new short[LEARNT * (MOST_BITS + 1)];
+  private final short[] lengths = new short[CONTEXTS * (MAX_BITS + 1)];
+  private final short[] details = new short[LEARNT * (MAX_BITS + 1)];
   private int last;
   private int beforeLast;
 
@@ -81,9 +81,9 @@ abstract sealed class NumberCoder permits NumberWriter, NumberReader {
   final int code(int number) {
     int magnitude = Math.abs(number);
     int bits = Integer.SIZE - Integer.numberOfLeadingZeros(magnitude);
-    int context = Math.min(CONTEXTS - 1, last + beforeLast) * (MOST_BITS + 1);
+    int context = Math.min(CONTEXTS - 1, last + beforeLast) * (MAX_BITS + 1);
     int length = 0;
-    while (length < MOST_BITS && learntBit(length < bits ? 1 : 0, lengths, context + length) == 1) {
+    while (length < MAX_BITS && learntBit(length < bits ? 1 : 0, lengths, context + length) == 1) {
       length++;
     }
     beforeLast = last;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Owner {
   /** More than a file of samples can have. */
-  private static final int MOST_BYTES = 1 << 26;
+  private static final int MAX_BYTES = 1 << 26;
 
   private final PictureKey key;
 
@@ -55,6 +55,6 @@ public final class Owner {
    *     for other samples
    */
   public Picture recover(InputStream samples, @Nullable InputStream answer) throws IOException {
-    return new Recovery(key, samples.readNBytes(MOST_BYTES)).recover(answer);
+    return new Recovery(key, samples.readNBytes(MAX_BYTES)).recover(answer);
   }
 }

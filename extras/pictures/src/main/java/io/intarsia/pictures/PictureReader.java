@@ -25,7 +25,7 @@ import org.w3c.dom.Node;
 /** Reads PNG and JPEG files. What would come back as something else is refused. */
 public final class PictureReader {
   private static final String PNG_METADATA = "javax_imageio_png_1.0";
-  private static final int MOST_PROFILE_BYTES = 1 << 22;
+  private static final int MAX_PROFILE_BYTES = 1 << 22;
   private static final int INKS = 4;
   private static final int OPAQUE = 255;
 
@@ -118,7 +118,7 @@ public final class PictureReader {
 
   private static ICC_Profile profile(byte[] compressed) throws IOException {
     try (var in = new InflaterInputStream(new ByteArrayInputStream(compressed))) {
-      return ICC_Profile.getInstance(in.readNBytes(MOST_PROFILE_BYTES));
+      return ICC_Profile.getInstance(in.readNBytes(MAX_PROFILE_BYTES));
     }
   }
 

@@ -21,7 +21,7 @@ final class Problem {
 
   private static final int EARLY_LESSONS = 3;
   private static final double SMALLEST_STRIDE = 0.1;
-  private static final double WORTH_GOING_ON = 1e-3;
+  private static final double TOLERANCE = 1e-3;
 
   private final float[] samples;
   private final int[] outputs;
@@ -76,10 +76,10 @@ final class Problem {
         between(bestGuess, guess, (float) stride);
         continue;
       }
-      if (round > EARLY_ROUNDS + 1 && least - error < WORTH_GOING_ON * least) {
+      if (round > EARLY_ROUNDS + 1 && least - error < TOLERANCE * least) {
         break;
       }
-      least = Math.max(error, WORTH_GOING_ON * ROUNDING);
+      least = Math.max(error, TOLERANCE * ROUNDING);
       noise = (inverseShare - 1) * least + inverseShare * ROUNDING;
       float largest = look(guess, work);
       float[] spare = bestGuess;

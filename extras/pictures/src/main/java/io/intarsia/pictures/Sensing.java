@@ -15,7 +15,7 @@ final class Sensing {
   private static final double MARGIN = 1.01;
 
   private static final double BRIGHTEST = 255;
-  private static final double MOST_DECIBELS = 99;
+  private static final double MAX_DECIBELS = 99;
 
   private final Header header;
   private final Secrets secrets;
@@ -54,7 +54,7 @@ final class Sensing {
     byte[] text = Seal.encrypt(secrets.seal(), open.toByteArray(), sealed.finish());
     Block.write(open, text);
     double decibels = 10 * Math.log10(BRIGHTEST * BRIGHTEST / brightness);
-    return new Owner.Sensed(open.toByteArray(), Math.min(decibels, MOST_DECIBELS));
+    return new Owner.Sensed(open.toByteArray(), Math.min(decibels, MAX_DECIBELS));
   }
 
   /** Senses a plane; returns the squared error of what is only rounded. */

@@ -91,7 +91,7 @@ public final class LiveImages implements LiveService {
 
   @Override
   public void resize(String name, long size) throws IOException {
-    LiveRecord live = Elsewhere.toOpen(records(), name);
+    LiveRecord live = OtherHosts.toOpen(records(), name);
     byte[] key = records().key(live);
     try (LiveLock _ = LiveLock.take(directory.of(live), name)) {
       LiveRecord now = records().find(name);
@@ -163,7 +163,7 @@ public final class LiveImages implements LiveService {
     if (attendance == null) {
       attendance = records().attend();
     }
-    OpenImage image = enter(Elsewhere.toOpen(records(), name));
+    OpenImage image = enter(OtherHosts.toOpen(records(), name));
     image.announce();
     used.add(name);
     return new SharedDisk(image);
@@ -206,7 +206,7 @@ public final class LiveImages implements LiveService {
   }
 
   private SealedImage seal(String name) throws IOException {
-    LiveRecord live = Elsewhere.toCommit(records(), name);
+    LiveRecord live = OtherHosts.toCommit(records(), name);
     OpenImage image;
     try {
       image = enter(live);
@@ -226,7 +226,7 @@ public final class LiveImages implements LiveService {
     } finally {
       image.leave();
     }
-    return FreeCommit.of(library, directory, live, nextLayer, this::rebase);
+    return OfflineCommit.of(library, directory, live, nextLayer, this::rebase);
   }
 
   /** Whoever has the live image open by now. */
@@ -265,7 +265,7 @@ public final class LiveImages implements LiveService {
    * @param seen its {@linkplain LiveState#mark mark} then; null for any state
    */
   public void discard(String name, @Nullable String seen) throws IOException {
-    LiveRecord live = Elsewhere.toDiscard(records(), name);
+    LiveRecord live = OtherHosts.toDiscard(records(), name);
     try (LiveLock _ = directory.exists(live) ? LiveLock.take(directory.of(live), name) : null) {
       if (seen != null) {
         states.of(live).require(seen); // under the lock: no VM writes from here on

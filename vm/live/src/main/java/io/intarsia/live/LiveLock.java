@@ -23,7 +23,7 @@ final class LiveLock implements AutoCloseable {
   private static final String LOCK = "lock";
   private static final String OWNER = "owner";
   private static final long SURE_MILLIS = 100;
-  private static final long LONGEST_MILLIS = 30_000;
+  private static final long MAX_WAIT_MILLIS = 30_000;
 
   private final Path directory;
   private final FileChannel channel;
@@ -52,7 +52,7 @@ final class LiveLock implements AutoCloseable {
       if (owner != null && millis >= SURE_MILLIS) {
         throw new LiveInUseException(name, owner);
       }
-      if (millis >= LONGEST_MILLIS) {
+      if (millis >= MAX_WAIT_MILLIS) {
         throw new LibraryException("the live image '" + name + "' is open in another process");
       }
       try {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class ClientConnection implements Closeable {
   private static final int CONNECT_MILLIS = 30_000;
 
-  private final SilenceWatch watch;
+  private final ReplyWatchdog watch;
   private final DataInputStream in;
   private final DataOutputStream out;
   private final Agreed agreed;
@@ -41,7 +41,7 @@ final class ClientConnection implements Closeable {
   private volatile @Nullable IOException broken;
 
   private ClientConnection(
-      SilenceWatch watch, DataInputStream in, DataOutputStream out, Agreed agreed) {
+      ReplyWatchdog watch, DataInputStream in, DataOutputStream out, Agreed agreed) {
     this.watch = watch;
     this.in = in;
     this.out = out;
@@ -60,7 +60,7 @@ final class ClientConnection implements Closeable {
     Path socket = address.socket();
     SocketChannel channel =
         socket == null ? SocketChannel.open() : SocketChannel.open(StandardProtocolFamily.UNIX);
-    SilenceWatch watch = SilenceWatch.start(channel, silence);
+    ReplyWatchdog watch = ReplyWatchdog.start(channel, silence);
     try {
       if (socket == null) {
         InetSocketAddress server = new InetSocketAddress(address.host(), address.port());

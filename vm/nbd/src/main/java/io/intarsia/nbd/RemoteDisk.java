@@ -7,7 +7,7 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.ReadAhead;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.nbd.LastingConnection.Patience;
+import io.intarsia.nbd.ReconnectingClient.Patience;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteDisk implements ByteSource {
   private final NbdAddress address;
-  private final LastingConnection server;
+  private final ReconnectingClient server;
   private final RemoteMap map;
   private final PackedRanges wanted;
   private final ReadAhead fetched;
   private final LongAdder readBytes = new LongAdder();
 
-  private RemoteDisk(NbdAddress address, LastingConnection server, RemoteMap map) {
+  private RemoteDisk(NbdAddress address, ReconnectingClient server, RemoteMap map) {
     this.address = address;
     this.server = server;
     this.map = map;
@@ -59,7 +59,7 @@ public final class RemoteDisk implements ByteSource {
 
   static RemoteDisk open(NbdAddress address, @Nullable String bitmap, Patience patience)
       throws IOException {
-    LastingConnection server = new LastingConnection(address, bitmap, patience);
+    ReconnectingClient server = new ReconnectingClient(address, bitmap, patience);
     try {
       return new RemoteDisk(address, server, RemoteMap.of(server));
     } catch (IOException | RuntimeException e) {

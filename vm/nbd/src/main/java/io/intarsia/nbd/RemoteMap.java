@@ -28,7 +28,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
   private static final int DIRTY = 1;
 
   /** Asks the server. */
-  static RemoteMap of(LastingConnection server) throws IOException {
+  static RemoteMap of(ReconnectingClient server) throws IOException {
     long size = server.agreed().size();
     if (size > MAX_DISK_BYTES) {
       throw new LibraryException(
@@ -50,7 +50,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
   }
 
   /** Holes only save reading, so a range whose query fails counts as data. A bitmap is required. */
-  private static Step step(LastingConnection server, long offset) throws IOException {
+  private static Step step(ReconnectingClient server, long offset) throws IOException {
     try {
       return server.answer(connection -> Step.at(connection, offset));
     } catch (LibraryException e) {

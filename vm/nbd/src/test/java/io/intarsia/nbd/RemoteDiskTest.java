@@ -7,7 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.OverlaySource;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.nbd.LastingConnection.Patience;
+import io.intarsia.nbd.ReconnectingClient.Patience;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;

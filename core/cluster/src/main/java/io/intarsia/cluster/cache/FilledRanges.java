@@ -22,7 +22,7 @@ public final class FilledRanges {
   private static final int STEPS = 64;
 
   private final RangeCache cache;
-  private final CacheRoom room;
+  private final CacheSpace room;
   private final long stepBytes;
 
   /** Marks the files of this filling: in whole seconds, and later than that of the last one. */
@@ -31,7 +31,7 @@ public final class FilledRanges {
   private long filledBytes;
   private long fetchedBytes;
 
-  FilledRanges(RangeCache cache, CacheRoom room, Path directory, long mostBytes)
+  FilledRanges(RangeCache cache, CacheSpace room, Path directory, long mostBytes)
       throws IOException {
     this.cache = cache;
     this.room = room;

@@ -27,8 +27,8 @@ public final class RangeCache {
 
   private final Path directory;
   private final long mostBytes;
-  private final CacheRoom room;
-  private final Distrust distrust = new Distrust();
+  private final CacheSpace room;
+  private final SuspectObjects distrust = new SuspectObjects();
   private final AtomicReference<@Nullable IOException> trouble = new AtomicReference<>();
 
   /**
@@ -37,7 +37,7 @@ public final class RangeCache {
   public RangeCache(Path directory, long mostBytes) {
     this.directory = directory;
     this.mostBytes = mostBytes;
-    this.room = new CacheRoom(directory, mostBytes);
+    this.room = new CacheSpace(directory, mostBytes);
   }
 
   /** Reads what is not in the cache. */
@@ -122,7 +122,7 @@ public final class RangeCache {
   }
 
   private Path file(String name) {
-    return directory.resolve(CacheRoom.folder(name)).resolve(name);
+    return directory.resolve(CacheSpace.folder(name)).resolve(name);
   }
 
   /** Null if it is not there, or damaged. */
@@ -161,9 +161,9 @@ public final class RangeCache {
     Path file = file(name);
     try {
       room.make(name, all.capacity());
-      Path folder = directory.resolve(CacheRoom.folder(name));
+      Path folder = directory.resolve(CacheSpace.folder(name));
       Files.createDirectories(folder);
-      Path temporary = Files.createTempFile(folder, CacheRoom.UNFINISHED, null);
+      Path temporary = Files.createTempFile(folder, CacheSpace.UNFINISHED, null);
       try {
         Files.write(temporary, all.array());
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);

@@ -16,7 +16,7 @@ public final class Changes {
       "insert into intarsia_gone (key) select key from gone on conflict (key) do update set change"
           + " = excluded.change, at = excluded.at";
 
-  private static final int ROWS_AT_ONCE = 2000;
+  private static final int BATCH_ROWS = 2000;
 
   private final Database database;
 
@@ -120,7 +120,7 @@ public final class Changes {
       try (PreparedStatement statement =
           connection.prepareStatement(
               select + (since == 0 ? "" : " where change >= ?::text::xid8") + " order by key")) {
-        statement.setFetchSize(ROWS_AT_ONCE);
+        statement.setFetchSize(BATCH_ROWS);
         if (since != 0) {
           statement.setString(1, Long.toString(since));
         }

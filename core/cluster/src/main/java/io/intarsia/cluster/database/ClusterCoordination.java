@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterCoordination implements Coordination {
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final long MOST_PAUSE_MILLIS = 100;
+  private static final long MAX_PAUSE_MILLIS = 100;
 
   /** The epoch of a session that has seen none. */
   private static final long NONE_SEEN = -1;
@@ -79,7 +79,7 @@ public final class ClusterCoordination implements Coordination {
       long pause = 1;
       Held taken = take(lock, own, holder);
       while (taken == null) {
-        pause = Math.min(pause * 2, MOST_PAUSE_MILLIS);
+        pause = Math.min(pause * 2, MAX_PAUSE_MILLIS);
         LockSupport.parkNanos(
             TimeUnit.MILLISECONDS.toNanos(pause + ThreadLocalRandom.current().nextLong(pause)));
         if (Thread.interrupted()) {

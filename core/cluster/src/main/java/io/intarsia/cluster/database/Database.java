@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * failover. Thread-safe.
  */
 public final class Database implements AutoCloseable {
-  private static final int MOST_CONNECTIONS = 8;
+  private static final int MAX_CONNECTIONS = 8;
   private static final long CONNECT_MILLIS = 5000;
 
   private static final Pattern PARTS =
@@ -36,7 +36,7 @@ public final class Database implements AutoCloseable {
   private static final int FROZEN_PART = 3;
 
   /** Classes of states in which the database may do the same later, or another host does it. */
-  private static final Set<String> PASSING = Set.of("08", "57", "25", "40", "53");
+  private static final Set<String> TRANSIENT = Set.of("08", "57", "25", "40", "53");
 
   /** 10 of 60 seconds: leases are renewed every 8. */
   private static final int STEADY_PART = 6;
@@ -74,7 +74,7 @@ public final class Database implements AutoCloseable {
     config.setUsername(user);
     config.setPassword(password);
     config.setAutoCommit(false);
-    config.setMaximumPoolSize(MOST_CONNECTIONS);
+    config.setMaximumPoolSize(MAX_CONNECTIONS);
     config.setMinimumIdle(0);
     config.setConnectionTimeout(CONNECT_MILLIS);
     config.setInitializationFailTimeout(-1);
@@ -174,7 +174,7 @@ public final class Database implements AutoCloseable {
     String state = e.getSQLState();
     return (state == null || state.length() < 2)
         ? e instanceof SQLTransientConnectionException
-        : PASSING.contains(state.substring(0, 2));
+        : TRANSIENT.contains(state.substring(0, 2));
   }
 
   /** What the database said, not what the pool of connections made of it. */

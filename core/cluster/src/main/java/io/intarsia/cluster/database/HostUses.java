@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class HostUses implements StoreHost {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(8);
-  private static final long PATIENCE_MILLIS = 2000;
+  private static final long TIMEOUT_MILLIS = 2000;
 
   private final Database database;
   private final long id;
@@ -76,7 +76,7 @@ public final class HostUses implements StoreHost {
   private static void soon(Work work) {
     Thread thread = Thread.ofVirtual().name("host-use").start(() -> attempt(work));
     try {
-      thread.join(PATIENCE_MILLIS);
+      thread.join(TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

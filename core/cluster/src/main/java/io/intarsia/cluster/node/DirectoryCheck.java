@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells people what is wrong with a node's directory, as they can mend it. Used by one thread. */
 final class DirectoryCheck {
-  private static final long AGAIN_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final long REPEAT_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private final Path directory;
   private final RangeCache cache;
@@ -41,7 +41,7 @@ final class DirectoryCheck {
               + "; free some space or choose a smaller --cache-size";
     }
     long now = System.nanoTime();
-    if (message != null && (toldNanos == null || now - toldNanos > AGAIN_NANOS)) {
+    if (message != null && (toldNanos == null || now - toldNanos > REPEAT_INTERVAL_NANOS)) {
       toldNanos = now;
       people.accept(message);
     }

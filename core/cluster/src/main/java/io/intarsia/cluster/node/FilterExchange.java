@@ -16,7 +16,7 @@ final class FilterExchange {
   /** Frames and parts of the index take so much on average. */
   private static final long RANGE_BYTES = 400 << 10;
 
-  private static final int MOST_BITS = 16 << 20;
+  private static final int MAX_BITS = 16 << 20;
 
   /** Of the matrix for 64 peers, and of the filters as they came from 32. */
   private static final int BYTES_FOR_BIT = 12;
@@ -44,12 +44,12 @@ final class FilterExchange {
   /** Refuses filters that take more memory than a node has. */
   static void requireSmall(Filters setting) throws ClusterException {
     double bits = FilterShape.bits(setting.cacheBytes() / RANGE_BYTES, setting.wrong());
-    if (bits > MOST_BITS) {
+    if (bits > MAX_BITS) {
       throw new ClusterException(
           String.format(
               "the filters for this cache size need %.0f MiB on each node, but the limit is %d"
                   + " MiB: allow a higher error rate or specify a smaller size",
-              bits * BYTES_FOR_BIT / (1 << 20), (MOST_BITS * BYTES_FOR_BIT) >> 20));
+              bits * BYTES_FOR_BIT / (1 << 20), (MAX_BITS * BYTES_FOR_BIT) >> 20));
     }
   }
 
@@ -72,7 +72,7 @@ final class FilterExchange {
   void ask(PeerClient client) {
     List<String> chosen = peers.neighbours();
     numbers.keySet().retainAll(chosen);
-    Rounds.each(chosen, peer -> ask(client, peer));
+    PeriodicTasks.each(chosen, peer -> ask(client, peer));
   }
 
   private void ask(PeerClient client, String peer) throws IOException {

@@ -43,7 +43,7 @@ final class Health {
     Long last = checked.get(peer);
     if (last == null || now - last > CHECKED_NANOS) {
       checked.put(peer, now);
-      Thread.ofVirtual().name("node-check").start(() -> Rounds.attempt(() -> check(peer)));
+      Thread.ofVirtual().name("node-check").start(() -> PeriodicTasks.attempt(() -> check(peer)));
     }
   }
 
@@ -87,7 +87,7 @@ final class Health {
     }
     AtomicInteger answers = new AtomicInteger();
     AtomicInteger reached = new AtomicInteger();
-    Rounds.each(
+    PeriodicTasks.each(
         witnesses,
         witness -> {
           String address = fetch.address(witness);

@@ -16,14 +16,14 @@ final class IndexFetch {
   private static final String INDEX = "index/";
 
   private final BlobStore blobs;
-  private final Known known;
+  private final DatabaseMirror known;
   private final long mostBytes;
   private final Set<String> fetched = new HashSet<>();
 
   /**
    * @param mostBytes a larger index is fetched by use alone
    */
-  IndexFetch(BlobStore blobs, Known known, long mostBytes) {
+  IndexFetch(BlobStore blobs, DatabaseMirror known, long mostBytes) {
     this.blobs = blobs;
     this.known = known;
     this.mostBytes = mostBytes;

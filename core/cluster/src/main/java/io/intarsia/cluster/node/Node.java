@@ -34,7 +34,7 @@ public final class Node implements AutoCloseable {
   /** Of what nodes say to each other. Those of other versions are no peers. */
   private static final String VERSION = "1";
 
-  private static final Duration READ_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration HEARTBEAT = Duration.ofSeconds(8);
   private static final Duration LIST = Duration.ofMinutes(1);
   private static final Duration FILTERS = Duration.ofSeconds(5);
@@ -42,8 +42,8 @@ public final class Node implements AutoCloseable {
 
   private final ClusterLocation cluster;
   private final long id;
-  private final Known known;
-  private final Reach reach;
+  private final DatabaseMirror known;
+  private final Reachability reach;
   private final NodeRows rows;
   private final Changes changes;
   private final OwnFilter own;
@@ -52,7 +52,7 @@ public final class Node implements AutoCloseable {
   private final PeerFetch fetch;
   private final Ranges ranges;
   private final NodeLocation location;
-  private final Rounds rounds = new Rounds();
+  private final PeriodicTasks rounds = new PeriodicTasks();
   private final DirectoryCheck directory;
   private final IndexFetch index;
   private volatile @Nullable PeerServer server;
@@ -75,8 +75,8 @@ public final class Node implements AutoCloseable {
     this.cluster = new ClusterLocation(settings, people);
     this.id = cluster.hostId();
     this.directory = new DirectoryCheck(cluster.directory(), cluster.parts().cache(), people);
-    this.known = new Known(settings.directory());
-    this.reach = new Reach(READ_PATIENCE, settings.patience());
+    this.known = new DatabaseMirror(settings.directory());
+    this.reach = new Reachability(READ_TIMEOUT, settings.patience());
     ClusterLocation.Parts parts = cluster.parts();
     this.rows = new NodeRows(parts.database());
     this.changes = new Changes(parts.database());

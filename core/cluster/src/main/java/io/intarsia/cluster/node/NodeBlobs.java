@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeBlobs implements BlobStore {
   private final BlobStore cluster;
   private final Parts parts;
-  private final Known known;
-  private final Reach reach;
+  private final DatabaseMirror known;
+  private final Reachability reach;
   private final RangeCache.Source ranges;
   private final Path temporary;
   private final Runnable news;
@@ -38,8 +38,8 @@ final class NodeBlobs implements BlobStore {
   NodeBlobs(
       BlobStore cluster,
       Parts parts,
-      Known known,
-      Reach reach,
+      DatabaseMirror known,
+      Reachability reach,
       RangeCache.Source ranges,
       Path temporary,
       Runnable news) {

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Locks need the database; sessions of readers do without it for a time. Thread-safe. */
 final class NodeCoordination implements Coordination {
   private final Coordination database;
-  private final Reach reach;
+  private final Reachability reach;
   private final Set<NodeSession> sessions = ConcurrentHashMap.newKeySet();
 
-  NodeCoordination(Coordination database, Reach reach) {
+  NodeCoordination(Coordination database, Reachability reach) {
     this.database = database;
     this.reach = reach;
   }

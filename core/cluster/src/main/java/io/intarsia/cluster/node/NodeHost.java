@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A node as the host of what it has open. Without the database it knows nothing of others. */
-record NodeHost(StoreHost host, Reach reach) implements StoreHost {
+record NodeHost(StoreHost host, Reachability reach) implements StoreHost {
   @Override
   public String id() {
     return host.id();

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 /** The store of a cluster as a node sees it: what it has read stays readable. */
 final class NodeLocation implements StoreLocation {
   private final ClusterLocation cluster;
-  private final Known known;
-  private final Reach reach;
+  private final DatabaseMirror known;
+  private final Reachability reach;
   private final RangeCache.Source ranges;
   private final Runnable news;
   private final NodeCoordination coordination;
@@ -24,7 +24,11 @@ final class NodeLocation implements StoreLocation {
    * @param news is run when the database says more than this host knows
    */
   NodeLocation(
-      ClusterLocation cluster, Known known, Reach reach, RangeCache.Source ranges, Runnable news) {
+      ClusterLocation cluster,
+      DatabaseMirror known,
+      Reachability reach,
+      RangeCache.Source ranges,
+      Runnable news) {
     this.cluster = cluster;
     this.known = known;
     this.reach = reach;

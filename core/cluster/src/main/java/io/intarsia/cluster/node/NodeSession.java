@@ -16,7 +16,7 @@ final class NodeSession implements Session {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long NONE_SEEN = -1;
 
-  private final Reach reach;
+  private final Reachability reach;
   private final Set<NodeSession> all;
   private @Nullable Session row;
   private long id = RANDOM.nextLong();
@@ -27,7 +27,7 @@ final class NodeSession implements Session {
   /**
    * @param all sessions of this process; this one is there as long as it lasts
    */
-  NodeSession(Reach reach, Set<NodeSession> all) {
+  NodeSession(Reachability reach, Set<NodeSession> all) {
     this.reach = reach;
     this.all = all;
     all.add(this);

@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * The files in which a host without {@code known.db} has what {@link Known} keeps. They are read
- * once, since the cluster's database may be gone when a host is upgraded.
+ * The files in which a host without {@code known.db} has what {@link DatabaseMirror} keeps. They
+ * are read once, since the cluster's database may be gone when a host is upgraded.
  */
 final class OldLists {
   private static final long LIST = 0x494e_5441_454e_5401L; // INTAENT and the version
@@ -37,7 +37,7 @@ final class OldLists {
   }
 
   /** Takes over all; throws if one is missing or damaged. */
-  void read(KnownFile into) throws IOException {
+  void read(MirrorFile into) throws IOException {
     into.put("value", true, taker -> readList("known-values", taker));
     into.put("blob", true, taker -> readList("known-blobs", taker));
     requireWhole("known", false);
@@ -69,7 +69,7 @@ final class OldLists {
   }
 
   /** What has changed since a list was written. */
-  private static void readChanges(DataInputStream in, KnownFile into, Changes.Taker taker)
+  private static void readChanges(DataInputStream in, MirrorFile into, Changes.Taker taker)
       throws IOException {
     for (int left = in.readInt(); left > 0; left--) {
       String key = in.readUTF();

@@ -1,7 +1,7 @@
 package io.intarsia.cluster.node;
 
 import io.intarsia.cluster.object.Bucket;
-import io.intarsia.cluster.peer.Ask;
+import io.intarsia.cluster.peer.FetchStep;
 import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
 import io.intarsia.cluster.peer.net.PeerClient;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * not given up: the next one is asked beside it. Thread-safe.
  */
 final class PeerFetch implements Ranges.Fetching {
-  private static final long STORE_PATIENCE = TimeUnit.SECONDS.toNanos(3);
-  private static final long STORE_REST = TimeUnit.SECONDS.toNanos(10);
-  private static final long OTHERS_PATIENCE = TimeUnit.SECONDS.toNanos(2);
-  private static final int ASKED_AT_ONCE = 16;
+  private static final long STORE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final long STORE_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long OTHERS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+  private static final int MAX_CONCURRENT_REQUESTS = 16;
 
   /**
    * So many ranges are asked of peers at once: more are not faster, and one peer alone takes them.
@@ -115,11 +115,11 @@ final class PeerFetch implements Ranges.Fetching {
 
   private byte @Nullable [] askPeers(Search search, ObjectRange range, boolean forPeer)
       throws IOException {
-    List<Ask> order =
+    List<FetchStep> order =
         new ArrayList<>(
             peers.order(range, forPeer, System.nanoTime(), ThreadLocalRandom.current()));
     for (int step = 0; step < order.size(); step++) {
-      Ask ask = order.get(step);
+      FetchStep ask = order.get(step);
       int next = step + 1;
       long began = System.nanoTime();
       byte[] given =
@@ -141,10 +141,10 @@ final class PeerFetch implements Ranges.Fetching {
     boolean wasAway = storeAwayUntil - System.nanoTime() > 0;
     byte[] given = wasAway ? askOthers(search, range) : null;
     if (given == null) {
-      given = search.run(() -> store(range), STORE_PATIENCE, _ -> {});
+      given = search.run(() -> store(range), STORE_TIMEOUT_NANOS, _ -> {});
     }
     if (given == null && !wasAway) {
-      storeAwayUntil = System.nanoTime() + STORE_REST;
+      storeAwayUntil = System.nanoTime() + STORE_BACKOFF_NANOS;
       given = askOthers(search, range);
     }
     return given == null ? search.last(range) : given;
@@ -158,9 +158,10 @@ final class PeerFetch implements Ranges.Fetching {
   /** Any node may have it, when the bucket does not answer. */
   private byte @Nullable [] askOthers(Search search, ObjectRange range) throws IOException {
     List<String> others = peers.others(System.nanoTime(), ThreadLocalRandom.current());
-    for (int at = 0; at < others.size(); at += ASKED_AT_ONCE) {
+    for (int at = 0; at < others.size(); at += MAX_CONCURRENT_REQUESTS) {
       List<Search.Step> steps = new ArrayList<>();
-      for (String peer : others.subList(at, Math.min(others.size(), at + ASKED_AT_ONCE))) {
+      for (String peer :
+          others.subList(at, Math.min(others.size(), at + MAX_CONCURRENT_REQUESTS))) {
         steps.add(() -> {
           byte[] bytes = ask(peer, range, false);
           if (bytes != null) {
@@ -170,7 +171,7 @@ final class PeerFetch implements Ranges.Fetching {
           return bytes;
         });
       }
-      byte[] given = search.runAll(steps, OTHERS_PATIENCE);
+      byte[] given = search.runAll(steps, OTHERS_TIMEOUT_NANOS);
       if (given != null) {
         return given;
       }

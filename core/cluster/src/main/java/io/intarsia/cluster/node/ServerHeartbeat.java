@@ -15,13 +15,13 @@ public final class ServerHeartbeat implements AutoCloseable {
   private static final Duration HEARTBEAT = Duration.ofSeconds(8);
 
   /** The end of a server does not wait longer for the database. */
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final ClusterLocation cluster;
   private final NodeRows rows;
   private final NodeRows.Row row;
-  private final Reach reach;
-  private final Rounds rounds = new Rounds();
+  private final Reachability reach;
+  private final PeriodicTasks rounds = new PeriodicTasks();
 
   /**
    * Begins.
@@ -32,7 +32,7 @@ public final class ServerHeartbeat implements AutoCloseable {
       throws IOException {
     this.cluster = new ClusterLocation(settings);
     String address = address(cluster.host().name(), listen);
-    this.reach = new Reach(PATIENCE, settings.patience());
+    this.reach = new Reachability(TIMEOUT, settings.patience());
     this.rows = new NodeRows(cluster.parts().database());
     long id =
         UUID.nameUUIDFromBytes(("server " + address).getBytes(StandardCharsets.UTF_8))
@@ -59,7 +59,7 @@ public final class ServerHeartbeat implements AutoCloseable {
   @Override
   public void close() {
     rounds.close();
-    Rounds.attempt(() ->
+    PeriodicTasks.attempt(() ->
         reach.read(
             () -> {
               rows.remove(row.id());

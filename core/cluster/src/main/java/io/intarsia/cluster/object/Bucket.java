@@ -58,7 +58,7 @@ public final class Bucket implements AutoCloseable {
   private static final Pattern PART = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d+|\\*)");
 
   /** The request came too slowly or too early, or there are too many. */
-  private static final Set<Integer> PASSING = Set.of(408, 425, 429);
+  private static final Set<Integer> TRANSIENT = Set.of(408, 425, 429);
 
   /** Codes of answers to requests that broke off on their way, or met another one. */
   private static final Set<String> BROKEN =
@@ -402,7 +402,7 @@ public final class Bucket implements AutoCloseable {
         answer instanceof S3Exception refused ? refused.awsErrorDetails() : null;
     return answer.statusCode() >= SERVER_ERROR
         || answer.isThrottlingException()
-        || PASSING.contains(answer.statusCode())
+        || TRANSIENT.contains(answer.statusCode())
         || (details != null && BROKEN.contains(String.valueOf(details.errorCode())));
   }
 

@@ -19,7 +19,7 @@ public final class ReadAhead {
   private static final int WINDOW = 8 << 20;
 
   /** With the window's size, what all of them take of the heap. */
-  private static final int MOST_WINDOWS = 6;
+  private static final int MAX_WINDOWS = 6;
 
   /** Reads in a row before a window is fetched. */
   private static final int ROW = 2;
@@ -157,7 +157,7 @@ public final class ReadAhead {
     windows.removeIf(window ->
         now - window.used > IDLE_NANOS
             || (window.object.equals(object) && window.end() <= position - WINDOW));
-    if (windows.size() >= MOST_WINDOWS) {
+    if (windows.size() >= MAX_WINDOWS) {
       return null;
     }
     int length = (int) Math.min(WINDOW, size - position);

@@ -7,10 +7,10 @@ package io.intarsia.cluster.peer;
  * @param hashes how many bits each range sets
  */
 public record FilterShape(int bits, int hashes) {
-  private static final int MOST_HASHES = 32;
+  private static final int MAX_HASHES = 32;
 
   public FilterShape {
-    if (bits < Long.SIZE || bits % Long.SIZE != 0 || hashes < 1 || hashes > MOST_HASHES) {
+    if (bits < Long.SIZE || bits % Long.SIZE != 0 || hashes < 1 || hashes > MAX_HASHES) {
       throw new IllegalArgumentException(bits + " bits, " + hashes + " hashes");
     }
   }
@@ -30,7 +30,7 @@ public record FilterShape(int bits, int hashes) {
       throw new IllegalArgumentException("filters for " + ranges + " ranges are too large");
     }
     int hashes = (int) Math.round(-Math.log(falsePositives) / Math.log(2));
-    return new FilterShape((int) bits, Math.clamp(hashes, 1, MOST_HASHES));
+    return new FilterShape((int) bits, Math.clamp(hashes, 1, MAX_HASHES));
   }
 
   /** How many bits such filters have. */

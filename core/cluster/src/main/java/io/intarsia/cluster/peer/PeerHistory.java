@@ -22,15 +22,15 @@ public record PeerHistory(
   /** Of a peer that was never asked. */
   public static final PeerHistory NONE = new PeerHistory(0, 0, 0, 0, false, 0);
 
-  private static final int MOST_UNDER_WAY = 3;
-  private static final long BUSY_REST = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long FAILED_REST = TimeUnit.SECONDS.toNanos(1);
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_IN_FLIGHT = 3;
+  private static final long BUSY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long FAILURE_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final int MAX_DOUBLINGS = 5;
   private static final int WEIGHT = 8;
 
-  private static final long LEAST_PATIENCE = TimeUnit.MILLISECONDS.toNanos(100);
-  private static final long FIRST_PATIENCE = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long MOST_PATIENCE = TimeUnit.SECONDS.toNanos(1);
+  private static final long MIN_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long INITIAL_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long MAX_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int REQUEST_BYTES = 128 << 10;
   private static final int DEVIATIONS = 4;
 
@@ -57,12 +57,12 @@ public record PeerHistory(
 
   /** It said that it has too much to do. */
   public PeerHistory busy(long now) {
-    return new PeerHistory(meanNanos, deviationNanos, fewer(), 0, true, now + BUSY_REST);
+    return new PeerHistory(meanNanos, deviationNanos, fewer(), 0, true, now + BUSY_BACKOFF_NANOS);
   }
 
   /** It could not be reached, or gave up, or sent wrong bytes. */
   public PeerHistory failed(long now) {
-    long rest = FAILED_REST << Math.min(failures, MOST_DOUBLINGS);
+    long rest = FAILURE_BACKOFF_NANOS << Math.min(failures, MAX_DOUBLINGS);
     return new PeerHistory(meanNanos, deviationNanos, fewer(), failures + 1, true, now + rest);
   }
 
@@ -73,7 +73,7 @@ public record PeerHistory(
 
   /** Whether it can be asked now. */
   public boolean isReady(long now) {
-    return underWay < MOST_UNDER_WAY && !(resting && restsUntil - now > 0);
+    return underWay < MAX_IN_FLIGHT && !(resting && restsUntil - now > 0);
   }
 
   /** Whether it can be asked if all others have as much to do. */
@@ -89,11 +89,11 @@ public record PeerHistory(
   /** After so long without an answer, another peer is asked as well. */
   public long patienceNanos(int length) {
     return meanNanos == 0
-        ? FIRST_PATIENCE
+        ? INITIAL_TIMEOUT_NANOS
         : Math.clamp(
             (long) ((meanNanos + DEVIATIONS * deviationNanos) * parts(length)),
-            LEAST_PATIENCE,
-            MOST_PATIENCE);
+            MIN_TIMEOUT_NANOS,
+            MAX_TIMEOUT_NANOS);
   }
 
   /** When an answer can be expected, to compare peers by it. */

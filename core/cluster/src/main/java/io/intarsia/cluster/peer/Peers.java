@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
  * already, it answers at once with its {@link #receivers}, also to those that waited for its fetch.
  * Otherwise a thousand nodes that start in one second all end at the store.
  *
- * <p>Only a question that {@link Ask#fetches} waits for a range that is under way. All others are
- * answered at once, so that no two nodes wait for each other.
+ * <p>Only a question that {@link FetchStep#fetches} waits for a range that is under way. All others
+ * are answered at once, so that no two nodes wait for each other.
  *
  * <p>Every request to a peer is reported: {@code asked}, then one of {@code answered}, {@code
  * busy}, {@code failed} and {@code dropped}.
@@ -43,10 +43,10 @@ public final class Peers {
   private static final int NAMED = 3;
   private static final int NEIGHBOURS = 32;
   private static final int FOUND = 8;
-  private static final long FETCH_PATIENCE = TimeUnit.SECONDS.toNanos(2);
+  private static final long FETCH_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** When the store is slow, all nodes would go there themselves and make it slower. */
-  private static final long LAST_PATIENCE = TimeUnit.SECONDS.toNanos(15);
+  private static final long FINAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final String self;
   private volatile PeerFilters filters;
@@ -139,21 +139,22 @@ public final class Peers {
    * @param fetches whether a peer wants this node to fetch the range. It then asks no peer to do so
    * @param now on the clock of the reports, in nanoseconds
    */
-  public List<Ask> order(ObjectRange range, boolean fetches, long now, RandomGenerator random) {
-    List<Ask> order = new ArrayList<>();
+  public List<FetchStep> order(
+      ObjectRange range, boolean fetches, long now, RandomGenerator random) {
+    List<FetchStep> order = new ArrayList<>();
     long patience = usual.patienceNanos(range.length());
     for (String peer :
         PeerChoice.of(filters.holders(range), peer -> seen(peer, now), now, HOLDERS, random)) {
-      order.add(new Ask(peer, false, patience));
+      order.add(new FetchStep(peer, false, patience));
     }
     if (!fetches) {
-      long fetchPatience = FETCH_PATIENCE;
+      long fetchPatience = FETCH_TIMEOUT_NANOS;
       for (String owner : owners.of(range, OWNERS, peer -> !seen(peer, now).isFailing(now))) {
         if (owner.equals(self)) {
           break; // this node is the one that asks the store
         }
-        order.add(new Ask(owner, true, fetchPatience));
-        fetchPatience = LAST_PATIENCE;
+        order.add(new FetchStep(owner, true, fetchPatience));
+        fetchPatience = FINAL_TIMEOUT_NANOS;
       }
     }
     return order;
@@ -166,13 +167,13 @@ public final class Peers {
    *
    * @param named what the busy peer answered, from its {@link #receivers}
    */
-  public List<Ask> instead(List<String> named, long now) {
+  public List<FetchStep> instead(List<String> named, long now) {
     // busy ones too: they name others in turn, and a node that finds none asks the store
     return named.stream()
         .filter(peer -> !peer.equals(self) && !seen(peer, now).isFailing(now))
         .sorted(Comparator.comparing(peer -> !history(peer).isReady(now)))
         .limit(NAMED)
-        .map(peer -> new Ask(peer, true, FETCH_PATIENCE))
+        .map(peer -> new FetchStep(peer, true, FETCH_TIMEOUT_NANOS))
         .toList();
   }
 

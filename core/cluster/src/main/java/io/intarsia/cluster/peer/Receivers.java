@@ -13,17 +13,16 @@ import java.util.random.RandomGenerator;
  * spread like a tree and not from one node. Thread-safe.
  */
 final class Receivers {
-  private static final int MOST_RANGES = 1024;
-  private static final int MOST_PEERS = 16;
+  private static final int MAX_RANGES = 1024;
+  private static final int MAX_PEERS = 16;
 
-  private final RecentlyUsed<ObjectRange, Deque<String>> receivers =
-      new RecentlyUsed<>(MOST_RANGES);
+  private final RecentlyUsed<ObjectRange, Deque<String>> receivers = new RecentlyUsed<>(MAX_RANGES);
 
   synchronized void add(ObjectRange range, String peer) {
     Deque<String> peers = receivers.get(range, ArrayDeque::new);
     peers.remove(peer);
     peers.addLast(peer);
-    if (peers.size() > MOST_PEERS) {
+    if (peers.size() > MAX_PEERS) {
       peers.removeFirst();
     }
   }

@@ -133,7 +133,7 @@ class RangeCacheTest {
   void whatIsWrongWithOneFileCostsNoOther() throws IOException {
     RangeCache cache = new RangeCache(directory, 1 << 20);
     read(cache, "packs/a", 1);
-    Files.createFile(directory.resolve(CacheRoom.folder("packs-b-7-" + LENGTH)));
+    Files.createFile(directory.resolve(CacheSpace.folder("packs-b-7-" + LENGTH)));
     read(cache, "packs/b", 2);
     assertNull(cache.known("packs/b", 7, LENGTH));
     assertNotNull(cache.known("packs/a", 7, LENGTH));

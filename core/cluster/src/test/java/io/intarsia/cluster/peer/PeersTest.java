@@ -26,15 +26,15 @@ class PeersTest {
     return peers;
   }
 
-  private static List<String> asked(List<Ask> order) {
-    return order.stream().map(Ask::peer).toList();
+  private static List<String> asked(List<FetchStep> order) {
+    return order.stream().map(FetchStep::peer).toList();
   }
 
   @Test
   void allNodesNameTheSameOwnerWhichAsksTheStore() {
-    List<Ask> order = peers("node0").order(RANGE, false, 0, random);
+    List<FetchStep> order = peers("node0").order(RANGE, false, 0, random);
     String owner = order.getFirst().peer();
-    assertThat(order).allMatch(Ask::fetches);
+    assertThat(order).allMatch(FetchStep::fetches);
     assertThat(peers("node1").order(RANGE, false, 0, random).getFirst().peer()).isEqualTo(owner);
     assertThat(peers(owner).order(RANGE, false, 0, random)).isEmpty();
     assertThat(peers("node2").order(RANGE, true, 0, random)).isEmpty();
@@ -54,7 +54,7 @@ class PeersTest {
     assertThat(asked(peers.order(RANGE, true, SECOND / 2, random)))
         .containsExactlyInAnyOrder("node1", "node3");
     assertThat(peers.order(RANGE, false, 1, random))
-        .extracting(Ask::fetches)
+        .extracting(FetchStep::fetches)
         .containsExactly(false, true, true, true);
   }
 

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Finds the chunks that starts of versions read. */
 public final class BootChunks {
   /** 16 GiB of data with chunks of the usual size, and about 30 MB of memory. */
-  private static final int MOST = 1 << 18;
+  private static final int MAX_CHUNKS = 1 << 18;
 
   private BootChunks() {}
 
@@ -49,7 +49,7 @@ public final class BootChunks {
             Math.min(run.offset(), view.size()),
             Math.min(run.offset() + run.length(), view.size()),
             (_, chunk, _, _) -> {
-              if (chunks.size() < MOST) {
+              if (chunks.size() < MAX_CHUNKS) {
                 chunks.add(chunk);
               }
             });

@@ -23,7 +23,7 @@ public final class BootRecorder {
    */
   public BootRecorder(long now, long size) {
     this.beganNanos = now;
-    this.mostBlocks = Math.min(BootTrace.MOST_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
+    this.mostBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
   /** A part of the disk was read. */

@@ -14,23 +14,23 @@ import java.util.Set;
  * Which parts of its disk a version reads when it starts, in order. It names places of the disk and
  * none of the store, so it stays true wherever the store moves their bytes.
  *
- * @param runs no block is in two of them; at most {@link #MOST_BLOCKS} blocks
+ * @param runs no block is in two of them; at most {@link #MAX_BLOCKS} blocks
  */
 public record BootTrace(List<Run> runs) {
   /** Blocks are as large as those of most file systems. */
   public static final int BLOCK_BYTES = 4096;
 
   /** 1 GiB. */
-  static final int MOST_BLOCKS = 1 << 18;
+  static final int MAX_BLOCKS = 1 << 18;
 
   /** Of a version that was never started, and whose parent was not either. */
   public static final BootTrace EMPTY = new BootTrace(List.of());
 
   private static final int FORMAT = 2;
-  private static final long MOST_DISK_BLOCKS = 1L << 38;
+  private static final long MAX_DISK_BLOCKS = 1L << 38;
 
   /** So much of what a start reads must be new before its trace takes the place of another. */
-  private static final double NEWS = 0.1;
+  private static final double MIN_NEW_FRACTION = 0.1;
 
   /**
    * Blocks that were read one after the other.
@@ -89,7 +89,7 @@ public record BootTrace(List<Run> runs) {
     Set<Long> read = blocks();
     Set<Long> before = known.blocks();
     long news = read.stream().filter(block -> !before.contains(block)).count();
-    return news > NEWS * read.size() && read.size() > before.size() / 2;
+    return news > MIN_NEW_FRACTION * read.size() && read.size() > before.size() / 2;
   }
 
   /** A few bytes for each run. */
@@ -123,10 +123,10 @@ public record BootTrace(List<Run> runs) {
     }
     List<Run> runs = new ArrayList<>();
     long end = 0;
-    long blocksLeft = MOST_BLOCKS;
-    for (long left = within(readNumber(in), MOST_BLOCKS); left > 0; left--) {
+    long blocksLeft = MAX_BLOCKS;
+    for (long left = within(readNumber(in), MAX_BLOCKS); left > 0; left--) {
       long ahead = readNumber(in);
-      long first = within(end + (ahead >>> 1 ^ -(ahead & 1)), MOST_DISK_BLOCKS);
+      long first = within(end + (ahead >>> 1 ^ -(ahead & 1)), MAX_DISK_BLOCKS);
       int count = (int) within(readNumber(in), blocksLeft);
       runs.add(new Run(first, count));
       end = first + count;

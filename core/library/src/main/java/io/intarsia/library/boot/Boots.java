@@ -97,7 +97,8 @@ public final class Boots {
   }
 
   /**
-   * Reads a version's whole disk into this host's cache. It pauses at least half of the time, to leave bandwidth for others.
+   * Reads a version's whole disk into this host's cache. It pauses at least half of the time, to
+   * leave bandwidth for others.
    *
    * @param isWanted polled periodically; false cancels
    */

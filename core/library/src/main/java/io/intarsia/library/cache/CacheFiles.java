@@ -34,7 +34,7 @@ public final class CacheFiles {
   private static final String FOLDER = "intarsia-contents";
   private static final String PARCELS = "parcels/";
   private static final int MAGIC = 0x49434331; // ICC1
-  private static final int MOST_FILE_BYTES = 16 << 20;
+  private static final int MAX_FILE_BYTES = 16 << 20;
 
   private final Path root;
   private final BlobStore raw;
@@ -104,7 +104,7 @@ public final class CacheFiles {
    */
   public @Nullable Parcel read(String key) {
     try {
-      byte[] all = Blobs.readAll(blobs, key, MOST_FILE_BYTES);
+      byte[] all = Blobs.readAll(blobs, key, MAX_FILE_BYTES);
       int end = all.length - Long.BYTES;
       if (end < Integer.BYTES || ByteBuffer.wrap(all).getLong(end) != TwinCrc.of(all, 0, end)) {
         return null;

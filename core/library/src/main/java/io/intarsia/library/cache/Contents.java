@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Serves the contents of a library to a remote host that caches or deploys them. Versions are identified by id, and chunks and objects by their names in the store. All calls are idempotent. The streams are specified in docs/internals/formats/cache.md.
+ * Serves the contents of a library to a remote host that caches or deploys them. Versions are
+ * identified by id, and chunks and objects by their names in the store. All calls are idempotent.
+ * The streams are specified in docs/internals/formats/cache.md.
  *
  * <p>Only versions that the user may read are counted, listed or sent.
  */
@@ -18,7 +20,8 @@ public interface Contents {
   /**
    * Lists the chunks that the most default versions share.
    *
-   * @param sizeBytes the cache size; the list covers about twice as much, because compression varies
+   * @param sizeBytes the cache size; the list covers about twice as much, because compression
+   *     varies
    */
   void popular(long sizeBytes, OutputStream list, Progress progress) throws IOException;
 

@@ -37,7 +37,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The contents of a store that this process has open. */
 public final class LocalContents implements Contents {
   /** More than {@link Tally} keeps. */
-  static final int MOST_NEAR = 4_000_000;
+  static final int MAX_NEAR = 4_000_000;
 
   /** Walks through all images take much of the heap, so a server does one at a time. */
   private static final ReentrantLock WALKING = new ReentrantLock(true);
@@ -86,7 +86,7 @@ public final class LocalContents implements Contents {
 
   private static void copy(InputStream names, OutputStream out) throws IOException {
     byte[] part = new byte[1000 * Long.BYTES];
-    for (int count = 0; count < MOST_NEAR; count += 1000) {
+    for (int count = 0; count < MAX_NEAR; count += 1000) {
       int length = names.readNBytes(part, 0, part.length);
       out.write(part, 0, length);
       if (length < part.length) {

@@ -46,7 +46,7 @@ final class RankedFiles {
   void list(PopularList.Entry entry) throws LibraryException {
     if (entry.rank() >= PopularList.RANKS
         || entry.length() < 1
-        || chunks.size() >= LocalContents.MOST_NEAR) {
+        || chunks.size() >= LocalContents.MAX_NEAR) {
       throw Group.malformed();
     }
     chunks.put(key(entry.chunk()), entry.rank());

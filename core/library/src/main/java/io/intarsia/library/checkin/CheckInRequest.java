@@ -18,12 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param index whether to index file systems; if false, everything is stored as blocks
  * @param allowedBacking backing files that the image may refer to, or directories that contain them
  * @param message free text, or null
- * @param ignoreWriters whether to read a file that another program has open for writing; a file that changes during the check-in is still rejected
+ * @param ignoreWriters whether to read a file that another program has open for writing; a file
+ *     that changes during the check-in is still rejected
  * @param skipManifest whether to accept an appliance whose files do not match its manifest
- * @param backing the stored version to use as the backing disk of a qcow2 overlay; null to use the backing file named in the image
+ * @param backing the stored version to use as the backing disk of a qcow2 overlay; null to use the
+ *     backing file named in the image
  * @param keepDefault whether to keep the current default version
- * @param reuse whether to return an existing version of any image that has identical disks, instead of adding a new one
- * @param keepFile whether to also keep the original image file, for {@link io.intarsia.library.Library#openFile}
+ * @param reuse whether to return an existing version of any image that has identical disks, instead
+ *     of adding a new one
+ * @param keepFile whether to also keep the original image file, for {@link
+ *     io.intarsia.library.Library#openFile}
  */
 public record CheckInRequest(
     @Nullable Path file,

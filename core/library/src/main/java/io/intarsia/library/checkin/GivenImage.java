@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image that the caller supplies, for example from another host or another user. The library opens no paths for it.
+ * An image that the caller supplies, for example from another host or another user. The library
+ * opens no paths for it.
  *
  * @param stream the whole image as a stream; null if {@code file} is set
  * @param file the image file, which the check-in closes; null if {@code stream} is set
@@ -40,7 +41,8 @@ public record GivenImage(
   /**
    * Opens the local files of a request, for a check-in to a remote library.
    *
-   * @throws io.intarsia.library.error.LibraryException if the file is unreadable, empty, or open for writing by another program
+   * @throws io.intarsia.library.error.LibraryException if the file is unreadable, empty, or open
+   *     for writing by another program
    */
   public static GivenImage of(CheckInRequest request) throws IOException {
     Path path = request.file();

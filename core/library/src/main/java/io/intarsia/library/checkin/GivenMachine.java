@@ -7,11 +7,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disks of a VM at one point in time, and the files that describe the VM. Together they become one version.
+ * The disks of a VM at one point in time, and the files that describe the VM. Together they become
+ * one version.
  *
  * @param disks at least one disk, in the VM's order
  * @param files stored as attachments
- * @param base the id of the version that {@link Changes} refer to (see {@link CheckInResult#id}); null if no disk is incremental
+ * @param base the id of the version that {@link Changes} refer to (see {@link CheckInResult#id});
+ *     null if no disk is incremental
  */
 public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable String base) {
   /** The maximum number of disks. */
@@ -45,14 +47,16 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   /**
    * One disk.
    *
-   * @param bytes the guest-visible content; it is not closed, and must not change during the check-in
+   * @param bytes the guest-visible content; it is not closed, and must not change during the
+   *     check-in
    * @param sectorBytes the guest-visible sector size
    * @param changes null to read the whole disk
    */
   public record Disk(ByteSource bytes, int sectorBytes, @Nullable Changes changes) {}
 
   /**
-   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read.
+   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is
+   * read.
    *
    * @param baseDisk the number of the stored disk in the base version, starting at 0
    */

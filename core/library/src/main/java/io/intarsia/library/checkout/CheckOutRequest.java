@@ -9,11 +9,14 @@ import org.jspecify.annotations.Nullable;
  * The source, destination and options of a check-out.
  *
  * @param file the target file or block device; null for standard output (raw only)
- * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code vmdk-stream} (streamOptimized), {@code vdi}, {@code vhd} or {@code vhdx}
- * @param disk the disk number, starting at 0; null for all disks, which are written to {@code file.0}, {@code file.1} and so on if there are several
+ * @param format {@code raw}, {@code qcow2}, {@code vmdk}, {@code vmdk-stream} (streamOptimized),
+ *     {@code vdi}, {@code vhd} or {@code vhdx}
+ * @param disk the disk number, starting at 0; null for all disks, which are written to {@code
+ *     file.0}, {@code file.1} and so on if there are several
  * @param verify whether to verify each chunk's fingerprint in addition to the frame checksums
  * @param qcow2 options for the {@code qcow2} format; null for no compression and no backing file
- * @param skipSync whether to rename the file into place without syncing it, so that a power failure may leave it incomplete. Block devices are always synced
+ * @param skipSync whether to rename the file into place without syncing it, so that a power failure
+ *     may leave it incomplete. Block devices are always synced
  */
 public record CheckOutRequest(
     ImageReference image,

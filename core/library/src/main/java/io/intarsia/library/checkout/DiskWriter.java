@@ -34,7 +34,7 @@ final class DiskWriter {
 
   DiskWriter(
       ReadingSession session, BlockMap map, DiskSink sink, boolean verify, Progress progress) {
-    this(session, FrameWindow.MOST_PIECES, map, sink, verify, progress);
+    this(session, FrameWindow.MAX_PIECES, map, sink, verify, progress);
   }
 
   /** The same with windows of another size. */

@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
  */
 public final class FrameWindow {
   /** About 40 MB of places. */
-  public static final int MOST_PIECES = 1 << 18;
+  public static final int MAX_PIECES = 1 << 18;
 
   private final DiskSink sink;
   private final boolean verify;

@@ -23,7 +23,7 @@ final class Qcow2Stream {
   private static final long WINDOW = 256 * BlockMap.SEGMENT_BYTES;
 
   /** The largest disk with fine clusters. QEMU keeps 8 bytes in memory for each of them. */
-  private static final long MOST_FINE = 1L << 40;
+  private static final long MAX_FINE_DISK_BYTES = 1L << 40;
 
   private final ByteSource disk;
   private final @Nullable ByteSource below;
@@ -75,7 +75,7 @@ final class Qcow2Stream {
         options.fine()
             && difference != null
             && compression == Qcow2StreamWriter.Compression.NONE
-            && disk.size() <= MOST_FINE;
+            && disk.size() <= MAX_FINE_DISK_BYTES;
     int cluster = fine ? Qcow2StreamWriter.FINE_CLUSTER_BYTES : Qcow2StreamWriter.CLUSTER_BYTES;
     try (NewFile file = NewFile.create(target)) {
       Qcow2StreamWriter writer =

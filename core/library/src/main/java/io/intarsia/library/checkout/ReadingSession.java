@@ -1,6 +1,6 @@
 package io.intarsia.library.checkout;
 
-import io.intarsia.library.workspace.GcSign;
+import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
@@ -22,7 +22,7 @@ public final class ReadingSession {
   private final long renewalNanos;
   private long looked = System.nanoTime();
   private long renewed = looked;
-  private GcSign sign;
+  private GcSignal sign;
   private IndexTrace seen;
   private @Nullable ChunkReader reader;
 
@@ -35,7 +35,7 @@ public final class ReadingSession {
     this.workspace = workspace;
     this.manifest = manifest;
     this.renewalNanos = renewal.toNanos();
-    this.sign = new GcSign(workspace.location());
+    this.sign = new GcSignal(workspace.location());
     this.seen = IndexTrace.of(workspace.location().blobs());
   }
 
@@ -58,7 +58,7 @@ public final class ReadingSession {
     if (!isDue()) {
       return false;
     }
-    sign = new GcSign(workspace.location());
+    sign = new GcSignal(workspace.location());
     IndexTrace now = IndexTrace.of(workspace.location().blobs());
     if (now.equals(seen) || !workspace.renewStore(manifest)) {
       return false;
@@ -71,7 +71,7 @@ public final class ReadingSession {
   private boolean isDue() throws IOException {
     long now = System.nanoTime();
     boolean isOld = now - renewed >= renewalNanos;
-    if (!isOld && now - looked < GcSign.SECOND.toNanos()) {
+    if (!isOld && now - looked < GcSignal.SECOND.toNanos()) {
       return false;
     }
     looked = now;

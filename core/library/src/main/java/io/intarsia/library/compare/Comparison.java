@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * The differences between two versions.
  *
- * @param added paths that exist only in the second version; a new directory is listed with all its descendants
+ * @param added paths that exist only in the second version; a new directory is listed with all its
+ *     descendants
  * @param removed paths that exist only in the first version
  * @param modified paths that exist in both versions and differ
  */
@@ -14,8 +15,10 @@ public record Comparison(List<byte[]> added, List<byte[]> removed, List<Modified
   /**
    * A path that differs.
    *
-   * @param path the absolute path, prefixed with its partition ({@code p3:/etc}) unless it is in the root file system
-   * @param changed the attributes that differ: {@code type content target device mode owner mtime xattrs}
+   * @param path the absolute path, prefixed with its partition ({@code p3:/etc}) unless it is in
+   *     the root file system
+   * @param changed the attributes that differ: {@code type content target device mode owner mtime
+   *     xattrs}
    */
   public record Modified(byte[] path, List<String> changed) {}
 }

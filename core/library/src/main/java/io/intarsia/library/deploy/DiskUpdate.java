@@ -67,7 +67,7 @@ final class DiskUpdate {
       long end = Math.min(map.diskSize(), start + STEP);
       RangeList wanted = differences.ranges(start, end);
       write(near == null ? wanted : near.copy(wanted, start, end, file), start, end);
-      if (chunks.pieces() >= FrameWindow.MOST_PIECES) {
+      if (chunks.pieces() >= FrameWindow.MAX_PIECES) {
         writeChunks(threads);
       }
     }

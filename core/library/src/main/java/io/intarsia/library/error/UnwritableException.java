@@ -31,7 +31,10 @@ public final class UnwritableException extends LibraryException {
     return of(file, reason == null ? "it cannot be created" : reason, e);
   }
 
-  /** Converts an error that occurred while writing a file from the store, if it is a write error that does not name the file. Other errors are returned unchanged. */
+  /**
+   * Converts an error that occurred while writing a file from the store, if it is a write error
+   * that does not name the file. Other errors are returned unchanged.
+   */
   public static IOException ofWriting(String file, IOException e) {
     String message = e.getMessage();
     boolean isNamed =

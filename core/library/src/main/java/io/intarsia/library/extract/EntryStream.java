@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Entries of directories without what only their store knows, for another machine. */
 final class EntryStream {
-  private static final int MOST_BYTES = 16 << 20;
-  private static final int MOST_XATTRS = 1 << 16;
+  private static final int MAX_BYTES = 16 << 20;
+  private static final int MAX_XATTRS = 1 << 16;
   private static final FileType[] TYPES = FileType.values();
   private static final Absence[] ABSENCES = Absence.values();
 
@@ -67,7 +67,7 @@ final class EntryStream {
     byte[] target = readBytes(in);
     int major = in.readInt();
     int minor = in.readInt();
-    int count = bounded(in.readInt(), MOST_XATTRS);
+    int count = bounded(in.readInt(), MAX_XATTRS);
     List<Xattr> xattrs = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       xattrs.add(new Xattr(requireBytes(in), requireBytes(in)));
@@ -109,7 +109,7 @@ final class EntryStream {
     if (length == -1) {
       return null;
     }
-    byte[] bytes = in.readNBytes(bounded(length, MOST_BYTES));
+    byte[] bytes = in.readNBytes(bounded(length, MAX_BYTES));
     if (bytes.length < length) {
       throw malformed();
     }

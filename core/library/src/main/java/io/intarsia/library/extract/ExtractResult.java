@@ -7,8 +7,10 @@ import java.util.stream.Stream;
  * What an extraction could not preserve or write.
  *
  * @param notKept the problems, grouped by kind
- * @param missing the number of files and directories that were not created, excluding damaged files and any sockets, devices and links that this host does not support
- * @param damaged raw paths of files that were skipped because of damage in the store, and of directories that may be incomplete
+ * @param missing the number of files and directories that were not created, excluding damaged files
+ *     and any sockets, devices and links that this host does not support
+ * @param damaged raw paths of files that were skipped because of damage in the store, and of
+ *     directories that may be incomplete
  * @param damagedLeftOut the number of damaged paths not listed
  */
 public record ExtractResult(

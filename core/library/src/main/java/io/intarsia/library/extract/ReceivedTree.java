@@ -21,9 +21,9 @@ import java.util.List;
  */
 public final class ReceivedTree implements TreeOrigin {
   /** The largest chunk of a store. */
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int MAX_BYTES = 4 << 20;
 
-  private static final int MOST_NAMES = 100_000_000;
+  private static final int MAX_NAMES = 100_000_000;
 
   private final DataInputStream in;
   private final DirectoryEntry start;
@@ -39,7 +39,7 @@ public final class ReceivedTree implements TreeOrigin {
     start = EntryStream.read(in);
     path = EntryStream.requireBytes(in);
     isRoot = in.readBoolean();
-    int count = EntryStream.bounded(in.readInt(), MOST_NAMES);
+    int count = EntryStream.bounded(in.readInt(), MAX_NAMES);
     for (int i = 0; i < count; i++) {
       names.add(EntryStream.requireBytes(in));
     }
@@ -98,7 +98,7 @@ public final class ReceivedTree implements TreeOrigin {
           throw new InvalidObjectException("part of the file is missing or damaged on the server");
         }
         default -> {
-          byte[] bytes = in.readNBytes(EntryStream.bounded(length, MOST_BYTES));
+          byte[] bytes = in.readNBytes(EntryStream.bounded(length, MAX_BYTES));
           if (bytes.length < length) {
             throw EntryStream.malformed();
           }

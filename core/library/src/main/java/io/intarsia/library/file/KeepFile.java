@@ -29,7 +29,7 @@ public final class KeepFile {
   /** The second one has only pieces that were right in the first. */
   private static final int MAX_ATTEMPTS = 3;
 
-  private static final long WORTH_A_NOTE = 16 << 20;
+  private static final long WARNING_THRESHOLD_BYTES = 16 << 20;
 
   private static final Fingerprint NOT_KNOWN = Fingerprint.read(new byte[Fingerprint.LENGTH], 0);
 
@@ -125,7 +125,7 @@ public final class KeepFile {
 
   /** What people should know of it, a sentence each. */
   public List<String> notes() {
-    return counts.newChunkBytes() > Math.max(WORTH_A_NOTE, file.size() / 10)
+    return counts.newChunkBytes() > Math.max(WARNING_THRESHOLD_BYTES, file.size() / 10)
         ? List.of(
             (counts.newChunkBytes() >> 20)
                 + " MiB of the image file could not be derived from the disk and were stored separately.")

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestWriter {
   /** With fewer bytes a chunk goes on behind the next multiple. */
-  private static final int FULL_ENOUGH = 4;
+  private static final int MIN_FILL_DIVISOR = 4;
 
   /** Parts that wait for their chunk. */
   private static final int MAX_WAITING = 1 << 12;
@@ -62,7 +62,7 @@ final class RestWriter {
           zeros = 0;
           used += step;
         }
-        boolean isFull = step == toBoundary && used >= chunk.length / FULL_ENOUGH;
+        boolean isFull = step == toBoundary && used >= chunk.length / MIN_FILL_DIVISOR;
         if (isFull || used == chunk.length || waiting.size() == MAX_WAITING) {
           flush();
         }

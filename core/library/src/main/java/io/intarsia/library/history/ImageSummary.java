@@ -9,7 +9,8 @@ import java.util.List;
  * @param defaultVersion the version that the bare name refers to
  * @param virtualBytes the disk size of the default version
  * @param created the creation time of the default version, in RFC 3339 format
- * @param damagedVersions the versions in which the last verification or repair found lost data, in ascending order
+ * @param damagedVersions the versions in which the last verification or repair found lost data, in
+ *     ascending order
  * @param details the permissions, description, labels and lock
  * @param id unique within the store and unchanged by renaming; 0 if unknown
  */

@@ -3,7 +3,8 @@ package io.intarsia.library.history;
 import java.util.List;
 
 /**
- * A version in a derivation tree. A version that the user may not read has the image name {@link #NOT_VISIBLE}, the number 0 and no time.
+ * A version in a derivation tree. A version that the user may not read has the image name {@link
+ * #NOT_VISIBLE}, the number 0 and no time.
  *
  * @param removed whether the version has been removed (it stays in the tree)
  * @param derived the versions derived from this one, oldest first

@@ -11,7 +11,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * A retention policy with the rules of restic's {@code forget}. It keeps the newest version in each of the most recent days, weeks or months that have a version. A version is kept if any rule keeps it. Days are in UTC, and weeks begin on Monday.
+ * A retention policy with the rules of restic's {@code forget}. It keeps the newest version in each
+ * of the most recent days, weeks or months that have a version. A version is kept if any rule keeps
+ * it. Days are in UTC, and weeks begin on Monday.
  *
  * @param last the number of newest versions to keep
  * @param daily the number of daily versions to keep

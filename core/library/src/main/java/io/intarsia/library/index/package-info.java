@@ -1,4 +1,6 @@
-/** A compact index of the files in all versions, which searches use instead of the directory trees. */
+/**
+ * A compact index of the files in all versions, which searches use instead of the directory trees.
+ */
 @NullMarked
 package io.intarsia.library.index;
 

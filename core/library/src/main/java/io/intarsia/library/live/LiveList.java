@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** One reading of the live images in the catalog, as a user has them. */
 final class LiveList {
   /** After so many questions for single images, one for all of them is faster. */
-  private static final int MOST_SINGLE_IMAGES = 50;
+  private static final int MAX_SINGLE_IMAGES = 50;
 
   private final ImageRights rights;
   private final Catalog catalog;
@@ -65,7 +65,7 @@ final class LiveList {
   }
 
   private String image(long id) throws IOException {
-    if (images.size() == MOST_SINGLE_IMAGES && !images.containsKey(id)) {
+    if (images.size() == MAX_SINGLE_IMAGES && !images.containsKey(id)) {
       catalog.images().forEach(image -> images.put(image.id(), shown(image)));
     }
     String name = images.get(id);

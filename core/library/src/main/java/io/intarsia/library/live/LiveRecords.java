@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The live images of a library. Garbage collection keeps their backing versions, even removed ones. */
+/**
+ * The live images of a library. Garbage collection keeps their backing versions, even removed ones.
+ */
 public interface LiveRecords {
 
   /** All live images, sorted by name. */
@@ -34,7 +36,8 @@ public interface LiveRecords {
    *
    * @param disk the disk number, starting at 0; null if the version has only one disk
    * @param virtualBytes at least the size of the stored disk; null for the same size
-   * @throws io.intarsia.library.error.LibraryException if the name is taken or the disk does not exist
+   * @throws io.intarsia.library.error.LibraryException if the name is taken or the disk does not
+   *     exist
    */
   void create(
       String name,
@@ -56,14 +59,17 @@ public interface LiveRecords {
    *
    * @param firstLayer the first layer that is not included in that version
    * @return the updated live image
-   * @throws io.intarsia.library.error.LibraryException if the version was removed or the live image was discarded
+   * @throws io.intarsia.library.error.LibraryException if the version was removed or the live image
+   *     was discarded
    */
   LiveRecord rebase(LiveRecord live, ImageReference version, int firstLayer) throws IOException;
 
   /**
-   * Moves a live image from another host to this one, starting from its backing version. The data written on the other host remains there as a live image with a different name.
+   * Moves a live image from another host to this one, starting from its backing version. The data
+   * written on the other host remains there as a live image with a different name.
    *
-   * @throws io.intarsia.library.error.LibraryException if it is already on this host, is open on the other host, or was created empty and never committed
+   * @throws io.intarsia.library.error.LibraryException if it is already on this host, is open on
+   *     the other host, or was created empty and never committed
    */
   void takeOver(String name, Preparation preparation) throws IOException;
 
@@ -75,7 +81,9 @@ public interface LiveRecords {
   /** Tells other hosts that a live image is open here, until the result is closed. */
   Closeable use(LiveRecord live) throws IOException;
 
-  /** Sends heartbeats for this host, even while no live image is open, until the result is closed. */
+  /**
+   * Sends heartbeats for this host, even while no live image is open, until the result is closed.
+   */
   Closeable attend() throws IOException;
 
   /** The number of disks in a live image's backing version; 0 if it has none. */

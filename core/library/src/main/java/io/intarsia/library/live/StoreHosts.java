@@ -22,7 +22,8 @@ public final class StoreHosts {
   }
 
   /**
-   * The nodes and servers, sorted by kind and address; empty if the store is not shared between hosts. Queries only the database, not the nodes.
+   * The nodes and servers, sorted by kind and address; empty if the store is not shared between
+   * hosts. Queries only the database, not the nodes.
    *
    * @throws io.intarsia.library.error.NotAllowedException if the user may not see all images
    */

@@ -1,4 +1,7 @@
-/** The records of live images and their backing versions. The module {@code live} manages their data. */
+/**
+ * The records of live images and their backing versions. The module {@code live} manages their
+ * data.
+ */
 @NullMarked
 package io.intarsia.library.live;
 

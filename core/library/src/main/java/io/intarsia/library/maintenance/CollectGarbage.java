@@ -6,7 +6,7 @@ import io.intarsia.library.boot.BootTraces;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.search.IndexText;
-import io.intarsia.library.workspace.GcSign;
+import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.gc.Gc;
@@ -28,7 +28,7 @@ public final class CollectGarbage {
   }
 
   public GcResult run(boolean dryRun) throws IOException {
-    FreedRoom room = new FreedRoom(workspace);
+    FreedSpace room = new FreedSpace(workspace);
     if (dryRun) {
       return room.expected(Gc.plan(workspace.store(), new VersionRoots(workspace)).expected().gc());
     }
@@ -38,7 +38,7 @@ public final class CollectGarbage {
           Gc.run(
               workspace.store(),
               new VersionRoots(workspace),
-              GcSign.patience(workspace.location()),
+              GcSignal.patience(workspace.location()),
               position);
     }
     forgetRemoved();
@@ -51,7 +51,7 @@ public final class CollectGarbage {
     workspace.rights().requireRemoval(image);
     Set<VersionId> without = new HashSet<>();
     numbers.forEach(number -> without.add(new VersionId(image.id(), number)));
-    return new FreedRoom(workspace)
+    return new FreedSpace(workspace)
         .expected(Gc.plan(workspace.store(), new VersionRoots(workspace, without)).expected().gc());
   }
 
@@ -61,7 +61,7 @@ public final class CollectGarbage {
     if (percent == 0) {
       return null;
     }
-    FreedRoom room = new FreedRoom(workspace);
+    FreedSpace room = new FreedSpace(workspace);
     Optional<io.intarsia.store.gc.GcResult> done;
     try (Position position = position()) {
       done =

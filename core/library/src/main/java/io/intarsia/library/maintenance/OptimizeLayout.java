@@ -8,7 +8,7 @@ import io.intarsia.library.boot.BootChunks;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
-import io.intarsia.library.workspace.GcSign;
+import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
@@ -38,7 +38,7 @@ public final class OptimizeLayout {
     versions(versions); // or it is refused before anything is done
     RootsSource roots = new VersionRoots(workspace);
     RootsSource favoured = new Favoured(versions);
-    FreedRoom room = new FreedRoom(workspace);
+    FreedSpace room = new FreedSpace(workspace);
     if (dryRun) {
       io.intarsia.store.gc.OptimizeResult plan =
           Gc.plan(workspace.store(), roots, favoured).expected();
@@ -47,7 +47,11 @@ public final class OptimizeLayout {
     try (Position position = new Position(progress, "optimizing")) {
       io.intarsia.store.gc.OptimizeResult done =
           Gc.optimize(
-              workspace.store(), roots, favoured, GcSign.patience(workspace.location()), position);
+              workspace.store(),
+              roots,
+              favoured,
+              GcSignal.patience(workspace.location()),
+              position);
       return result(done, room.after(done.gc()));
     }
   }

@@ -13,7 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a directory tree, independent of its position on the disk. Equal entries in different images have the same encoding.
+ * An entry of a directory tree, independent of its position on the disk. Equal entries in different
+ * images have the same encoding.
  *
  * @param name the raw name; empty for a root
  * @param size the logical size of a regular file in bytes, otherwise 0

@@ -2,13 +2,18 @@ package io.intarsia.library.progress;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Adapts the store's progress reports. The task begins with the first report and ends when this object is closed. */
+/**
+ * Adapts the store's progress reports. The task begins with the first report and ends when this
+ * object is closed.
+ */
 public final class Position implements io.intarsia.store.Progress, AutoCloseable {
   private final Progress progress;
   private final String what;
   private final AtomicLong told = new AtomicLong(-1);
 
-  /** @param what the task description, as for {@link Progress#begin} */
+  /**
+   * @param what the task description, as for {@link Progress#begin}
+   */
   public Position(Progress progress, String what) {
     this.progress = progress;
     this.what = what;

@@ -6,10 +6,12 @@ import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code NAME}, {@code NAME@VERSION}, {@code NAME@latest} or {@code NAME@2026-12-01}. If both {@code version} and {@code lastDay} are null, it refers to the default version.
+ * {@code NAME}, {@code NAME@VERSION}, {@code NAME@latest} or {@code NAME@2026-12-01}. If both
+ * {@code version} and {@code lastDay} are null, it refers to the default version.
  *
  * @param version starting at 1, or null
- * @param lastDay selects the newest version checked in by the end of that day in UTC; {@link LocalDate#MAX} selects the newest of all
+ * @param lastDay selects the newest version checked in by the end of that day in UTC; {@link
+ *     LocalDate#MAX} selects the newest of all
  */
 public record ImageReference(String name, @Nullable Integer version, @Nullable LocalDate lastDay) {
   private static final int MAX_NAME_LENGTH = 200;

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code NAME[@V]:[PART:]/path}.
  *
- * @param partition as listed by {@code show} ({@code p1}, {@code d1/p2}), or null for the root file system
+ * @param partition as listed by {@code show} ({@code p1}, {@code d1/p2}), or null for the root file
+ *     system
  * @param path the absolute path as raw bytes; must not be modified
  */
 public record PathReference(ImageReference image, @Nullable String partition, byte[] path) {

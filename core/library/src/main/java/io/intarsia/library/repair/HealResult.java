@@ -7,7 +7,8 @@ import java.util.List;
  *
  * @param packs the total number of packs
  * @param healed files that were damaged and are fully repaired
- * @param damaged files with too much damage for a full repair; they were repaired as far as possible
+ * @param damaged files with too much damage for a full repair; they were repaired as far as
+ *     possible
  * @param unprotected packs without parity data, whose integrity is unknown
  */
 public record HealResult(

@@ -22,7 +22,9 @@ public record AtMost(AccessRight right, Set<String> images) {
     return (needed == AccessRight.READ || right == AccessRight.ADMIN) && isMeant(image);
   }
 
-  /** Whether the limit allows adding versions to an image. The user must also hold that permission. */
+  /**
+   * Whether the limit allows adding versions to an image. The user must also hold that permission.
+   */
   boolean allowsVersions(String image) {
     return allowsVersions() && isMeant(image);
   }

@@ -21,7 +21,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a user may do with images. All services ask this class; front ends make no decisions of their own. Administrators and the owner have all permissions on an image. Other users have the permissions that its access list grants to them or their groups. A lock applies to everyone.
+ * Decides what a user may do with images. All services ask this class; front ends make no decisions
+ * of their own. Administrators and the owner have all permissions on an image. Other users have the
+ * permissions that its access list grants to them or their groups. A lock applies to everyone.
  *
  * @param principal the user
  */
@@ -61,7 +63,10 @@ public record ImageRights(Principal principal) {
     return principal.administrator() && principal.atMost().images().isEmpty();
   }
 
-  /** Whether an image belongs to an internal service. Only the service user of the same name can see it. */
+  /**
+   * Whether an image belongs to an internal service. Only the service user of the same name can see
+   * it.
+   */
   public static boolean isOfService(String image) {
     return image.startsWith(".");
   }
@@ -102,7 +107,8 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Whether the user may read the data of an image manifest. It must belong to a version (even a removed one) of a readable image, or back one of the user's live images.
+   * Whether the user may read the data of an image manifest. It must belong to a version (even a
+   * removed one) of a readable image, or back one of the user's live images.
    *
    * @param manifest the 32-byte fingerprint
    */
@@ -140,7 +146,8 @@ public record ImageRights(Principal principal) {
   }
 
   /**
-   * Whether the user may see a job that {@code owner} started on an image. A token limited to specific images sees only jobs on those images.
+   * Whether the user may see a job that {@code owner} started on an image. A token limited to
+   * specific images sees only jobs on those images.
    *
    * @param needed {@code WRITE} to cancel the job
    * @param image empty for the whole store
@@ -254,7 +261,8 @@ public record ImageRights(Principal principal) {
    * Checks that the user may view or change an account, such as its password.
    *
    * @param name the account's user name
-   * @throws NotAllowedException if it is another user's account and the caller is not an administrator
+   * @throws NotAllowedException if it is another user's account and the caller is not an
+   *     administrator
    */
   public void requireUser(String name) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(name)) {
@@ -318,7 +326,9 @@ public record ImageRights(Principal principal) {
     };
   }
 
-  /** The error for an unavailable name. It is the same for every cause, so that it reveals nothing. */
+  /**
+   * The error for an unavailable name. It is the same for every cause, so that it reveals nothing.
+   */
   public static LibraryException nameTaken(String name) {
     return new LibraryException(
         "the name '"
@@ -372,7 +382,10 @@ public record ImageRights(Principal principal) {
             + right);
   }
 
-  /** Checks that the user may unlock an image: the lock's holder and users with {@code admin} permission may. */
+  /**
+   * Checks that the user may unlock an image: the lock's holder and users with {@code admin}
+   * permission may.
+   */
   public void requireUnlocking(Image image) throws LibraryException {
     ImageLock lock = image.details().lock();
     boolean isHolder = lock == null || lock.holder().equals(principal.name());

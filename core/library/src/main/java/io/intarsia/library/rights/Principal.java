@@ -3,7 +3,8 @@ package io.intarsia.library.rights;
 import java.util.Set;
 
 /**
- * The user on whose behalf a library works. Anyone who can open a store's files is its administrator.
+ * The user on whose behalf a library works. Anyone who can open a store's files is its
+ * administrator.
  *
  * @param name becomes the owner of the images that the user creates
  * @param groups the names of the user's groups

@@ -10,7 +10,10 @@ public interface ContentScanner {
   /** Identifies the scanner. Results are cached separately for each name. */
   String name();
 
-  /** Identifies the rule set, such as the date of the signatures. Results from earlier rule sets are not reused. */
+  /**
+   * Identifies the rule set, such as the date of the signatures. Results from earlier rule sets are
+   * not reused.
+   */
   String rules();
 
   /**

@@ -21,15 +21,15 @@ public record ScanOutcome(
     List<String> examples,
     List<Integer> marks) {
   /** The maximum number of hashes for one version. Beyond it, a new finding may go unnoticed. */
-  private static final int MOST_MARKS = 2000;
+  private static final int MAX_MARKS = 2000;
 
-  private static final int MOST_EXAMPLES = 3;
-  private static final int MOST_CHARACTERS = 200;
+  private static final int MAX_EXAMPLES = 3;
+  private static final int MAX_CHARACTERS = 200;
 
   public ScanOutcome {
     count = Math.max(0, count);
-    examples = examples.stream().limit(MOST_EXAMPLES).map(ScanOutcome::cut).toList();
-    marks = marks.stream().sorted().limit(MOST_MARKS).toList();
+    examples = examples.stream().limit(MAX_EXAMPLES).map(ScanOutcome::cut).toList();
+    marks = marks.stream().sorted().limit(MAX_MARKS).toList();
   }
 
   /**
@@ -54,8 +54,8 @@ public record ScanOutcome(
   }
 
   static String cut(String text) {
-    return text.codePointCount(0, text.length()) <= MOST_CHARACTERS
+    return text.codePointCount(0, text.length()) <= MAX_CHARACTERS
         ? text
-        : text.substring(0, text.offsetByCodePoints(0, MOST_CHARACTERS)) + "...";
+        : text.substring(0, text.offsetByCodePoints(0, MAX_CHARACTERS)) + "...";
   }
 }

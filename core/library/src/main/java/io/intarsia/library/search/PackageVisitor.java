@@ -7,6 +7,8 @@ import java.io.IOException;
 /** Receives packages as they are found. */
 @FunctionalInterface
 public interface PackageVisitor {
-  /** @param version the version that contains the package */
+  /**
+   * @param version the version that contains the package
+   */
   void found(ImageReference version, InstalledPackage each) throws IOException;
 }

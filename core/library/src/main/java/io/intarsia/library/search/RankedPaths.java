@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * Search results with one entry for each path.
  *
- * @param best sorted by rank, then by number of versions (descending), then by length, then by byte order
+ * @param best sorted by rank, then by number of versions (descending), then by length, then by byte
+ *     order
  * @param total the number of matching paths
  * @param searched the number of versions searched
  * @param unread for a text search, the number of those versions that are not fully indexed

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file search. A file must match all criteria that are not null.
  *
- * @param glob matched against the last path component, or against the whole path if it contains a slash
+ * @param glob matched against the last path component, or against the whole path if it contains a
+ *     slash
  * @param sha256 the content's SHA-256 in lower-case hexadecimal
  * @param image the only image to search, or null for all
  * @param allVersions whether to search all versions instead of only default versions

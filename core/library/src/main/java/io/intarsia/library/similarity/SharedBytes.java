@@ -4,9 +4,11 @@ import io.intarsia.library.reference.ImageReference;
 import java.util.List;
 
 /**
- * How much file content a version, or all versions of one operating system, shares with others. Identical contents are counted once, at their file size.
+ * How much file content a version, or all versions of one operating system, shares with others.
+ * Identical contents are counted once, at their file size.
  *
- * @param name {@code NAME@V}, or an operating system such as {@code debian 12}; empty for versions without one
+ * @param name {@code NAME@V}, or an operating system such as {@code debian 12}; empty for versions
+ *     without one
  * @param versions the versions that this entry covers
  * @param bytes the size of their files
  * @param sharedBytes the part that also occurs in at least one other entry

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Finishing(Workspace workspace, SharedNames names, SentVersion sent, String name) {
   /** Of more than these, numbers are given anew, so that an image never runs out of them. */
-  private static final long LARGEST_NUMBER = 1_000_000_000;
+  private static final long MAX_NUMBER = 1_000_000_000;
 
   /** Another call has added the version while this one checked it. */
   private static final class AddedMeanwhileException extends IOException {
@@ -180,7 +180,7 @@ record Finishing(Workspace workspace, SharedNames names, SentVersion sent, Strin
   /** The number that it has elsewhere, unless another version has or had that here. */
   private VersionId number(Catalog catalog, long imageId) throws IOException {
     VersionId same = new VersionId(imageId, sent.number());
-    return sent.number() > LARGEST_NUMBER || catalog.version(same) != null
+    return sent.number() > MAX_NUMBER || catalog.version(same) != null
         ? new VersionId(imageId, catalog.nextVersionNumber(imageId))
         : same;
   }

@@ -10,13 +10,19 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * One side of a transfer between two stores. {@link PushVersion} reads from the sender and writes to the receiver; either may be remote.
+ * One side of a transfer between two stores. {@link PushVersion} reads from the sender and writes
+ * to the receiver; either may be remote.
  *
- * <p>A version id is 64 hexadecimal digits, and is the same in every store that holds the same objects, encrypted or not. Chunks and objects use the names that they have in an unencrypted store.
+ * <p>A version id is 64 hexadecimal digits, and is the same in every store that holds the same
+ * objects, encrypted or not. Chunks and objects use the names that they have in an unencrypted
+ * store.
  *
- * <p>Calls are stateless apart from the data that they store. Any call can therefore be repeated in a separate request, and an interrupted transfer restarts with {@link #offer}.
+ * <p>Calls are stateless apart from the data that they store. Any call can therefore be repeated in
+ * a separate request, and an interrupted transfer restarts with {@link #offer}.
  *
- * <p>A sender sends only what the user may read. A receiver reports data as present, and accepts references to it, only if the data is in a readable version that the caller specifies, or if the same user sent it within the last day. Administrators can refer to all data.
+ * <p>A sender sends only what the user may read. A receiver reports data as present, and accepts
+ * references to it, only if the data is in a readable version that the caller specifies, or if the
+ * same user sent it within the last day. Administrators can refer to all data.
  */
 public interface Transfer {
   /** The maximum number of common versions in one call. */
@@ -25,7 +31,10 @@ public interface Transfer {
   /** The maximum number of names in one call of {@link #missing}. */
   int MAX_NAMES = 1 << 16;
 
-  /** The number of uncompressed bytes after which {@link PushVersion} starts a new call of {@link #send}. */
+  /**
+   * The number of uncompressed bytes after which {@link PushVersion} starts a new call of {@link
+   * #send}.
+   */
   long CALL_BYTES = 256L << 20;
 
   // The sender
@@ -34,7 +43,9 @@ public interface Transfer {
   Offer offer(ImageReference version) throws IOException;
 
   /**
-   * Lists the data that a version needs in addition to the common versions, in disk order. The list consists of groups of names, each with its delta bases. Referenced data precedes the objects that refer to it.
+   * Lists the data that a version needs in addition to the common versions, in disk order. The list
+   * consists of groups of names, each with its delta bases. Referenced data precedes the objects
+   * that refer to it.
    *
    * @param version the version id
    * @param common the ids of versions that the receiver has, most similar first
@@ -46,17 +57,24 @@ public interface Transfer {
    *
    * @param version the version id
    * @param common as for {@link #needed}
-   * @param groups the wanted groups from {@link #needed}, or parts of them, up to {@link #CALL_BYTES}; read completely before anything is written
+   * @param groups the wanted groups from {@link #needed}, or parts of them, up to {@link
+   *     #CALL_BYTES}; read completely before anything is written
    */
   void send(String version, List<String> common, InputStream groups, OutputStream parcels)
       throws IOException;
 
-  /** Lists all images that the user may read, with their versions, for {@link #adopt} on the receiver. */
+  /**
+   * Lists all images that the user may read, with their versions, for {@link #adopt} on the
+   * receiver.
+   */
   List<MirroredImage> images() throws IOException;
 
   // The receiver
 
-  /** Returns the given versions that exist in this store and that the user may read, in the same order. */
+  /**
+   * Returns the given versions that exist in this store and that the user may read, in the same
+   * order.
+   */
   List<String> known(List<String> versions) throws IOException;
 
   /**
@@ -69,27 +87,32 @@ public interface Transfer {
   byte[] missing(List<String> common, InputStream names) throws IOException;
 
   /**
-   * Stores the output of {@link #send}. All data is durable on return; after a failure, part of it may be.
+   * Stores the output of {@link #send}. All data is durable on return; after a failure, part of it
+   * may be.
    *
    * @param common the ids of versions that contain the delta bases of these parcels
-   * @throws LibraryException if the data does not match its names, or depends on data that the user may not read
+   * @throws LibraryException if the data does not match its names, or depends on data that the user
+   *     may not read
    */
   void put(List<String> common, InputStream parcels) throws IOException;
 
   /**
-   * Adds a version whose data is completely stored. Does nothing if the image already has that version.
+   * Adds a version whose data is completely stored. Does nothing if the image already has that
+   * version.
    *
    * @param version the sender's offer
    * @param common the ids of versions that it depends on
    * @param name the image name in this store
    * @throws NotAllowedException if the user may not add versions to the image
-   * @throws LibraryException if data is missing or invalid, or if the name belongs to a different image
+   * @throws LibraryException if data is missing or invalid, or if the name belongs to a different
+   *     image
    */
   Received finish(SentVersion version, List<String> common, String name, Progress progress)
       throws IOException;
 
   /**
-   * Applies the sender's default version, lock, labels, description, owner and access list to an image, unless they were changed in this store since the last call.
+   * Applies the sender's default version, lock, labels, description, owner and access list to an
+   * image, unless they were changed in this store since the last call.
    *
    * @param isNew whether the caller has just created the image
    * @return false if the local values were kept

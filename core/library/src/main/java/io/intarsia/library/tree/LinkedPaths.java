@@ -10,7 +10,7 @@ import java.util.List;
 final class LinkedPaths {
   static final LinkedPaths NONE = new LinkedPaths();
 
-  private static final int BYTES_A_SLOT = 20;
+  private static final int BYTES_PER_SLOT = 20;
 
   private long[] paths = new long[2];
   private long[] files = new long[2];
@@ -79,6 +79,6 @@ final class LinkedPaths {
   }
 
   long bytes() {
-    return (long) BYTES_A_SLOT * paths.length;
+    return (long) BYTES_PER_SLOT * paths.length;
   }
 }

@@ -12,7 +12,10 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
-/** Access to the file trees of all versions. Directories are readable as long as their version exists; files that are already open stay readable. Thread-safe. */
+/**
+ * Access to the file trees of all versions. Directories are readable as long as their version
+ * exists; files that are already open stay readable. Thread-safe.
+ */
 public final class OpenTrees implements AutoCloseable {
   private final Workspaces library;
   private final DiskSession session;

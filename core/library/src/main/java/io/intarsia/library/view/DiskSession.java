@@ -1,6 +1,6 @@
 package io.intarsia.library.view;
 
-import io.intarsia.library.workspace.GcSign;
+import io.intarsia.library.workspace.GcSignal;
 import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
@@ -139,7 +139,7 @@ public final class DiskSession {
   private RenewedReader begin(Workspace library) throws IOException {
     Workspace own = new Workspace(library);
     try {
-      GcSign sign = new GcSign(own.location());
+      GcSignal sign = new GcSignal(own.location());
       IndexTrace trace = IndexTrace.of(own.location().blobs());
       RenewedReader begun = new RenewedReader(own, isServing ? FRAMES : TASK_FRAMES);
       SESSIONS.incrementAndGet();
@@ -172,12 +172,12 @@ public final class DiskSession {
     }
   }
 
-  private void keepRenewing(RenewedReader mine, Workspace own, IndexTrace first, GcSign begun) {
+  private void keepRenewing(RenewedReader mine, Workspace own, IndexTrace first, GcSignal begun) {
     IndexTrace seen = first;
-    GcSign sign = begun;
+    GcSignal sign = begun;
     while (lasts(mine, sign)) {
       try {
-        sign = new GcSign(own.location());
+        sign = new GcSignal(own.location());
         IndexTrace now = IndexTrace.of(own.location().blobs());
         if (!now.equals(seen) && renew(mine, own)) {
           seen = now;
@@ -189,7 +189,7 @@ public final class DiskSession {
   }
 
   /** Waits for the next renewal; false once the session is over. */
-  private synchronized boolean lasts(RenewedReader mine, GcSign sign) {
+  private synchronized boolean lasts(RenewedReader mine, GcSignal sign) {
     long end = System.nanoTime() + renewal.toNanos();
     try {
       while (reader == mine) {
@@ -197,7 +197,7 @@ public final class DiskSession {
         if (leftMillis <= 0) {
           return true;
         }
-        wait(Math.min(leftMillis, GcSign.SECOND.toMillis()));
+        wait(Math.min(leftMillis, GcSignal.SECOND.toMillis()));
         boolean isFree = !ofRemoved.isEmpty() && Collections.disjoint(ofRemoved, uses);
         if (reader == mine && (isFree || sign.isGiven())) {
           return true;

@@ -17,13 +17,13 @@ final class ReadAhead implements AutoCloseable {
   static final int STEP_BYTES = 1 << 20;
 
   /** So much of a step must be read for it to count. Starts of VMs read a little everywhere. */
-  private static final int MOSTLY = STEP_BYTES / 2;
+  private static final int MIN_READ_BYTES = STEP_BYTES / 2;
 
   /** Steps that are loaded ahead at most; four readers at once keep within the cache. */
-  private static final int MOST = 8;
+  private static final int MAX_STEPS = 8;
 
   /** Steps read since, for which one counts as read lately. */
-  private static final int LATELY = 64;
+  private static final int RECENT_STEPS = 64;
 
   private static final int SLOTS = 256;
   private static final int MAX_WAITING = 64;
@@ -35,7 +35,7 @@ final class ReadAhead implements AutoCloseable {
   private final long size;
   private final int fewest;
   private final Loader loader;
-  private final AtomicInteger begun = new AtomicInteger(LATELY);
+  private final AtomicInteger begun = new AtomicInteger(RECENT_STEPS);
 
   /** For some steps, each in the slot of its number, how many bytes of it were read. */
   private final AtomicLongArray amounts = new AtomicLongArray(SLOTS);
@@ -100,7 +100,7 @@ final class ReadAhead implements AutoCloseable {
       run++;
     }
     if (run == fewest) {
-      ask(last + 1, Math.min(last + MOST, (size - 1) / STEP_BYTES), begun.getOpaque());
+      ask(last + 1, Math.min(last + MAX_STEPS, (size - 1) / STEP_BYTES), begun.getOpaque());
     }
   }
 
@@ -112,7 +112,7 @@ final class ReadAhead implements AutoCloseable {
     long now = before + more;
     // the next reader in order begins anew
     amounts.setOpaque(slot, step << Integer.SIZE | (now >= STEP_BYTES ? 0 : now));
-    return before < MOSTLY && now >= MOSTLY;
+    return before < MIN_READ_BYTES && now >= MIN_READ_BYTES;
   }
 
   private void ask(long first, long last, int now) {
@@ -145,7 +145,7 @@ final class ReadAhead implements AutoCloseable {
 
   private boolean isLately(AtomicLongArray marks, long step) {
     long mark = marks.getOpaque((int) (step % SLOTS));
-    return mark >>> Integer.SIZE == step && begun.getOpaque() - (int) mark < LATELY;
+    return mark >>> Integer.SIZE == step && begun.getOpaque() - (int) mark < RECENT_STEPS;
   }
 
   /** Waits for what is being loaded. */

@@ -59,7 +59,8 @@ public record VersionDetails(
    * @param scheme the partition table type: {@code gpt mbr none}
    * @param sha256 the hexadecimal SHA-256 of the raw content, if known
    * @param problems problems with the partition table
-   * @param sectorBytes the guest-visible sector size if the image specified one other than 512, otherwise 0
+   * @param sectorBytes the guest-visible sector size if the image specified one other than 512,
+   *     otherwise 0
    */
   public record DiskDetails(
       String name,
@@ -90,7 +91,8 @@ public record VersionDetails(
    * @param segments the segments of a volume
    * @param root whether it contains the root file system, which paths without a partition refer to
    * @param problem why it could not be read completely, or null
-   * @param rootDirectory the directory that the guest mounts as {@code /}, where paths without a partition start; null if that is the root of the file system
+   * @param rootDirectory the directory that the guest mounts as {@code /}, where paths without a
+   *     partition start; null if that is the root of the file system
    */
   public record PartitionDetails(
       String name,

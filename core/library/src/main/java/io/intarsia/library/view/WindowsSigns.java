@@ -16,7 +16,7 @@ final class WindowsSigns {
   private static final List<String> IN_DIRECTORY =
       List.of("/ntoskrnl.exe", "/config/SYSTEM", "/config/SOFTWARE");
 
-  private static final List<String> BESIDE = List.of("/Users", "/Program Files", "/pagefile.sys");
+  private static final List<String> IN_ROOT = List.of("/Users", "/Program Files", "/pagefile.sys");
 
   private WindowsSigns() {}
 
@@ -24,7 +24,9 @@ final class WindowsSigns {
   static int count(ObjectSource objects, FileSystemManifest fs) throws IOException {
     for (String directory : DIRECTORIES) {
       if (count(objects, fs, directory, List.of("")) > 0) {
-        return 1 + 2 * count(objects, fs, directory, IN_DIRECTORY) + count(objects, fs, "", BESIDE);
+        return 1
+            + 2 * count(objects, fs, directory, IN_DIRECTORY)
+            + count(objects, fs, "", IN_ROOT);
       }
     }
     return 0;

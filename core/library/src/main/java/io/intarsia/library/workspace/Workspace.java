@@ -66,7 +66,7 @@ public final class Workspace implements AutoCloseable {
   private @Nullable CatalogException catalogDamage;
   private final Map<Long, DamagedException> recordDamages = new TreeMap<>();
   private @Nullable Store store;
-  private @Nullable GcSign awaited;
+  private @Nullable GcSignal awaited;
   private @Nullable DerivedFacts facts;
 
   public Workspace(Path directory) {
@@ -406,7 +406,7 @@ public final class Workspace implements AutoCloseable {
    */
   public Store store() throws IOException {
     if (store == null) {
-      awaited = new GcSign(location);
+      awaited = new GcSignal(location);
       try {
         store = Store.open(location, isWritable() ? Access.WRITE : Access.READ, keys());
       } catch (DamagedException e) {

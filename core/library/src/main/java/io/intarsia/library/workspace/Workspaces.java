@@ -152,7 +152,7 @@ public final class Workspaces implements AutoCloseable {
   /** Sessions of workspaces in use end with their calls. */
   private void closeIdle() {
     try {
-      long look = GcSign.SECOND.toMillis();
+      long look = GcSignal.SECOND.toMillis();
       for (long idling = 0; idling < MAX_IDLE_MILLIS && !isAwaited(); idling += look) {
         Thread.sleep(look);
       }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class Distributed {
   private static final Set<String> SYSTEM = Set.of("dpkg", "rpm", "apk", "pacman");
-  private static final Set<String> MENDED = Set.of("python", "node", "ruby");
+  private static final Set<String> PATCHED_BY_DISTRIBUTION = Set.of("python", "node", "ruby");
 
   /** Where {@code npm --global} installs, too, if Node does not come from the distribution. */
   private static final Pattern GLOBAL =
@@ -42,7 +42,7 @@ final class Distributed {
 
   /** Whether the distribution's advisories are about it, and those of its language are not. */
   boolean isMended(InstalledPackage each) {
-    return MENDED.contains(each.manager()) && isCovered(each);
+    return PATCHED_BY_DISTRIBUTION.contains(each.manager()) && isCovered(each);
   }
 
   /** Whether the distribution's advisories are about it. */
@@ -53,7 +53,7 @@ final class Distributed {
         || !path.startsWith("/usr/")
         || path.startsWith("/usr/local/")
         // There, pip and gem install among the files of the system.
-        || (isAlpine && MENDED.contains(each.manager()))) {
+        || (isAlpine && PATCHED_BY_DISTRIBUTION.contains(each.manager()))) {
       return false;
     }
     Matcher global = GLOBAL.matcher(path);

@@ -18,7 +18,7 @@ public final class Bases {
   public static final int MAX_LENGTH = length(MAX);
 
   /** Most heads are shorter. */
-  public static final int MOSTLY = 4096;
+  public static final int TYPICAL_HEAD_BYTES = 4096;
 
   private static final int COUNT_LENGTH = 2;
   private static final int CHECKSUM_LENGTH = 8;

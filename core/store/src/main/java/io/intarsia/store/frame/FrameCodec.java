@@ -8,7 +8,7 @@ import java.util.ArrayDeque;
 /** Compresses and decompresses with contexts that are used again. Thread-safe. */
 public class FrameCodec implements AutoCloseable {
   /** A frame is stored as it is unless zstd saves at least this part of it. */
-  private static final int LEAST_SAVING = 64;
+  private static final int MIN_SAVING = 64;
 
   /**
    * Logarithm of the longest frame, so that matches are found in all of it. The lowest levels would
@@ -24,7 +24,7 @@ public class FrameCodec implements AutoCloseable {
    */
   private static final int TABLE_PER_PREFIX_LOG = 3;
 
-  private static final int LEAST_TABLE_LOG = 18;
+  private static final int MIN_TABLE_LOG = 18;
   private static final int LAST_LOW_LEVEL = 4;
 
   private final int level;
@@ -49,7 +49,7 @@ public class FrameCodec implements AutoCloseable {
     ZstdCompressCtx context = takeCompressor();
     try {
       int stored = context.compressByteArray(into, 0, into.length, plain, 0, length);
-      return stored <= length - length / LEAST_SAVING - 1 ? stored : -1;
+      return stored <= length - length / MIN_SAVING - 1 ? stored : -1;
     } finally {
       give(context);
     }
@@ -82,13 +82,13 @@ public class FrameCodec implements AutoCloseable {
     try (ZstdCompressCtx context = new ZstdCompressCtx()) {
       context.setLevel(level).setWindowLog(WINDOW_LOG);
       if (level <= LAST_LOW_LEVEL) {
-        int table = Math.max(LEAST_TABLE_LOG, log2(prefix.length) - TABLE_PER_PREFIX_LOG);
+        int table = Math.max(MIN_TABLE_LOG, log2(prefix.length) - TABLE_PER_PREFIX_LOG);
         context.setHashLog(table).setChainLog(table);
       }
       context.loadDict(prefix);
       int room = into.length - offset;
       int stored = context.compressByteArray(into, offset, room, plain, 0, length);
-      return offset + stored <= length - length / LEAST_SAVING - 1 ? stored : -1;
+      return offset + stored <= length - length / MIN_SAVING - 1 ? stored : -1;
     } catch (ZstdException e) {
       return -1; // it does not fit, so nothing is saved
     }

@@ -122,7 +122,7 @@ final class GcPlanning implements AutoCloseable {
     double deadPart = deadPart(marked.values(), bases.savedBytes(), now.condemned());
     Predicate<PackId> isCandidate = candidates(now.condemned());
     ReleaseChoice release =
-        Verdict.release(
+        PackTransitions.release(
             marked, bases.groups(), bases.keptBytes(), now, isCandidate, store.settings());
     uses = marked;
     if (!release.released().isEmpty()) {
@@ -131,7 +131,8 @@ final class GcPlanning implements AutoCloseable {
       PackUse.releasedSince(marked, uses);
     }
     Map<PackId, Byte> changes =
-        Verdict.of(marked, uses, release, now, orphans(now), isCandidate, store.settings(), layout);
+        PackTransitions.of(
+            marked, uses, release, now, orphans(now), isCandidate, store.settings(), layout);
     GcForecast forecast = new GcForecast(parts, marks, layout, busy);
     return forecast.plan(marked, uses, release, changes, deadPart);
   }

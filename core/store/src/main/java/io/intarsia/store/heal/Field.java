@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  */
 final class Field {
   /** Measurements of each column of a stripe. */
-  static final int MEASUREMENTS = 8;
+  static final int PARITY_BLOCKS = 8;
 
   private static final int ORDER = 255;
   private static final int[] POWERS = new int[2 * ORDER];
@@ -57,8 +57,8 @@ final class Field {
   static long[] ofRow(int row) {
     long[] known = ROWS.get(row);
     if (known == null) {
-      int[] factors = new int[MEASUREMENTS];
-      for (int i = 0; i < MEASUREMENTS; i++) {
+      int[] factors = new int[PARITY_BLOCKS];
+      for (int i = 0; i < PARITY_BLOCKS; i++) {
         factors[i] = power(row * i);
       }
       known = products(factors);

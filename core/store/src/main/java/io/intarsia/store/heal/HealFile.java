@@ -39,10 +39,10 @@ final class HealFile implements Closeable {
 
   private final Blob blob;
   private final long length;
-  private final Deal deal;
+  private final StripeLayout deal;
   private final byte[] table;
 
-  private HealFile(Blob blob, long length, Deal deal, byte[] table) {
+  private HealFile(Blob blob, long length, StripeLayout deal, byte[] table) {
     this.blob = blob;
     this.length = length;
     this.deal = deal;
@@ -67,7 +67,7 @@ final class HealFile implements Closeable {
    * @param parity blocks of each stripe
    */
   static void write(
-      BlobStore raw, String key, long length, Deal deal, int[] checksums, byte[][][] parity)
+      BlobStore raw, String key, long length, StripeLayout deal, int[] checksums, byte[][][] parity)
       throws IOException {
     byte[] table = new byte[tableLength(deal)];
     for (int i = 0; i < deal.blocks(); i++) {
@@ -87,7 +87,7 @@ final class HealFile implements Closeable {
       writer.write(table, 0, table.length);
       for (int i = 0; i < deal.parities(); i++) {
         for (byte[][] stripe : parity) {
-          writer.write(stripe[i], 0, Deal.BLOCK);
+          writer.write(stripe[i], 0, StripeLayout.BLOCK);
         }
       }
       writer.write(table, 0, table.length);
@@ -96,12 +96,12 @@ final class HealFile implements Closeable {
     }
   }
 
-  private static byte[] header(long length, Deal deal, byte[] table) {
+  private static byte[] header(long length, StripeLayout deal, byte[] table) {
     byte[] header = new byte[HEADER_LENGTH];
     Magic.put(header, MAGIC, VERSION);
     header[CODE] = REED_SOLOMON;
     header[PARITIES] = (byte) deal.parities();
-    LittleEndian.put32(header, BLOCK, Deal.BLOCK);
+    LittleEndian.put32(header, BLOCK, StripeLayout.BLOCK);
     LittleEndian.put64(header, PACK_LENGTH, length);
     LittleEndian.put32(header, WIDTH, deal.width());
     LittleEndian.put32(header, STRIPES, deal.stripes());
@@ -110,12 +110,12 @@ final class HealFile implements Closeable {
     return header;
   }
 
-  private static int tableLength(Deal deal) {
+  private static int tableLength(StripeLayout deal) {
     return 4 * (deal.blocks() + deal.parities() * deal.stripes());
   }
 
-  private static long length(Deal deal) {
-    long parity = (long) deal.parities() * deal.stripes() * Deal.BLOCK;
+  private static long length(StripeLayout deal) {
+    long parity = (long) deal.parities() * deal.stripes() * StripeLayout.BLOCK;
     return 2L * (HEADER_LENGTH + tableLength(deal)) + parity;
   }
 
@@ -155,17 +155,17 @@ final class HealFile implements Closeable {
     }
     long length = LittleEndian.i64(header, PACK_LENGTH);
     int width = LittleEndian.i32(header, WIDTH);
-    long blocks = Deal.blocks(length);
+    long blocks = StripeLayout.blocks(length);
     if (header[CODE] != REED_SOLOMON
-        || LittleEndian.i32(header, BLOCK) != Deal.BLOCK
+        || LittleEndian.i32(header, BLOCK) != StripeLayout.BLOCK
         || length < 1
         || length > MAX_LENGTH
         || width < 1
         || width > blocks
-        || blocks > (long) width * Deal.ROWS) {
+        || blocks > (long) width * StripeLayout.ROWS) {
       throw new DamagedException(key, "its header has invalid values");
     }
-    Deal deal = new Deal((int) blocks, width);
+    StripeLayout deal = new StripeLayout((int) blocks, width);
     if (header[PARITIES] != deal.parities()
         || LittleEndian.i32(header, STRIPES) != deal.stripes()) {
       throw new DamagedException(key, "its header is inconsistent");
@@ -197,7 +197,7 @@ final class HealFile implements Closeable {
     return length;
   }
 
-  Deal deal() {
+  StripeLayout deal() {
     return deal;
   }
 
@@ -210,7 +210,7 @@ final class HealFile implements Closeable {
   boolean readParity(int stripe, int number, byte[] into) throws IOException {
     int index = number * deal.stripes() + stripe;
     long parity = (long) HEADER_LENGTH + table.length;
-    return isRead(blob, parity + (long) index * Deal.BLOCK, into)
+    return isRead(blob, parity + (long) index * StripeLayout.BLOCK, into)
         && isBlock(deal.blocks() + index, into, 0);
   }
 
@@ -224,7 +224,7 @@ final class HealFile implements Closeable {
             && isAt(HEADER_LENGTH, table)
             && isAt(end - HEADER_LENGTH - table.length, table)
             && isAt(end - HEADER_LENGTH, header);
-    byte[] block = new byte[Deal.BLOCK];
+    byte[] block = new byte[StripeLayout.BLOCK];
     for (int number = 0; sound && number < deal.parities(); number++) {
       for (int stripe = 0; sound && stripe < deal.stripes(); stripe++) {
         sound = readParity(stripe, number, block);
@@ -240,7 +240,7 @@ final class HealFile implements Closeable {
 
   private static int checksum(byte[] bytes, int offset) {
     CRC32C checksum = new CRC32C();
-    checksum.update(bytes, offset, Deal.BLOCK);
+    checksum.update(bytes, offset, StripeLayout.BLOCK);
     return (int) checksum.getValue();
   }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class HealedBlob implements Blob {
   private final Blob pack;
   private final HealFile file;
-  private final Deal deal;
+  private final StripeLayout deal;
   private final Runnable healing;
   private final long present;
   private final Map<Integer, byte[]> solved = new HashMap<>();
@@ -48,35 +48,35 @@ final class HealedBlob implements Blob {
     if (position < 0 || position > size() - length) {
       throw new EOFException("the pack ends at byte " + size());
     }
-    int first = (int) (position / Deal.BLOCK);
-    int count = (int) Deal.blocks(position + length) - first;
-    byte[] blocks = new byte[count * Deal.BLOCK];
+    int first = (int) (position / StripeLayout.BLOCK);
+    int count = (int) StripeLayout.blocks(position + length) - first;
+    byte[] blocks = new byte[count * StripeLayout.BLOCK];
     readStored(first, blocks);
     for (int i = 0; i < count; i++) {
-      if (!file.isBlock(first + i, blocks, i * Deal.BLOCK)) {
+      if (!file.isBlock(first + i, blocks, i * StripeLayout.BLOCK)) {
         byte[] healed = heal(first + i);
         if (healed != null) {
-          System.arraycopy(healed, 0, blocks, i * Deal.BLOCK, Deal.BLOCK);
+          System.arraycopy(healed, 0, blocks, i * StripeLayout.BLOCK, StripeLayout.BLOCK);
         }
       }
     }
-    System.arraycopy(blocks, (int) (position % Deal.BLOCK), into, offset, length);
+    System.arraycopy(blocks, (int) (position % StripeLayout.BLOCK), into, offset, length);
   }
 
   /** Reads blocks as they are; what cannot be read stays zero. */
   private void readStored(int first, byte[] blocks) throws IOException {
-    long from = (long) first * Deal.BLOCK;
+    long from = (long) first * StripeLayout.BLOCK;
     int length = Math.clamp(present - from, 0, blocks.length);
     try {
       pack.read(from, blocks, 0, length);
     } catch (UnreadableException | EOFException e) {
       Arrays.fill(blocks, (byte) 0);
-      if (blocks.length > Deal.BLOCK) {
-        byte[] block = new byte[Deal.BLOCK];
-        for (int at = 0; at < blocks.length; at += Deal.BLOCK) {
+      if (blocks.length > StripeLayout.BLOCK) {
+        byte[] block = new byte[StripeLayout.BLOCK];
+        for (int at = 0; at < blocks.length; at += StripeLayout.BLOCK) {
           Arrays.fill(block, (byte) 0);
-          readStored(first + at / Deal.BLOCK, block);
-          System.arraycopy(block, 0, blocks, at, Deal.BLOCK);
+          readStored(first + at / StripeLayout.BLOCK, block);
+          System.arraycopy(block, 0, blocks, at, StripeLayout.BLOCK);
         }
       }
     }
@@ -93,8 +93,8 @@ final class HealedBlob implements Blob {
   }
 
   private void solve(int stripe) throws IOException {
-    long[] sums = new long[Deal.BLOCK];
-    byte[] block = new byte[Deal.BLOCK];
+    long[] sums = new long[StripeLayout.BLOCK];
+    byte[] block = new byte[StripeLayout.BLOCK];
     List<Integer> blocks = new ArrayList<>();
     List<Integer> rows = new ArrayList<>();
     for (int column = stripe; column < deal.width(); column += deal.stripes()) {
@@ -102,7 +102,7 @@ final class HealedBlob implements Blob {
         Arrays.fill(block, (byte) 0);
         readStored(i, block);
         if (file.isBlock(i, block, 0)) {
-          Measuring.add(sums, 0, Field.ofRow(deal.row(i)), block, 0, Deal.BLOCK);
+          ParityEncoder.add(sums, 0, Field.ofRow(deal.row(i)), block, 0, StripeLayout.BLOCK);
         } else {
           blocks.add(i);
           rows.add(deal.row(i));
@@ -111,9 +111,10 @@ final class HealedBlob implements Blob {
     }
     for (int i = 0; i < deal.parities(); i++) {
       if (file.readParity(stripe, i, block)) {
-        Measuring.add(sums, 0, Field.ofRow(Deal.ROWS + i), block, 0, Deal.BLOCK);
+        ParityEncoder.add(
+            sums, 0, Field.ofRow(StripeLayout.ROWS + i), block, 0, StripeLayout.BLOCK);
       } else {
-        rows.add(Deal.ROWS + i);
+        rows.add(StripeLayout.ROWS + i);
       }
     }
     if (rows.size() > deal.parities()) {
@@ -137,7 +138,7 @@ final class HealedBlob implements Blob {
 
   /** Whether the first block and the last two are those that were measured. */
   boolean hasSoundEnds() throws IOException {
-    byte[] block = new byte[Deal.BLOCK];
+    byte[] block = new byte[StripeLayout.BLOCK];
     for (int i : new int[] {0, Math.max(0, deal.blocks() - 2), deal.blocks() - 1}) {
       Arrays.fill(block, (byte) 0);
       readStored(i, block);

@@ -55,7 +55,7 @@ public final class HealedBlobs implements BlobStore {
   public BlobWriter create(String key) throws IOException {
     BlobWriter writer = raw.create(key);
     return longestPack > 0 && isPack(key) && !isPostponed(key)
-        ? new MeasuredWriter(writer, new Measuring(longestPack), done -> keep(key, done))
+        ? new ParityWriter(writer, new ParityEncoder(longestPack), done -> keep(key, done))
         : writer;
   }
 
@@ -65,7 +65,7 @@ public final class HealedBlobs implements BlobStore {
   }
 
   /** Writes the measurements of a pack that is there. */
-  private void keep(String pack, Measuring measured) {
+  private void keep(String pack, ParityEncoder measured) {
     writing.acquireUninterruptibly();
     try {
       writers.execute(() -> write(pack, measured));
@@ -74,7 +74,7 @@ public final class HealedBlobs implements BlobStore {
     }
   }
 
-  private void write(String pack, Measuring measured) {
+  private void write(String pack, ParityEncoder measured) {
     try {
       if (measured.isTooLong()) {
         PackHealing.measure(raw, pack);

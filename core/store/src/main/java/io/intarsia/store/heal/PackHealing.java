@@ -119,7 +119,7 @@ public final class PackHealing {
   /** Measures a pack, in place of what measurements it has. It must be sound. */
   public static void measure(BlobStore raw, String pack) throws IOException {
     try (Blob blob = raw.open(pack)) {
-      Measuring measuring = new Measuring(blob.size());
+      ParityEncoder measuring = new ParityEncoder(blob.size());
       read(blob, (bytes, count) -> measuring.add(bytes, 0, count));
       measuring.write(raw, HealFile.key(pack));
     }

@@ -8,10 +8,10 @@ package io.intarsia.store.insert;
  */
 final class BaseTrust {
   /** Frames in a row without gain before a pause. */
-  private static final int PATIENCE = 2;
+  private static final int MAX_MISSES = 2;
 
   private static final int FIRST_PAUSE = 4;
-  private static final int LONGEST_PAUSE = 128;
+  private static final int MAX_PAUSE = 128;
 
   private final long frameSize;
   private int failures;
@@ -33,7 +33,7 @@ final class BaseTrust {
 
   /** Whether a new chunk of that length is to be compressed after another one. */
   synchronized boolean allows(int length) {
-    if (failures < PATIENCE) {
+    if (failures < MAX_MISSES) {
       return true;
     }
     if (pause > 0) {
@@ -50,9 +50,9 @@ final class BaseTrust {
       failures = 0;
       nextPause = FIRST_PAUSE * frameSize;
       pause = 0;
-    } else if (++failures >= PATIENCE && pause <= 0) {
+    } else if (++failures >= MAX_MISSES && pause <= 0) {
       pause = nextPause;
-      nextPause = Math.min(2 * nextPause, LONGEST_PAUSE * frameSize);
+      nextPause = Math.min(2 * nextPause, MAX_PAUSE * frameSize);
       // a frame is compressed when the next chunk has no room in it
       trial = 2 * frameSize;
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FrameJob {
   /** The part that bases have to save of what a frame takes without; they are read with it. */
-  private static final int LEAST_GAIN = 4;
+  private static final int MIN_GAIN = 4;
 
   private final int frameNumber;
   private final byte kind;
@@ -156,7 +156,7 @@ final class FrameJob {
   }
 
   private static boolean isGain(int prefixed, int alone) {
-    return prefixed <= alone - alone / LEAST_GAIN;
+    return prefixed <= alone - alone / MIN_GAIN;
   }
 
   /** The bytes of the bases; null if there are none, or they cannot be read. */

@@ -31,7 +31,7 @@ public final class FrameCache {
   private static final int MAX_DROPPED_ONCE = 4096;
 
   /** Frames loaded ahead leave their room to others down to this part of all. */
-  private static final int LEAST_AHEAD_PART = 8;
+  private static final int MIN_AHEAD_PART = 8;
 
   private final Semaphore room = new Semaphore(MAX_LOADING);
   private final long maxBytes;
@@ -85,7 +85,7 @@ public final class FrameCache {
       drop(ahead, worth);
     }
     while (wanted.bytes + ahead.bytes > maxBytes) {
-      boolean fromAhead = last == wanted && ahead.bytes > maxBytes / LEAST_AHEAD_PART;
+      boolean fromAhead = last == wanted && ahead.bytes > maxBytes / MIN_AHEAD_PART;
       Shelf from = fromAhead || wanted.frames.isEmpty() ? ahead : wanted;
       if (from.frames.size() == 1 && from == last) {
         break;

@@ -233,7 +233,7 @@ public final class PackReader implements AutoCloseable {
   }
 
   private List<Fingerprint> readBases(FrameId frame) throws IOException {
-    int length = Math.min(Bases.MOSTLY, frame.storedLength());
+    int length = Math.min(Bases.TYPICAL_HEAD_BYTES, frame.storedLength());
     byte[] head = buffer(Bases.MAX_LENGTH);
     readStored(frame, head, length);
     int needed = Math.min(Bases.lengthAt(head, 0), frame.storedLength());

@@ -96,7 +96,7 @@ class PackHealingTest {
     write(pack, 1 + random.nextInt(5 << 20));
     byte[] damaged = pack.clone();
     byte[] measurements = stored(HEAL);
-    Deal deal;
+    StripeLayout deal;
     try (HealFile file = HealFile.open(raw, HEAL)) {
       deal = file.deal();
     }

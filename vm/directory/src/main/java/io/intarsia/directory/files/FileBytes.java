@@ -486,7 +486,7 @@ public final class FileBytes {
 
   /** Where the bytes are, if other files can have them, too. */
   private Node.@Nullable Bytes shared() throws IOException {
-    if (size() >= Contents.LEAST_STORED) {
+    if (size() >= Contents.MIN_STORED_BYTES) {
       freeze();
     }
     share();

@@ -23,7 +23,7 @@ public final class HostFiles {
   private static final int SMALL_BYTES = 64 << 10;
 
   /** What writes leave free on the host. The names need it, also to delete files on a full disk. */
-  private static final long MOST_KEPT = 64 << 20;
+  private static final long MAX_RESERVED_BYTES = 64 << 20;
 
   private final Path directory;
   private final FileStore disk;
@@ -34,7 +34,7 @@ public final class HostFiles {
     DirectoryOwner.createDirectories(directory);
     this.directory = directory;
     this.disk = Files.getFileStore(directory);
-    this.keptBytes = Math.min(MOST_KEPT, disk.getTotalSpace() / 16);
+    this.keptBytes = Math.min(MAX_RESERVED_BYTES, disk.getTotalSpace() / 16);
   }
 
   Path path(long number) {

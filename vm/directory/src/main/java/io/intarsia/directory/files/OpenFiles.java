@@ -104,7 +104,7 @@ public final class OpenFiles implements Closeable {
     bytes.flushAttributes();
     bytes.close();
     files.remove(bytes.node());
-    if (bytes.size() < Contents.LEAST_STORED) {
+    if (bytes.size() < Contents.MIN_STORED_BYTES) {
       waiting.remove(bytes.node());
     }
     Node node = names.node(bytes.node());

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** Where the bytes of files are. Thread-safe. */
 public final class Contents {
   /** Smaller files stay on the host: a version for each would cost more than it saves. */
-  public static final long LEAST_STORED = 1 << 20;
+  public static final long MIN_STORED_BYTES = 1 << 20;
 
   /** Files of which something is to be stored. */
-  static final String LARGE = "written <> 0 AND size >= " + LEAST_STORED;
+  static final String LARGE = "written <> 0 AND size >= " + MIN_STORED_BYTES;
 
   private final Names names;
   private final Sql sql;
@@ -31,7 +31,7 @@ public final class Contents {
     names.locked(() -> {
       Node file = names.find(node);
       boolean isOnHost = file != null && file.bytes().written() != 0 && file.bytes().content() == 0;
-      if (file != null && isOnHost && file.size() == 0 && size > 0 && size < LEAST_STORED) {
+      if (file != null && isOnHost && file.size() == 0 && size > 0 && size < MIN_STORED_BYTES) {
         names.nodes().writeLater(file.modified(modified, size, file.links()));
         return node;
       }

@@ -23,7 +23,7 @@ public final class Names implements Closeable {
 
   private static final int APPLICATION = 0x494E5444; // INTD
   private static final int VERSION = 1;
-  private static final int IDS_AT_ONCE = 1000;
+  private static final int ID_BATCH_SIZE = 1000;
   private static final String TABLES =
       """
       CREATE TABLE node (
@@ -156,7 +156,7 @@ public final class Names implements Closeable {
     sql.lock().lock();
     try {
       if (lastId == reservedId) {
-        reservedId += IDS_AT_ONCE;
+        reservedId += ID_BATCH_SIZE;
         sql.update(
             "INSERT OR REPLACE INTO attribute VALUES (0, ?, ?)",
             "reserved".getBytes(StandardCharsets.US_ASCII),

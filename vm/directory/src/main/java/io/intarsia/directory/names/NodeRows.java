@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * directory many times. Callers hold the lock of the database.
  */
 final class NodeRows {
-  private static final int MOST_KNOWN = 1024;
+  private static final int MAX_KNOWN = 1024;
 
   private final Sql sql;
   private final Map<Long, Node> known = new HashMap<>();
@@ -38,7 +38,7 @@ final class NodeRows {
 
   /** Takes a row as a transaction has left it. */
   void remember(Node node) {
-    if (known.size() == MOST_KNOWN) {
+    if (known.size() == MAX_KNOWN) {
       known.clear();
     }
     known.put(node.id(), node);

@@ -22,7 +22,7 @@ public final class Tree {
   private static final byte[] ABOVE = {'.', '.'};
   private static final int MAX_DEPTH = 1000;
   private static final int MAX_NAME_BYTES = 255;
-  private static final int LISTED_AT_ONCE = 500;
+  private static final int LISTING_BATCH_SIZE = 500;
 
   private final Names names;
   private final Sql sql;
@@ -76,7 +76,7 @@ public final class Tree {
     return sql.query(
         "SELECT entry.id, entry.name, node.* FROM entry JOIN node ON node.id = entry.node"
             + " WHERE directory = ? AND entry.id > ? ORDER BY entry.id LIMIT "
-            + LISTED_AT_ONCE,
+            + LISTING_BATCH_SIZE,
         rows -> {
           List<Entry> entries = new ArrayList<>();
           while (rows.next()) {

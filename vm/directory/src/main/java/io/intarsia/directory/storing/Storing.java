@@ -40,7 +40,7 @@ public final class Storing implements Closeable {
   private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** gc runs when this much of stored files was deleted or replaced, but not all the time. */
-  private static final long MOST_UNUSED = 1L << 30;
+  private static final long MAX_UNUSED_BYTES = 1L << 30;
 
   private static final long COLLECTION_NANOS = TimeUnit.MINUTES.toNanos(10);
   private static final long GRACE_MILLIS = TimeUnit.SECONDS.toMillis(10);
@@ -156,7 +156,7 @@ public final class Storing implements Closeable {
     attempt(files::endUnused, failures);
     attempt(files::flushAttributes, failures);
     attempt(() -> files.deleteUnused(this::remove), failures);
-    if (unusedBytes > MOST_UNUSED && System.nanoTime() - lastCollection > COLLECTION_NANOS) {
+    if (unusedBytes > MAX_UNUSED_BYTES && System.nanoTime() - lastCollection > COLLECTION_NANOS) {
       lastCollection = System.nanoTime();
       unusedBytes = 0;
       versions.collect(new Stoppable());

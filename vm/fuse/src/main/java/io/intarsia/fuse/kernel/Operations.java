@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers requests of the kernel about files. Each method puts the reply. Thread-safe. */
 final class Operations {
   /** What never changes is asked for once. */
-  private static final long FOR_EVER_SECONDS = 365 * 24 * 3600L;
+  private static final long FOREVER_SECONDS = 365 * 24 * 3600L;
 
   private static final long CHANGING_SECONDS = 1;
   private static final int DIRECT_BLOCK_BYTES = 256 << 10;
@@ -51,7 +51,7 @@ final class Operations {
     } else if (directory.isChanging()) {
       throw new Refusal(Refusal.ENOENT);
     } else {
-      Structures.putNoEntry(message, FOR_EVER_SECONDS);
+      Structures.putNoEntry(message, FOREVER_SECONDS);
     }
   }
 
@@ -61,7 +61,7 @@ final class Operations {
     Structures.putEntry(
         message,
         nodes.learn(message.node(), entry, attributes.type()),
-        directory.isChanging() ? CHANGING_SECONDS : FOR_EVER_SECONDS,
+        directory.isChanging() ? CHANGING_SECONDS : FOREVER_SECONDS,
         attributeSeconds(entry.node()),
         status(entry.node(), attributes));
   }
@@ -108,7 +108,7 @@ final class Operations {
     if (node.isWritable()) {
       return 0;
     }
-    return node.keepsAttributes() ? FOR_EVER_SECONDS : CHANGING_SECONDS;
+    return node.keepsAttributes() ? FOREVER_SECONDS : CHANGING_SECONDS;
   }
 
   void attributes(Message message) throws IOException {

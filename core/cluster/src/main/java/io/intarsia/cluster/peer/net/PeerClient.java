@@ -21,9 +21,9 @@ public final class PeerClient {
 
   private static final int SHORT_SILENCE_MILLIS = 3000;
 
-  private static final int MOST_FILTER_BYTES = 256 << 20;
+  private static final int MAX_FILTER_BYTES = 256 << 20;
 
-  private static final int MOST_NAMES_BYTES = 1 << 10;
+  private static final int MAX_NAMES_BYTES = 1 << 10;
 
   private final String self;
   private final PeerCipher cipher;
@@ -63,7 +63,7 @@ public final class PeerClient {
    */
   public byte @Nullable [] range(String address, ObjectRange range, boolean fetches)
       throws IOException {
-    byte[] bytes = ask(address, new Question.ForRange(self, range, fetches), range.length());
+    byte[] bytes = ask(address, new PeerRequest.ForRange(self, range, fetches), range.length());
     if (bytes != null && bytes.length != range.length()) {
       throw new IOException(address + " sent " + bytes.length + " bytes of " + range);
     }
@@ -77,7 +77,7 @@ public final class PeerClient {
    * @return null if it is still that one
    */
   public PeerServer.@Nullable Filter filter(String address, long known) throws IOException {
-    byte[] bytes = ask(address, new Question.ForFilter(known), MOST_FILTER_BYTES);
+    byte[] bytes = ask(address, new PeerRequest.ForFilter(known), MAX_FILTER_BYTES);
     if (bytes == null) {
       return null;
     }
@@ -96,16 +96,16 @@ public final class PeerClient {
    */
   public boolean reaches(String address, String peer) throws IOException {
     int silence = peer.isEmpty() ? SHORT_SILENCE_MILLIS : 2 * SHORT_SILENCE_MILLIS;
-    return ask(address, new Question.ForHealth(peer), 0, silence) != null;
+    return ask(address, new PeerRequest.ForHealth(peer), 0, silence) != null;
   }
 
-  private byte @Nullable [] ask(String address, Question question, int mostBytes)
+  private byte @Nullable [] ask(String address, PeerRequest question, int mostBytes)
       throws IOException {
     return ask(address, question, mostBytes, SILENCE_MILLIS);
   }
 
-  private byte @Nullable [] ask(String address, Question question, int mostBytes, int silenceMillis)
-      throws IOException {
+  private byte @Nullable [] ask(
+      String address, PeerRequest question, int mostBytes, int silenceMillis) throws IOException {
     byte[] sealed = cipher.seal(question.encode(), new byte[0]);
     HttpURLConnection connection =
         (HttpURLConnection)
@@ -134,7 +134,7 @@ public final class PeerClient {
       }
       case HttpURLConnection.HTTP_UNAVAILABLE -> {
         try (InputStream in = connection.getErrorStream()) {
-          byte[] names = cipher.open(in.readNBytes(MOST_NAMES_BYTES), PeerCipher.salt(sealed));
+          byte[] names = cipher.open(in.readNBytes(MAX_NAMES_BYTES), PeerCipher.salt(sealed));
           String text = new String(names, StandardCharsets.UTF_8);
           throw new BusyException(address, text.isEmpty() ? List.of() : List.of(text.split(" ")));
         }

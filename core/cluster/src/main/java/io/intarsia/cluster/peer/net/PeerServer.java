@@ -30,16 +30,16 @@ import org.jspecify.annotations.Nullable;
  * any network. When it sends too much already it says so, and who else has the range.
  */
 public final class PeerServer implements AutoCloseable {
-  private static final int MOST_CONNECTIONS = 2000;
+  private static final int MAX_CONNECTIONS = 2000;
   private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
   /**
    * A request that waits is a task, and so is the news that its bytes have come: with fewer, all
    * could wait for each other.
    */
-  private static final int MOST_TASKS = 4 * MOST_CONNECTIONS;
+  private static final int MAX_TASKS = 4 * MAX_CONNECTIONS;
 
-  private final Server server = new Server(new VirtualThreadPool(MOST_TASKS));
+  private final Server server = new Server(new VirtualThreadPool(MAX_TASKS));
   private final ServerConnector connector;
   private final PeerCipher cipher;
   private final Holdings holdings;
@@ -92,7 +92,7 @@ public final class PeerServer implements AutoCloseable {
     connector.setPort(address.getPort());
     connector.setIdleTimeout(IDLE_MILLIS);
     server.addConnector(connector);
-    server.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, server));
+    server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
     server.setHandler(
         new Handler.Abstract() {
           @Override
@@ -122,17 +122,17 @@ public final class PeerServer implements AutoCloseable {
 
   private void answer(Request request, Response response, Callback callback) {
     byte[] sealed;
-    Question question;
+    PeerRequest question;
     try (InputStream in = Request.asInputStream(request)) {
-      sealed = in.readNBytes(Question.MOST_BYTES + 1);
-      question = Question.decode(cipher.open(sealed, new byte[0]));
+      sealed = in.readNBytes(PeerRequest.MOST_BYTES + 1);
+      question = PeerRequest.decode(cipher.open(sealed, new byte[0]));
     } catch (IOException e) {
       end(response, callback, HttpStatus.FORBIDDEN_403);
       return;
     }
     try {
       switch (question) {
-        case Question.ForFilter asked -> {
+        case PeerRequest.ForFilter asked -> {
           Filter filter = holdings.filter();
           if (filter.number == asked.known()) {
             end(response, callback, HttpStatus.NOT_FOUND_404);
@@ -145,18 +145,19 @@ public final class PeerServer implements AutoCloseable {
             send(response, callback, cipher.seal(answer, PeerCipher.salt(sealed)));
           }
         }
-        case Question.ForHealth asked -> {
+        case PeerRequest.ForHealth asked -> {
           boolean answers = asked.peer().isEmpty() || holdings.reaches(asked.peer());
           end(response, callback, answers ? HttpStatus.NO_CONTENT_204 : HttpStatus.NOT_FOUND_404);
         }
-        case Question.ForRange asked -> range(asked, sealed, response, callback);
+        case PeerRequest.ForRange asked -> range(asked, sealed, response, callback);
       }
     } catch (IOException | RuntimeException e) {
       end(response, callback, HttpStatus.INTERNAL_SERVER_ERROR_500);
     }
   }
 
-  private void range(Question.ForRange asked, byte[] sealed, Response response, Callback callback)
+  private void range(
+      PeerRequest.ForRange asked, byte[] sealed, Response response, Callback callback)
       throws IOException {
     byte[] bytes = holdings.get(asked.range(), asked.fetches());
     if (bytes == null) {

@@ -27,7 +27,7 @@ public final class Archives {
           "(?i).*\\.(raw|qcow2?|vmdk|vdi|vhdx?|ova|ovf)(\\.(gz|xz|zst|bz2|lzma|zip|tar))*");
 
   /** Names that disks have, and other files too; an archive may hold the disk. */
-  private static final Pattern PERHAPS_DISK =
+  private static final Pattern POSSIBLE_DISK_NAME =
       Pattern.compile(
           "(?i).*\\.(img|dd|iso|bin|hdd|disk|box|tgz|txz|tar|zip)(\\.(gz|xz|zst|bz2|lzma|zip|tar))*");
 
@@ -78,7 +78,7 @@ public final class Archives {
     String name = member.name().substring(member.name().lastIndexOf('/') + 1);
     boolean unnamed =
         name.indexOf('.') < 0 && member.size() >= MIN_UNNAMED_BYTES && member.size() % SECTOR == 0;
-    return unnamed || PERHAPS_DISK.matcher(name).matches();
+    return unnamed || POSSIBLE_DISK_NAME.matcher(name).matches();
   }
 
   private static String refusal(List<Member> members, List<Member> found) {

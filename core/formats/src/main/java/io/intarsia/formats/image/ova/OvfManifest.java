@@ -24,7 +24,7 @@ record OvfManifest(List<Line> lines) {
   /** {@code SHA256}, {@code SHA-256}, and since OpenSSL 3 {@code SHA2-256}. */
   private static final Pattern SHA = Pattern.compile("(?i)SHA-?(?:2-)?(1|256|384|512)");
 
-  private static final String GO_ON = "; use --skip-manifest to ignore the manifest";
+  private static final String SKIP_ADVICE = "; use --skip-manifest to ignore the manifest";
   private static final int MAX_LINES = 4096;
   private static final int STEP_BYTES = 1 << 20;
 
@@ -48,7 +48,7 @@ record OvfManifest(List<Line> lines) {
       }
       if (!parts.matches() || parts.group(3).isEmpty() || lines.size() == MAX_LINES) {
         throw new MalformedException(
-            where, "the manifest of the appliance is damaged: " + line + GO_ON);
+            where, "the manifest of the appliance is damaged: " + line + SKIP_ADVICE);
       }
       lines.add(
           new Line(
@@ -70,7 +70,7 @@ record OvfManifest(List<Line> lines) {
     Matcher sha = SHA.matcher(stated);
     if (!sha.matches()) {
       throw new UnsupportedException(
-          where, "unsupported digest algorithm in the manifest: " + stated + GO_ON);
+          where, "unsupported digest algorithm in the manifest: " + stated + SKIP_ADVICE);
     }
     return "SHA-" + sha.group(1);
   }

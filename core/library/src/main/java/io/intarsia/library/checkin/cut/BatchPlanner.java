@@ -28,7 +28,7 @@ public final class BatchPlanner {
    * least this part of its place lies in the gap. Otherwise, where small files took the place of a
    * large one, the same chunk would be looked at for the slack behind each of them.
    */
-  private static final int LEAST_PART_OF_GUIDE = 4;
+  private static final int MIN_PART_OF_GUIDE = 4;
 
   /** Takes batches; may block to hold the planner back. */
   @FunctionalInterface
@@ -218,7 +218,7 @@ public final class BatchPlanner {
     long chunkEnd = chunk.disk() + chunk.length();
     long end = Math.min(to, grid.lineAtOrAfter(chunkEnd));
     long inGap = Math.min(gapTo, chunkEnd) - Math.max(gapFrom, chunk.disk());
-    if (chunkEnd > plan.bytes().size() || inGap * LEAST_PART_OF_GUIDE < chunk.length()) {
+    if (chunkEnd > plan.bytes().size() || inGap * MIN_PART_OF_GUIDE < chunk.length()) {
       return gridRun(from, end, grid);
     }
     add(new Run.GuidedRun(chunk, from, end, grid));

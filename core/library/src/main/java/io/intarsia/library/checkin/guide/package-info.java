@@ -1,4 +1,6 @@
-/** Uses the chunk boundaries of another version as hints for finding data that is already stored. */
+/**
+ * Uses the chunk boundaries of another version as hints for finding data that is already stored.
+ */
 @NullMarked
 package io.intarsia.library.checkin.guide;
 

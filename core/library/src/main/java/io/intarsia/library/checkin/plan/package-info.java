@@ -1,4 +1,6 @@
-/** Maps the bytes of a disk to files by walking its file systems and resolving overlapping extents. */
+/**
+ * Maps the bytes of a disk to files by walking its file systems and resolving overlapping extents.
+ */
 @NullMarked
 package io.intarsia.library.checkin.plan;
 

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Temporary files of this host whose names begin with that of a session. */
-final class LeftFiles {
+final class SessionTempFiles {
   private static final int NAME_LENGTH = 16;
   private static final Pattern OF_SESSION = Pattern.compile("[0-9a-f]{" + NAME_LENGTH + "}.*");
 
-  private LeftFiles() {}
+  private SessionTempFiles() {}
 
   /** The ids of the sessions that live now. */
   @FunctionalInterface

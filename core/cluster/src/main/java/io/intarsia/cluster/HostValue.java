@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Predicate;
 
 /** A word in a file of this host. Its first user chooses it, and all others follow. */
-final class KeptWord {
-  private KeptWord() {}
+final class HostValue {
+  private HostValue() {}
 
   /**
    * Reads the word, or writes one where there is none.

@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /** What this host can do with live images whose overlays other hosts may have. */
-final class Elsewhere {
-  private Elsewhere() {}
+final class OtherHosts {
+  private OtherHosts() {}
 
   /**
    * The live image of that name, which this host has.

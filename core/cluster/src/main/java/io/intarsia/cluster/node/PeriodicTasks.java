@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** What a node does again and again, each thing on a thread of its own. Thread-safe. */
-final class Rounds implements AutoCloseable {
+final class PeriodicTasks implements AutoCloseable {
   private static final Duration BETWEEN = Duration.ofSeconds(1);
 
   private final Map<String, Semaphore> wishes = new ConcurrentHashMap<>();

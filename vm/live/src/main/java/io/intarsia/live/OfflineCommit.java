@@ -12,7 +12,7 @@ import java.io.IOException;
  * A commit of a live image that nobody has open. It reads sealed layers only, so a VM may start
  * meanwhile.
  */
-final class FreeCommit implements SealedImage {
+final class OfflineCommit implements SealedImage {
   private final Library library;
   private final LiveRecord live;
   private final LayerStack disk;
@@ -24,7 +24,7 @@ final class FreeCommit implements SealedImage {
     void run(LiveRecord live, ImageReference version, int nextLayer) throws IOException;
   }
 
-  private FreeCommit(Library library, LiveRecord live, LayerStack disk, Rebase rebase) {
+  private OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase rebase) {
     this.library = library;
     this.live = live;
     this.disk = disk;
@@ -37,7 +37,7 @@ final class FreeCommit implements SealedImage {
    * @param live as it was then
    * @param nextLayer the first layer that is not sealed
    */
-  static FreeCommit of(
+  static OfflineCommit of(
       Library library, LiveDirectory directory, LiveRecord live, int nextLayer, Rebase rebase)
       throws IOException {
     LayerStack disk =
@@ -47,7 +47,7 @@ final class FreeCommit implements SealedImage {
             nextLayer,
             OpenImage.base(library, live),
             library.liveRecords().key(live));
-    return new FreeCommit(library, live, disk, rebase);
+    return new OfflineCommit(library, live, disk, rebase);
   }
 
   @Override

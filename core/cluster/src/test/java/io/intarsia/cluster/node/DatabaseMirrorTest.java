@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class KnownTest {
+class DatabaseMirrorTest {
   @TempDir Path directory = Path.of("");
 
   private static void put(BlobStore blobs, String key) throws IOException {
@@ -32,12 +32,12 @@ class KnownTest {
   @Test
   void theListsOfAnOlderVersionAreTakenOver() throws IOException {
     for (String name : List.of("known", "known-values", "known-blobs")) {
-      try (InputStream in = KnownTest.class.getResourceAsStream("old-lists/" + name)) {
+      try (InputStream in = DatabaseMirrorTest.class.getResourceAsStream("old-lists/" + name)) {
         Files.copy(in, directory.resolve(name));
       }
     }
     for (int start = 0; start < 2; start++) {
-      try (Known known = new Known(directory)) {
+      try (DatabaseMirror known = new DatabaseMirror(directory)) {
         assertThat(known.isEmpty()).isFalse();
         assertThat(known.agreement().filters()).isEqualTo(new NodeRows.Filters(100, 0.5));
         assertThat(known.nodes())
@@ -56,7 +56,7 @@ class KnownTest {
   @Test
   void aDamagedFileIsFetchedAnew() throws IOException {
     Files.write(directory.resolve("known.db"), new byte[5000]);
-    try (Known known = new Known(directory)) {
+    try (DatabaseMirror known = new DatabaseMirror(directory)) {
       assertThat(known.isEmpty()).isTrue();
     }
     assertThat(Files.getPosixFilePermissions(directory.resolve("known.db")))
@@ -87,7 +87,7 @@ class KnownTest {
         BlobStore blobs = location.blobs();
         Changes changes = new Changes(location.parts().database());
         NodeRows rows = new NodeRows(location.parts().database());
-        Known known = new Known(location.directory());
+        DatabaseMirror known = new DatabaseMirror(location.directory());
         put(blobs, "service/a");
         put(blobs, "service/b");
         Path dump = server.dump(database);

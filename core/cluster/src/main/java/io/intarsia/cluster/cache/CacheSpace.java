@@ -19,14 +19,14 @@ import java.util.function.Consumer;
  * The room that the files of a cache take. They lie in 256 folders by their names' hash. A large
  * cache makes room in one folder at a time, so that this costs the same at any size. Thread-safe.
  */
-final class CacheRoom {
+final class CacheSpace {
   /** Begins the names of files that are being written. */
   static final String UNFINISHED = "new";
 
   private static final int FOLDERS = 256;
 
   /** Folders make room together as long as they have less. */
-  private static final long LEAST_BYTES = 256 << 20;
+  private static final long MIN_BYTES = 256 << 20;
 
   /** A part that is full is emptied so far, so that its files are seldom looked through. */
   private static final double KEPT = 0.9;
@@ -45,10 +45,10 @@ final class CacheRoom {
 
   private volatile long signSeen;
 
-  CacheRoom(Path directory, long mostBytes) {
+  CacheSpace(Path directory, long mostBytes) {
     this.directory = directory;
     this.sign = directory.resolve("count").toFile();
-    this.parts = Math.clamp(mostBytes / LEAST_BYTES, 1, FOLDERS);
+    this.parts = Math.clamp(mostBytes / MIN_BYTES, 1, FOLDERS);
     this.mostBytes = mostBytes / parts;
     this.bytes = new AtomicLongArray(parts);
     this.locks = new Object[parts];

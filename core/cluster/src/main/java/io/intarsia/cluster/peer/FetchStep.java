@@ -8,4 +8,4 @@ package io.intarsia.cluster.peer;
  *     under way
  * @param patienceNanos after so long without an answer, the next step begins as well
  */
-public record Ask(String peer, boolean fetches, long patienceNanos) {}
+public record FetchStep(String peer, boolean fetches, long patienceNanos) {}

@@ -7,7 +7,7 @@ package io.intarsia.store.heal;
  * @param width blocks that are dealt before the first stripe gets another one; at most {@code
  *     blocks}
  */
-record Deal(int blocks, int width) {
+record StripeLayout(int blocks, int width) {
   /** Bytes of a block; the last one of a pack is filled up with zeros. */
   static final int BLOCK = 4096;
 
@@ -15,8 +15,8 @@ record Deal(int blocks, int width) {
   static final int ROWS = 247;
 
   /** The deal of a pack that was measured in so many sums. */
-  static Deal of(int blocks, int sums) {
-    return new Deal(blocks, Math.min(blocks, sums));
+  static StripeLayout of(int blocks, int sums) {
+    return new StripeLayout(blocks, Math.min(blocks, sums));
   }
 
   /** How many blocks a file has. */
@@ -35,7 +35,7 @@ record Deal(int blocks, int width) {
 
   /** Parity blocks of each stripe: as many lost blocks can be solved for. */
   int parities() {
-    return Math.min(Field.MEASUREMENTS, blocks);
+    return Math.min(Field.PARITY_BLOCKS, blocks);
   }
 
   int stripe(int block) {

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Closes the connection to a server that owes an answer and sends none for too long. */
-final class SilenceWatch implements Closeable {
-  private static final int LOOKS = 20;
+final class ReplyWatchdog implements Closeable {
+  private static final int CHECKS_PER_TIMEOUT = 20;
 
   private final Channel channel;
   private final Duration silence;
@@ -19,14 +19,14 @@ final class SilenceWatch implements Closeable {
   private volatile boolean isHeard;
   private volatile boolean wasSilent;
 
-  private SilenceWatch(Channel channel, Duration silence) {
+  private ReplyWatchdog(Channel channel, Duration silence) {
     this.channel = channel;
     this.silence = silence;
   }
 
   /** Begins to watch a server, which owes an answer from the start. */
-  static SilenceWatch start(Channel channel, Duration silence) {
-    SilenceWatch watch = new SilenceWatch(channel, silence);
+  static ReplyWatchdog start(Channel channel, Duration silence) {
+    ReplyWatchdog watch = new ReplyWatchdog(channel, silence);
     Thread.ofVirtual().name("nbd-silence").start(watch::run);
     return watch;
   }
@@ -46,10 +46,10 @@ final class SilenceWatch implements Closeable {
   private void run() {
     try {
       int silentLooks = 0;
-      while (!closed.await(silence.toNanos() / LOOKS, TimeUnit.NANOSECONDS)) {
+      while (!closed.await(silence.toNanos() / CHECKS_PER_TIMEOUT, TimeUnit.NANOSECONDS)) {
         silentLooks = isHeard || !owes.getAsBoolean() ? 0 : silentLooks + 1;
         isHeard = false;
-        if (silentLooks > LOOKS) {
+        if (silentLooks > CHECKS_PER_TIMEOUT) {
           wasSilent = true;
           close();
         }

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * nodes, and what they have in common. It lies in a file, so that a host that starts without the
  * database has it. Thread-safe.
  */
-final class Known implements Closeable {
+final class DatabaseMirror implements Closeable {
   /** The database knows for a month what was deleted. */
-  private static final long MOST_SECONDS_AWAY = Duration.ofDays(25).toSeconds();
+  private static final long MAX_OFFLINE_SECONDS = Duration.ofDays(25).toSeconds();
 
   private final OldLists old;
-  private final KnownFile file;
+  private final MirrorFile file;
   private volatile List<NodeRows.Row> nodes = List.of();
   private volatile @Nullable Agreement agreement;
   private Mark mark = Mark.NONE;
@@ -34,9 +34,9 @@ final class Known implements Closeable {
    *
    * @param directory of this host
    */
-  Known(Path directory) throws IOException {
+  DatabaseMirror(Path directory) throws IOException {
     this.old = new OldLists(directory);
-    this.file = new KnownFile(directory.resolve("known.db"));
+    this.file = new MirrorFile(directory.resolve("known.db"));
     read();
     if (isEmpty()) {
       takeOver();
@@ -44,7 +44,7 @@ final class Known implements Closeable {
   }
 
   private void read() throws IOException {
-    KnownFile.State state = file.state();
+    MirrorFile.State state = file.state();
     if (state != null) {
       nodes = file.nodes();
       agreement = state.agreement();
@@ -98,7 +98,7 @@ final class Known implements Closeable {
     boolean isAnew =
         isOther
             || now.change() < mark.change() // it was set back in place
-            || now.seconds() - mark.seconds() > MOST_SECONDS_AWAY;
+            || now.seconds() - mark.seconds() > MAX_OFFLINE_SECONDS;
     long since = isAnew ? 0 : mark.change();
     Agreement agreementNow = rows.agreement();
     Mark reached = now;

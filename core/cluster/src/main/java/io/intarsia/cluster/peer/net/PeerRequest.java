@@ -9,7 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /** What a node asks another one. */
-sealed interface Question {
+sealed interface PeerRequest {
   int MOST_BYTES = 1 << 10;
 
   /** Longer ranges are never read at once. */
@@ -21,21 +21,21 @@ sealed interface Question {
    * @param asker id of the node that asks
    * @param fetches whether it shall be fetched from the store if it is not there
    */
-  record ForRange(String asker, ObjectRange range, boolean fetches) implements Question {}
+  record ForRange(String asker, ObjectRange range, boolean fetches) implements PeerRequest {}
 
   /**
    * For the filter of what the node has.
    *
    * @param known number of the filter that the asker has; 0 for none
    */
-  record ForFilter(long known) implements Question {}
+  record ForFilter(long known) implements PeerRequest {}
 
   /**
    * Whether a node answers.
    *
    * @param peer id of another one that the node shall ask; empty for the node itself
    */
-  record ForHealth(String peer) implements Question {}
+  record ForHealth(String peer) implements PeerRequest {}
 
   /** As bytes. */
   default byte[] encode() throws IOException {
@@ -67,7 +67,7 @@ sealed interface Question {
    *
    * @throws IOException if the bytes are no question
    */
-  static Question decode(byte[] bytes) throws IOException {
+  static PeerRequest decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     byte kind = in.readByte();
     if (kind == 3) {

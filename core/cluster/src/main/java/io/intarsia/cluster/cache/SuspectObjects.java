@@ -9,15 +9,15 @@ import java.util.concurrent.TimeUnit;
  * Objects of which a reader got wrong bytes, though their checksum in the cache was right: they
  * were wrong when they came. What was read anew since is trusted again. Thread-safe.
  */
-final class Distrust {
-  private static final int MOST_OBJECTS = 1024;
+final class SuspectObjects {
+  private static final int MAX_OBJECTS = 1024;
 
   /** An object that is itself damaged is not read anew again and again. */
-  private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
+  private static final long REPEAT_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private volatile boolean any;
 
-  private final RecentlyUsed<String, Renewal> objects = new RecentlyUsed<>(MOST_OBJECTS);
+  private final RecentlyUsed<String, Renewal> objects = new RecentlyUsed<>(MAX_OBJECTS);
 
   /**
    * @param ranges that were read anew
@@ -28,7 +28,7 @@ final class Distrust {
 
   synchronized void add(String object, long now) {
     Renewal before = objects.known(object);
-    if (before == null || now - before.since > AGAIN_NANOS) {
+    if (before == null || now - before.since > REPEAT_INTERVAL_NANOS) {
       objects.put(object, new Renewal(now, new HashSet<>()));
       any = true;
     }

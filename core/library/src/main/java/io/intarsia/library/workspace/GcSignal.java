@@ -10,24 +10,24 @@ import java.time.Duration;
  * next to nothing in a directory. Where several hosts share a store, it would be a question to
  * their database; so nothing is seen there, and sessions are renewed each minute only.
  */
-public final class GcSign {
+public final class GcSignal {
   /** Between two looks. */
   public static final Duration SECOND = Duration.ofSeconds(1);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final StoreLocation location;
   private final long begun;
 
   /** To be made before the session begins. */
-  public GcSign(StoreLocation location) throws IOException {
+  public GcSignal(StoreLocation location) throws IOException {
     this.location = location;
     this.begun = look();
   }
 
   /** How long gc waits for sessions that heed this. */
   public static Duration patience(StoreLocation location) {
-    return location.host() == null ? PATIENCE : Duration.ZERO;
+    return location.host() == null ? TIMEOUT : Duration.ZERO;
   }
 
   /** Whether gc has begun to wait since this was made. */

@@ -15,7 +15,7 @@ import java.util.List;
  * Gives what one name of a user has in the library to another one, as when somebody else gets the
  * name. Each change is one record; run again, it goes on where it was broken off.
  */
-public record NamesakeChange(String from, String to) {
+public record UserRename(String from, String to) {
 
   /**
    * Makes the changes.

@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Which packs get another state. Under the commit lock; see docs/internals/formats/session.md. */
-final class Verdict {
+final class PackTransitions {
   private final Map<PackId, PackUse> uses;
   private final Condemned condemned;
   private final Predicate<PackId> isCandidate;
   private final Map<PackId, Byte> changes = new HashMap<>();
 
-  private Verdict(Map<PackId, PackUse> uses, IndexView now, Predicate<PackId> isCandidate) {
+  private PackTransitions(Map<PackId, PackUse> uses, IndexView now, Predicate<PackId> isCandidate) {
     this.uses = uses;
     this.condemned = now.condemned();
     this.isCandidate = isCandidate;
@@ -77,7 +77,7 @@ final class Verdict {
       Predicate<PackId> isCandidate,
       StoreSettings settings,
       Layout layout) {
-    Verdict verdict = new Verdict(uses, now, isCandidate);
+    PackTransitions verdict = new PackTransitions(uses, now, isCandidate);
     marked.values().forEach(verdict::judge);
     verdict.retire(release, settings, layout);
     if (!verdict.changes.isEmpty()) {

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
  * Measures a pack while its bytes pass. How long it gets is known at the end only, so blocks are
  * summed up for the longest pack, and the sums of a short one are folded. For one thread.
  */
-final class Measuring {
+final class ParityEncoder {
   private final long[][] sums;
   private final CRC32C checksum = new CRC32C();
   private int[] checksums = new int[64];
@@ -18,33 +18,35 @@ final class Measuring {
   /**
    * @param longest bytes of the longest pack that can be measured
    */
-  Measuring(long longest) {
-    this.sums = new long[(int) Math.max(1, Math.ceilDiv(longest, Deal.ROWS * Deal.BLOCK))][];
+  ParityEncoder(long longest) {
+    this.sums =
+        new long[(int) Math.max(1, Math.ceilDiv(longest, StripeLayout.ROWS * StripeLayout.BLOCK))]
+            [];
   }
 
   /** Whether more bytes came than can be measured. */
   boolean isTooLong() {
-    return length > (long) sums.length * Deal.ROWS * Deal.BLOCK;
+    return length > (long) sums.length * StripeLayout.ROWS * StripeLayout.BLOCK;
   }
 
   void add(byte[] bytes, int offset, int count) {
     int at = offset;
     int end = offset + count;
     while (at < end) {
-      int column = (int) (length % Deal.BLOCK);
-      int part = Math.min(end - at, Deal.BLOCK - column);
-      int block = (int) (length / Deal.BLOCK);
+      int column = (int) (length % StripeLayout.BLOCK);
+      int part = Math.min(end - at, StripeLayout.BLOCK - column);
+      int block = (int) (length / StripeLayout.BLOCK);
       length += part;
       if (isTooLong()) {
         return;
       }
       int sum = block % sums.length;
       if (sums[sum] == null) {
-        sums[sum] = new long[Deal.BLOCK];
+        sums[sum] = new long[StripeLayout.BLOCK];
       }
       add(sums[sum], column, Field.ofRow(block / sums.length), bytes, at, part);
       checksum.update(bytes, at, part);
-      if (column + part == Deal.BLOCK) {
+      if (column + part == StripeLayout.BLOCK) {
         endBlock(block);
       }
       at += part;
@@ -68,15 +70,15 @@ final class Measuring {
 
   /** Writes the measurements once all bytes were added: at least one, and not too many. */
   void write(BlobStore raw, String key) throws IOException {
-    int filled = (int) (length % Deal.BLOCK);
-    int blocks = (int) Deal.blocks(length);
+    int filled = (int) (length % StripeLayout.BLOCK);
+    int blocks = (int) StripeLayout.blocks(length);
     if (filled > 0) {
-      checksum.update(new byte[Deal.BLOCK - filled]);
+      checksum.update(new byte[StripeLayout.BLOCK - filled]);
       endBlock(blocks - 1);
     }
-    Deal deal = Deal.of(blocks, sums.length);
+    StripeLayout deal = StripeLayout.of(blocks, sums.length);
     int[] rows = new int[deal.parities()];
-    Arrays.setAll(rows, i -> Deal.ROWS + i);
+    Arrays.setAll(rows, i -> StripeLayout.ROWS + i);
     Equations equations = new Equations(rows);
     byte[][][] parity = new byte[deal.stripes()][][];
     for (int stripe = 0; stripe < parity.length; stripe++) {
@@ -86,13 +88,13 @@ final class Measuring {
   }
 
   /** The sums of a stripe, of those of all columns that were dealt to it. */
-  private long[] fold(Deal deal, int stripe) {
+  private long[] fold(StripeLayout deal, int stripe) {
     long[] folded = sums[stripe];
     for (int column = stripe + deal.stripes(); column < deal.width(); column += deal.stripes()) {
-      for (int i = 0; i < Field.MEASUREMENTS; i++) {
+      for (int i = 0; i < Field.PARITY_BLOCKS; i++) {
         long[] products = Field.products(Field.power(deal.shift(column) * i));
         int shift = 8 * i;
-        for (int at = 0; at < Deal.BLOCK; at++) {
+        for (int at = 0; at < StripeLayout.BLOCK; at++) {
           folded[at] ^= products[(int) (sums[column][at] >>> shift) & 255] << shift;
         }
       }

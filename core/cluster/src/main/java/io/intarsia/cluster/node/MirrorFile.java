@@ -20,9 +20,9 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The database in which a host keeps what {@link Known} says. Thread-safe. */
-final class KnownFile implements Closeable {
-  private static final int ROWS_AT_ONCE = 50;
+/** The database in which a host keeps what {@link DatabaseMirror} says. Thread-safe. */
+final class MirrorFile implements Closeable {
+  private static final int BATCH_ROWS = 50;
 
   private static final String[] SETTINGS = {
     "PRAGMA busy_timeout = 10000",
@@ -58,7 +58,7 @@ final class KnownFile implements Closeable {
   record State(Agreement agreement, Mark mark) {}
 
   /** Opens it, or makes an empty one in place of one that is damaged. */
-  KnownFile(Path file) throws IOException {
+  MirrorFile(Path file) throws IOException {
     Sql opened;
     Sql other;
     try {
@@ -176,7 +176,7 @@ final class KnownFile implements Closeable {
           @Override
           public void take(Entry entry) throws IOException {
             Collections.addAll(waiting, entry.key(), entry.number(), entry.bytes());
-            if (waiting.size() == 3 * ROWS_AT_ONCE) {
+            if (waiting.size() == 3 * BATCH_ROWS) {
               insert(table, waiting);
             }
           }

@@ -5,12 +5,12 @@ import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 
 /** Says what a gc has freed, also where deleted files stay for a time. */
-final class FreedRoom {
+final class FreedSpace {
   private final Workspace workspace;
   private final long keptBefore;
 
   /** To be made before the gc begins. */
-  FreedRoom(Workspace workspace) throws IOException {
+  FreedSpace(Workspace workspace) throws IOException {
     this.workspace = workspace;
     this.keptBefore = workspace.store().location().keptBytes(); // opening it upgrades its place
   }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Whether the database answers. Once it did not, reads go to what this host knows, until somebody
  * says that it is back. Thread-safe.
  */
-final class Reach {
-  private static final Duration FIRST_PATIENCE = Duration.ofSeconds(10);
+final class Reachability {
+  private static final Duration INITIAL_TIMEOUT = Duration.ofSeconds(10);
 
   private final Duration patience;
   private final Duration writePatience;
@@ -25,7 +25,7 @@ final class Reach {
    * @param patience how long a read waits for the database
    * @param writePatience how long the database waits for itself before it gives up a write
    */
-  Reach(Duration patience, Duration writePatience) {
+  Reachability(Duration patience, Duration writePatience) {
     this.patience = patience;
     this.writePatience = writePatience;
   }
@@ -61,7 +61,7 @@ final class Reach {
 
   /** The same before anybody waits for this host. */
   <T> T readFirst(Ask<T> database, Ask<T> known) throws IOException {
-    return read(FIRST_PATIENCE, database, known);
+    return read(INITIAL_TIMEOUT, database, known);
   }
 
   private <T> T read(Duration patience, Ask<T> database, Ask<T> known) throws IOException {

@@ -12,9 +12,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** The way to an export, on which requests that fail are sent again. Thread-safe. */
-final class LastingConnection implements Closeable {
+final class ReconnectingClient implements Closeable {
   /** How often a request is sent that the server answers with an error. */
-  private static final int TRIES = 10;
+  private static final int MAX_ATTEMPTS = 10;
 
   private static final long PAUSE_MILLIS = 20;
   private static final long RECONNECT_MILLIS = 250;
@@ -48,7 +48,7 @@ final class LastingConnection implements Closeable {
    * @param bitmap see {@link ClientHandshake#choose}; only with one connection
    * @throws LibraryException if the server cannot be reached, or refuses the export
    */
-  LastingConnection(NbdAddress address, @Nullable String bitmap, Patience patience)
+  ReconnectingClient(NbdAddress address, @Nullable String bitmap, Patience patience)
       throws IOException {
     this.address = address;
     this.patience = patience;
@@ -94,7 +94,7 @@ final class LastingConnection implements Closeable {
       } catch (InterruptedIOException e) {
         throw e;
       } catch (LibraryException e) {
-        if (++errors == TRIES) {
+        if (++errors == MAX_ATTEMPTS) {
           throw e;
         }
         pause(errors * PAUSE_MILLIS);

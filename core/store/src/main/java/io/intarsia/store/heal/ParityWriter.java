@@ -5,15 +5,15 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /** Writes a pack and measures it. */
-final class MeasuredWriter implements BlobWriter {
+final class ParityWriter implements BlobWriter {
   private final BlobWriter pack;
-  private final Measuring measuring;
-  private final Consumer<Measuring> committed;
+  private final ParityEncoder measuring;
+  private final Consumer<ParityEncoder> committed;
 
   /**
    * @param committed receives the measurements once the pack is there
    */
-  MeasuredWriter(BlobWriter pack, Measuring measuring, Consumer<Measuring> committed) {
+  ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed) {
     this.pack = pack;
     this.measuring = measuring;
     this.committed = committed;
