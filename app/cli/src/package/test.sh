@@ -63,9 +63,11 @@ files >"$stage/before"
 cp "$dist"/intarsia_*.deb "$debian/var/tmp/"
 chroot "$debian" sh -c 'apt-get install -y --no-install-recommends /var/tmp/intarsia_*.deb'
 [ "$(stat -c %a "$debian/etc/default/intarsia-backup")" = 600 ]
+grep -q libvirt-qemu.d/intarsia "$debian/etc/apparmor.d/local/abstractions/libvirt-qemu"
 chroot "$debian" useradd -m someone
 chroot "$debian" su - someone -c 'intarsia demo'
 chroot "$debian" userdel -r someone
 chroot "$debian" apt-get purge -y intarsia
+[ ! -e "$debian/etc/apparmor.d/local/abstractions/libvirt-qemu" ]
 files | diff "$stage/before" - | grep -E 'intarsia|^> /tmp/' && exit 1
 echo "test: passed" >&2

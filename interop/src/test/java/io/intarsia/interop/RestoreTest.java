@@ -3,6 +3,7 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Restored VMs in libvirt. {@code qemu-img} judges what their disks have. */
+/** Restored VMs in libvirt. {@code qemu-img} checks their disks. */
 class RestoreTest {
   private static final int MIB = 1 << 20;
 
@@ -25,11 +26,13 @@ class RestoreTest {
       libvirt.define("web", system, data);
       libvirt.virsh("start", "--paused", "web");
       String uuid = libvirt.virsh("domuuid", "web");
+      libvirt.virsh("autostart", "web");
       run(cli, libvirt, "backup", "web");
 
       JsonNode beside = run(cli, libvirt, "restore", "web");
       try {
         assertThat(libvirt.virsh("domstate", "web-restored")).isEqualTo("running");
+        assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
         libvirt.virsh("suspend", "web-restored");
         assertThat(libvirt.virsh("domuuid", "web-restored")).isNotEqualTo(uuid);
         libvirt.write("web-restored", 1, 3, 0, MIB);
@@ -47,6 +50,7 @@ class RestoreTest {
       run(cli, libvirt, "restore", "web", "--copy", work.toString(), "--no-start");
       libvirt.virsh("start", "--paused", "web");
       assertThat(libvirt.virsh("domuuid", "web")).isEqualTo(uuid);
+      assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
       assertThat(libvirt.virsh("domblklist", "web")).containsSubsequence("web-vda", "web-vdb");
       assertSame(work.resolve("web-vda.qcow2"), system);
       assertSame(work.resolve("web-vdb.qcow2"), data);
@@ -54,7 +58,37 @@ class RestoreTest {
     }
   }
 
-  /** One that begins with a mebibyte of one value. */
+  @Test
+  void aDefinitionFromAnotherHostIsAdapted() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    Path foreign =
+        Files.writeString(
+            work.resolve("foreign.xml"),
+            """
+            <domain type='qemu'><name>my web</name><memory unit='MiB'>32</memory>
+            <os><type arch='x86_64' machine='pc-q35-rhel99.0.0'>hvm</type></os>
+            <cpu mode='custom' check='full'><model fallback='forbid'>Future-v9</model></cpu>
+            <devices><emulator>/nowhere/qemu-kvm</emulator>
+            <watchdog model='future'/><rng model='virtio'><backend model='builtin'/></rng>
+            </devices></domain>
+            """);
+    Path system = disk("system.qcow2", 1);
+    try (Libvirt libvirt = Libvirt.start()) {
+      libvirt.define("my web", system);
+      run(cli, libvirt, "backup", "my web");
+      libvirt.virsh("undefine", "my web", "--checkpoints-metadata");
+      JsonNode restored =
+          run(cli, libvirt, "restore", "my web", "--copy=" + work, "--definition=" + foreign);
+      libvirt.virsh("suspend", "my web");
+      assertThat(restored.get("notes").toString())
+          .contains("pc-q35-rhel99.0.0", "Future-v9", "watchdog future", "/nowhere/qemu-kvm");
+      assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
+          .contains("pc-q35-", "host-model", "<rng");
+      assertSame(work.resolve("my-web-vda.qcow2"), system);
+    }
+  }
+
+  /** A disk that starts with 1 MiB of one value. */
   private Path disk(String name, int value) {
     Path file = work.resolve(name);
     Tool.run("qemu-img", "create", "-q", "-f", "qcow2", file, "4M");

@@ -6,6 +6,7 @@ import io.intarsia.backup.StoredMachine;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
@@ -23,6 +24,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code restore} with the test driver of libvirt, which forgets each VM at once. */
 class RestoreCommandTest {
@@ -30,8 +32,17 @@ class RestoreCommandTest {
 
   @TempDir Path home;
 
-  /** Adds the backup of a VM with a disk and a firmware to the store in a home directory. */
+  /** Adds a backup of a VM with one disk and UEFI variables to the store in a home directory. */
   static void addBackup(Path home, String image, int variablesMebibytes) throws IOException {
+    addBackup(home, image, "web", uuid(1), variablesMebibytes);
+  }
+
+  private static String uuid(int number) {
+    return "0000000" + number + "-3f0e-4d0c-9a51-6c1f6f1f0001";
+  }
+
+  private static void addBackup(
+      Path home, String image, String vm, String uuid, int variablesMebibytes) throws IOException {
     ByteArrayOutputStream variables = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(variables)) {
       for (int i = 0; i < variablesMebibytes; i++) {
@@ -41,12 +52,12 @@ class RestoreCommandTest {
     }
     String definition =
         """
-        <domain type='test'><name>web</name><uuid>0b7c1a52-3f0e-4d0c-9a51-6c1f6f1f0001</uuid>
+        <domain type='test'><name>%s</name><uuid>%s</uuid>
         <memory>8192</memory><os><type>hvm</type>
         <loader type='pflash' readonly='yes'>/usr/bin/env</loader><nvram>%s/old.fd</nvram></os>
         <devices><disk><source file='/old'/><target dev='vda'/></disk></devices></domain>
         """
-            .formatted(home);
+            .formatted(vm, uuid, home);
     StoredMachine machine =
         new StoredMachine(
             definition,
@@ -94,14 +105,71 @@ class RestoreCommandTest {
   }
 
   @Test
-  void aFailureLeavesNothing() throws IOException {
+  void aFailureBeforeTheDisksAreCompleteLeavesNothing(@TempDir Path other) throws IOException {
     String files = "--copy=" + home.resolve("new/disks");
-    assertRefused("the VM does not start", "restore", "web", files, LIBVIRT);
-    assertRefused("the VM does not start", "restore", "web", LIBVIRT);
-    assertThat(ProcessHandle.current().children())
-        .noneMatch(child -> child.info().commandLine().orElse("").contains(home.toString()));
+    String stored = Run.good(home, "cat", "web:attachments:/domain.xml").text();
+    Path refused = Files.writeString(other.resolve("refused.xml"), stored.replace("8192", "much"));
+    assertRefused(
+        "refuses the VM's definition", "restore", "web", files, "--definition=" + refused, LIBVIRT);
+    String nic = "<interface type='bridge'><source bridge='no such'/></interface></devices>";
+    Path bridged = Files.writeString(other.resolve("nic.xml"), stored.replace("</devices>", nic));
+    assertRefused(
+        "--network 'no such'=NEW", "restore", "web", files, "--definition=" + bridged, LIBVIRT);
+    assertRefused("does not use 'br0'", "restore", "web", files, "--network=br0=default", LIBVIRT);
     addBackup(home, "large", 129);
     assertRefused("more than 128 MiB", "restore", "large", files, LIBVIRT);
+  }
+
+  @Test
+  void disksAreKeptIfTheVmDoesNotStart() throws IOException {
+    Run run = Run.at(home, "--json", "restore", "web", "--copy=" + home, LIBVIRT);
+    assertThat(run.status()).isOne();
+    assertThat(run.text()).contains("\"started\":false", "\"startError\":\"libvirt");
+    assertThat(home.resolve("web-vda.qcow2")).isNotEmptyFile();
+  }
+
+  private JsonNode restore(String backup) throws IOException {
+    return Run.json(home, "restore", backup, "--copy=" + home, "--no-start", LIBVIRT);
+  }
+
+  private String restored(String backup) throws IOException {
+    JsonNode result = restore(backup);
+    return result.get("image").asString() + "@" + result.get("version");
+  }
+
+  @Test
+  void aNameMeansTheVmThatHadItLast() throws IOException {
+    addBackup(home, "web-00000002", "web", uuid(2), 0);
+    addBackup(home, "web-00000002", "web", uuid(2), 0);
+    assertThat(restored("web")).isEqualTo("web-00000002@2");
+    assertThat(restore("web@latest").get("warnings").toString()).contains("web@1", uuid(1));
+    assertThat(restored("web@1")).isEqualTo("web@1");
+    assertThat(restored(uuid(1))).isEqualTo("web@1");
+    assertThat(restored(uuid(2) + "@1")).isEqualTo("web-00000002@1");
+
+    addBackup(home, "web", 0);
+    assertThat(Run.at(home, "restore", "web", LIBVIRT).err())
+        .contains("matches several VMs", "web@2", "web-00000002@2");
+  }
+
+  @Test
+  void vmsOfTheSameNameOnTwoHostsAreNotConfused() throws IOException {
+    addBackup(home, "second", "web", uuid(2), 0);
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library.backups().report(new BackupAttempt("web", uuid(1), "kvm1", "web", 1, null));
+      library.backups().report(new BackupAttempt("web", uuid(2), "kvm2", "second", 1, null));
+    }
+    assertRefused("host kvm2", "restore", "web", LIBVIRT);
+    assertThat(restored(uuid(2))).isEqualTo("second@1");
+  }
+
+  @Test
+  void takesNamesThatNoImageCanHave() throws IOException {
+    addBackup(home, "Anna-s-PC-home", "Anna's PC @home", uuid(2), 0);
+    assertThat(restore("Anna's PC @home").at("/disks/0/file").asString())
+        .endsWith("/Anna-s-PC-home-vda.qcow2");
+    assertThat(Run.at(home, "restore", "Anna's PC @home@1", "--copy=" + home, LIBVIRT).err())
+        .contains("start 'Anna'\\''s PC @home'");
   }
 
   @Test
@@ -109,7 +177,7 @@ class RestoreCommandTest {
     Path disk = Files.write(home.resolve("disk.raw"), new byte[4096]);
     Run.good(home, "checkin", disk.toString(), "plain");
     Files.delete(disk);
-    assertRefused("plain@1 is no backup of a VM", "restore", "plain", LIBVIRT);
+    assertRefused("plain@1 is not a backup of a VM", "restore", "plain", LIBVIRT);
     assertRefused("'test' exists already", "restore", "web", "--name=test", LIBVIRT);
     assertRefused("--copy DIR", "--store=unix:" + home.resolve("none"), "restore", "web", LIBVIRT);
     assertRefused("on the VM's host", "restore", "web", "--connect=test://host.invalid/default");

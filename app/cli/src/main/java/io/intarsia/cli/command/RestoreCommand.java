@@ -14,7 +14,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +26,8 @@ import java.util.Map;
 final class RestoreCommand extends LibraryCommand {
   private static final String KEY_COMMAND = "INTARSIA_KEY_COMMAND";
 
-  /** What the file of a cluster may leave to the environment. */
-  private static final List<String> OF_CLUSTER =
+  /** The environment variables that may hold the credentials of a cluster. */
+  private static final List<String> CLUSTER_VARIABLES =
       List.of(
           "AWS_ACCESS_KEY_ID",
           "AWS_SECRET_ACCESS_KEY",
@@ -36,53 +35,83 @@ final class RestoreCommand extends LibraryCommand {
           "PGUSER",
           "PGPASSWORD");
 
-  private final Word<ImageReference> image = imageParameter();
+  private final Word<String> backup =
+      parameter(
+          "NAME[@V]",
+          "The name or UUID of the VM, or the name of its image. V is a version number, 'latest',"
+              + " or a date (UTC) for the last backup up to that day.");
   private final Word<Path> copy =
       option(
           "--copy",
           "DIR",
           Path.class,
-          "Write the disks as qcow2 files into this directory. The VM then needs the library no"
-              + " more.");
+          "Write the disks to this directory as qcow2 files, so that the VM does not depend on the"
+              + " store.");
   private final Word<String> name =
       option(
           "--name",
           "VM",
-          "The name of the VM (default: the old one, or NAME-restored beside the original).");
-  private final Word<Boolean> noStart = flag("--no-start", "Define the VM, and leave it off.");
+          "Name of the restored VM. Default: the old name, or NAME-restored if the original exists.");
+  private final Word<List<String>> network =
+      options(
+          described(
+                  "--network",
+                  "OLD=NEW",
+                  "Attach the NICs on the network or bridge OLD to NEW instead. Repeatable.")
+              .auxiliaryTypes(String.class));
+  private final Word<Path> definition =
+      option(
+          "--definition",
+          "FILE",
+          Path.class,
+          "Use this libvirt XML instead of the stored definition, which 'intarsia cat"
+              + " IMAGE:attachments:/domain.xml' prints.");
+  private final Word<Boolean> noStart = flag("--no-start", "Define the VM, but do not start it.");
   private final Word<Boolean> trust =
       flag(
           "--trust",
-          "Give the VM all of this host that its stored definition names: files, devices, programs."
-              + " Whoever could add the version then has the rights of libvirt.");
+          "Let the VM use all host files, devices and programs that its definition names. Anyone"
+              + " who could add the version then has libvirt's privileges.");
   private final Word<String> connect =
       option(
           "--connect",
           "URI",
-          "The libvirt of this machine (default: $LIBVIRT_DEFAULT_URI, else qemu:///system).");
+          "The local libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or qemu:///system.");
+
+  private final Map<String, String> networks = new HashMap<>();
 
   RestoreCommand(Intarsia program) {
     super(
         program,
         "restore",
-        "Defines the VM of a backup in libvirt again, and starts it at once from live images.",
-        "Beside the original it gets another name, UUID and MAC addresses, and its network cards"
-            + " are disconnected.");
+        "Restores a VM to libvirt, and starts it immediately from live images.",
+        "If the original still exists, the VM gets a new name, UUID and MAC addresses, and its NICs"
+            + " are disconnected. If the VM fails to start, it is kept and the exit status is 1.");
     examples(
         "intarsia restore web",
         "intarsia restore web@2026-12-01 --name web-old --no-start",
-        "intarsia restore web --copy /var/lib/libvirt/images");
+        "intarsia restore web --copy /var/lib/libvirt/images --network br0=default");
   }
 
   @Override
   protected void check() {
     if (!name.isAbsent()
         && !name.get().matches("[^/\\p{Cntrl}\\s]([^/\\p{Cntrl}]*[^/\\p{Cntrl}\\s])?")) {
-      throw program.wrongUsage("the name of a VM is one line, without '/' and outer spaces");
+      throw program.wrongUsage(
+          "--name must be one line, without '/' and without leading or trailing spaces");
     }
     if (copy.isAbsent() && program.server() != null) {
       throw program.wrongUsage(
-          "the live images of a server lie there, not on this host: --copy DIR restores to files");
+          "a server's live images are not on this host; use --copy DIR to restore to files");
+    }
+    for (String word : network.get()) {
+      String[] names = word.split("=", 2);
+      if (names.length < 2 || names[0].isEmpty() || names[1].isEmpty()) {
+        throw program.wrongUsage("invalid --network '" + word + "': expected OLD=NEW");
+      }
+      if (networks.put(names[0], names[1]) != null) {
+        throw program.wrongUsage("--network names '" + names[0] + "' more than once");
+      }
     }
   }
 
@@ -93,11 +122,18 @@ final class RestoreCommand extends LibraryCommand {
     RestoreRequest.Disks disks =
         copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get());
     RestoreRequest request =
-        new RestoreRequest(image.get(), name.orNull(), disks, !noStart.get(), trust.get());
+        new RestoreRequest(
+            backup.get(),
+            name.orNull(),
+            definition.isAbsent() ? null : Files.readString(definition.get()),
+            networks,
+            disks,
+            !noStart.get(),
+            trust.get());
     Restored restored =
-        new Restore(library, virsh, program.streams().environment(), program::note)
-            .run(request, program.progress());
-    RestoreReport report = new RestoreReport(restored, request.start(), virsh.uri());
+        new Restore(library, virsh, program.streams().environment(), program.progress())
+            .run(request);
+    RestoreReport report = new RestoreReport(restored, virsh.uri());
     if (program.json()) {
       try (JsonOutput json = json()) {
         report.json(json);
@@ -107,6 +143,10 @@ final class RestoreCommand extends LibraryCommand {
         report.text(text, program::storeDirectory);
       }
     }
+    if (restored.startError() != null) {
+      program.note(report.startFailure());
+      return ExitStatus.FAILED;
+    }
     return ExitStatus.DONE;
   }
 
@@ -114,7 +154,7 @@ final class RestoreCommand extends LibraryCommand {
   private RestoreRequest.Program server(Library library) throws IOException {
     List<String> words = new ArrayList<>(launcher());
     words.addAll(List.of("--store", program.storeDirectory().toString()));
-    List<String> needed = new ArrayList<>(program.isCluster() ? OF_CLUSTER : List.of());
+    List<String> needed = new ArrayList<>(program.isCluster() ? CLUSTER_VARIABLES : List.of());
     Map<String, String> variables = new HashMap<>(program.streams().environment());
     Path key = program.keyFile();
     if (key != null && Files.isRegularFile(key)) {
@@ -123,7 +163,7 @@ final class RestoreCommand extends LibraryCommand {
       needed.add(KEY_COMMAND);
     } else if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "the server of the live images reads the key whenever it starts: name a regular file with"
+          "the NBD server for live images needs the key at every start; pass a regular file to"
               + " --key-file, set $"
               + KEY_COMMAND
               + ", or use --copy DIR");
@@ -132,7 +172,7 @@ final class RestoreCommand extends LibraryCommand {
     return new RestoreRequest.Program(words, variables);
   }
 
-  /** The script that started this program, else the same classes in the same JVM. */
+  /** The script that started this program, or else the same JVM and class path. */
   private static List<String> launcher() {
     String script = System.getProperty("intarsia.launcher");
     return script != null

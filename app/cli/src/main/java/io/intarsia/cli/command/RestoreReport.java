@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 /**
  * What {@code intarsia restore} prints.
  *
- * @param uri of libvirt
+ * @param uri the libvirt connection
  */
-record RestoreReport(Restored restored, boolean started, String uri) {
+record RestoreReport(Restored restored, String uri) {
 
   void json(JsonOutput json) {
     Identity vm = restored.identity();
@@ -29,7 +29,9 @@ record RestoreReport(Restored restored, boolean started, String uri) {
         .put("vm", vm.name())
         .put("uuid", vm.uuid())
         .put("besideOriginal", vm.besideOriginal())
-        .put("started", started)
+        .put("started", restored.started())
+        .put("startError", restored.startError())
+        .put("autostart", restored.autostart())
         .array("disks");
     restored
         .disks()
@@ -56,12 +58,15 @@ record RestoreReport(Restored restored, boolean started, String uri) {
   }
 
   /**
-   * @param store asked for only where there are live images
+   * @param store called only if there are live images
    */
   void text(TextOutput text, Supplier<Path> store) throws IOException {
     Identity vm = restored.identity();
     List<String> lines = new ArrayList<>();
-    lines.add(vm.name() + (started ? " runs from " : " is defined from ") + restored.version());
+    lines.add(
+        vm.name()
+            + (restored.started() ? " runs from " : " is defined from ")
+            + restored.version());
     restored
         .disks()
         .forEach((target, source) ->
@@ -73,15 +78,18 @@ record RestoreReport(Restored restored, boolean started, String uri) {
                       case DiskSource.Live live -> ": the live image " + live.name();
                     }));
     if (vm.besideOriginal()) {
-      lines.add("  the original exists, so this VM has another name and the UUID " + vm.uuid());
+      lines.add("  the original exists, so this VM has a new name and the UUID " + vm.uuid());
     }
-    restored.definition().granted().forEach(what -> lines.add("  gets of the host: " + what));
+    if (restored.autostart()) {
+      lines.add("  autostart is enabled");
+    }
+    restored.definition().granted().forEach(what -> lines.add("  uses on the host: " + what));
     restored.definition().notes().forEach(note -> lines.add("  " + note));
     if (!restored.definition().cardsDown().isEmpty()) {
-      lines.add("The guest may use the IP address of another VM, so it is offline. To connect it:");
+      lines.add("The VM is disconnected, as its IP address may be in use. To connect it:");
       for (String mac : restored.definition().cardsDown()) {
         String up = virsh("domif-setlink") + " " + mac + " up";
-        lines.add("  " + (started ? up + "; " : "") + up + " --config");
+        lines.add("  " + (restored.started() ? up + "; " : "") + up + " --config");
       }
     }
     Restored.Server server = restored.server();
@@ -93,14 +101,19 @@ record RestoreReport(Restored restored, boolean started, String uri) {
     }
   }
 
+  String startFailure() {
+    return "the VM was restored, but did not start: %s; correct it with: %s; then run: %s"
+        .formatted(restored.startError(), virsh("edit"), virsh("start"));
+  }
+
   private void server(Restored.Server server, Path store, List<String> lines) {
     if (server.start() == null) {
-      lines.add("The disks are served by " + server.name() + ", also after a restart of the host.");
+      lines.add("The disks are served by " + server.name() + ", even after a reboot.");
     } else {
-      lines.add("The disks are served by " + server.name() + ". After a restart of the host:");
+      lines.add("The disks are served by " + server.name() + ". After a reboot, run:");
       lines.add("  " + server.start());
     }
-    lines.add("To move the VM to files of its own while it runs:");
+    lines.add("To move the VM to qcow2 files while it runs:");
     List<String> end = new ArrayList<>(List.of(server.stop()));
     restored
         .disks()
@@ -112,13 +125,18 @@ record RestoreReport(Restored restored, boolean started, String uri) {
                   .formatted(virsh("blockcopy"), target, file));
           end.add("intarsia --store " + ShellQuoting.of(store.toString()) + " discard " + live);
         });
-    lines.add("After that, or when the VM is gone, end the server and delete the live images:");
+    lines.add("After that, or after deleting the VM, stop the server and delete the live images:");
     lines.add("  " + String.join("; ", end));
   }
 
   private String virsh(String command) {
     String name = restored.identity().name();
-    String vm = name.startsWith("-") ? restored.identity().uuid() : ShellQuoting.of(name);
+    // virsh would take such a name for an option or an ID, and the output escapes control
+    // characters.
+    String vm =
+        name.matches("-.*|\\d+") || !MessageLine.printable(name).equals(name)
+            ? restored.identity().uuid()
+            : ShellQuoting.of(name);
     return "virsh -c " + ShellQuoting.of(uri) + " " + command + " " + vm;
   }
 }

@@ -96,7 +96,7 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
   }
 
   /** The time of the first backup in a list. It cannot be older than those that preceded it. */
-  private static Instant time(List<Made> made, Instant now, List<String> warnings) {
+  static Instant time(List<Made> made, Instant now, List<String> warnings) {
     Instant recorded = made.getFirst().time();
     if (recorded.isAfter(now.plus(BackupStatus.MAX_CLOCK_SKEW))) {
       warnings.add(

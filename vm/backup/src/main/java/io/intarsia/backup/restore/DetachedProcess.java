@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A server in a session of its own. It ends with the host. Its messages lie beside its socket. */
+/** A server in its own session, which does not survive a reboot. It logs beside its socket. */
 final class DetachedProcess implements DiskService {
-  private static final long SECONDS_TO_END = 30;
+  private static final long STOP_TIMEOUT_SECONDS = 30;
 
   @Override
   public boolean has(String name) {
-    return false; // only its socket tells
+    return false; // only its socket shows that it exists
   }
 
   @Override
@@ -42,9 +42,10 @@ final class DetachedProcess implements DiskService {
     Process process = builder.start();
     undo.add("process " + process.pid(), () -> stop(process, task.socket()));
     if (!Greeting.await(task.socket(), process::isAlive)) {
-      String said = Files.readString(log).lines().reduce("no answer", (_, last) -> last);
+      String reason = Files.readString(log).lines().reduce("no answer", (_, last) -> last);
       throw new LibraryException(
-          "the server of the live images does not start: " + said.replaceFirst("^intarsia: ", ""));
+          "the NBD server for the live images did not start: "
+              + reason.replaceFirst("^intarsia: ", ""));
     }
     return new Restored.Server(
         "process " + process.pid(),
@@ -55,7 +56,7 @@ final class DetachedProcess implements DiskService {
 
   private static void stop(Process process, Path socket) throws IOException {
     process.destroy();
-    process.onExit().completeOnTimeout(process, SECONDS_TO_END, TimeUnit.SECONDS).join();
+    process.onExit().completeOnTimeout(process, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     process.destroyForcibly().onExit().join();
     Files.deleteIfExists(socket);
   }

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Keeps an {@code intarsia nbd} running for the live images of one VM, beyond this process. */
+/** Keeps an {@code intarsia nbd} running for the live images of one VM after this process exits. */
 sealed interface DiskService permits DetachedProcess, SystemdUnits {
 
   /**
-   * What a server is to do.
+   * The configuration of a server.
    *
    * @param name of the server, and of its files
-   * @param user number of the user who alone may open the socket
+   * @param user ID of the only user who may open the socket
    */
   record Task(
       RestoreRequest.Program program, String name, List<String> exports, Path socket, int user) {}

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /** The first bytes of an NBD server, which show that it has opened the store and its disks. */
 final class Greeting {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private Greeting() {}
@@ -20,8 +20,8 @@ final class Greeting {
   /**
    * Waits for them.
    *
-   * @param isStarting whether a server that does not listen may still begin to
-   * @return false if they do not come
+   * @param isStarting whether a server that is not listening yet may still come up
+   * @return false if they do not arrive in time
    */
   static boolean await(Path socket, BooleanSupplier isStarting) throws IOException {
     long start = System.nanoTime();
@@ -30,11 +30,11 @@ final class Greeting {
         channel.configureBlocking(false);
         int read;
         while ((read = channel.read(ByteBuffer.allocate(64))) == 0 && pause(start)) {
-          // systemd takes the connection before the server runs.
+          // systemd accepts the connection before the server runs.
         }
         return read > 0;
       } catch (SocketException e) {
-        // Nobody listens.
+        // Not listening yet.
       }
     } while (isStarting.getAsBoolean() && pause(start));
     return false;
@@ -48,6 +48,6 @@ final class Greeting {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     }
-    return System.nanoTime() - startNanos < PATIENCE.toNanos();
+    return System.nanoTime() - startNanos < TIMEOUT.toNanos();
   }
 }

@@ -4,7 +4,10 @@ import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Host;
+import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.Platform;
 import io.intarsia.library.error.LibraryException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +18,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The libvirt of this machine that gets a restored VM. */
+/** The local libvirt that a VM is restored to. */
 final class Hypervisor {
   private static final Pattern MAC = Pattern.compile("\\p{XDigit}{2}(:\\p{XDigit}{2}){5}");
+  private static final Path SELINUX_MODE = Path.of("/sys/fs/selinux/enforce");
+  private static final Path APPARMOR_RULE =
+      Path.of("/etc/apparmor.d/abstractions/libvirt-qemu.d/intarsia");
 
   private final Virsh virsh;
   private final Directories directories;
@@ -26,20 +32,20 @@ final class Hypervisor {
   Hypervisor(Virsh virsh, Map<String, String> environment) throws IOException {
     if (!virsh.uri().matches("[a-z]+(\\+unix)?:///.*")) {
       throw new LibraryException(
-          "the disks are restored on this machine, so libvirt must be here too, as qemu:///system"
-              + " is: run it on the VM's host, not for "
-              + virsh.uri());
+          "cannot restore to "
+              + virsh.uri()
+              + ", because the disks are created on this machine; run restore on the VM's host");
     }
     this.virsh = virsh;
     this.directories = new Directories(virsh.uri(), environment);
     this.capabilities = Xml.parse(virsh.run("capabilities"));
   }
 
-  /** What it has at this moment. */
+  /** Its current VMs. */
   Host host() throws IOException {
     List<String> uuids =
         virsh.lines("list", "--all", "--uuid").stream().map(String::strip).toList();
-    // The last command decides the status, so a VM that goes meanwhile does no harm.
+    // The last command decides the status, so a VM that disappears meanwhile is harmless.
     String each = uuids.stream().map(id -> "domiflist " + id + "; ").collect(Collectors.joining());
     return new Host(
         Set.copyOf(virsh.lines("list", "--all", "--name")),
@@ -48,14 +54,10 @@ final class Hypervisor {
             .results()
             .map(MatchResult::group)
             .collect(Collectors.toSet()),
-        capabilities
-            .tree()
-            .filter(element -> element.name().equals("emulator"))
-            .map(Xml::content)
-            .collect(Collectors.toSet()));
+        emulators());
   }
 
-  /** The number of the user who runs QEMU. */
+  /** The ID of the user that QEMU runs as. */
   int qemuUser() throws IOException {
     for (Xml model : capabilities.all("host/secmodel")) {
       String label = model.text("baselabel");
@@ -70,10 +72,40 @@ final class Hypervisor {
     return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
   }
 
-  /** Whether AppArmor or SELinux keep QEMU from sockets that libvirt did not make. */
-  boolean confinesQemu() {
+  /**
+   * Adapts a definition in place, unless it keeps an emulator whose capabilities are unknown.
+   *
+   * @return whether the firmware can use stored UEFI variables of that size
+   */
+  boolean adapt(Xml domain, long variablesBytes, boolean trusted, Findings findings)
+      throws IOException {
+    String emulator = domain.text("devices/emulator");
+    boolean isCustom = trusted && new File(emulator).isFile() && !emulators().contains(emulator);
+    return isCustom || new Platform(virsh, capabilities, findings).adapt(domain, variablesBytes);
+  }
+
+  private Set<String> emulators() {
+    return capabilities
+        .tree()
+        .filter(element -> element.name().equals("emulator"))
+        .map(Xml::content)
+        .collect(Collectors.toSet());
+  }
+
+  /** Whether SELinux keeps QEMU from sockets that libvirt did not create. */
+  boolean enforcesSelinux() throws IOException {
+    return hasSecurityModel("selinux")
+        && !(Files.isReadable(SELINUX_MODE) && Files.readString(SELINUX_MODE).startsWith("0"));
+  }
+
+  /** Whether AppArmor confines QEMU, and the package's rule for our sockets is not installed. */
+  boolean lacksAppArmorRule() {
+    return hasSecurityModel("apparmor") && !Files.exists(APPARMOR_RULE);
+  }
+
+  private boolean hasSecurityModel(String name) {
     return capabilities.all("host/secmodel/model").stream()
-        .anyMatch(model -> Set.of("apparmor", "selinux").contains(model.content()));
+        .anyMatch(model -> model.content().equals(name));
   }
 
   Directories directories() {

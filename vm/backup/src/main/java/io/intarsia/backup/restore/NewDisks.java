@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the disks of a restored VM: files, or live images and their server. */
+/** Creates the disks of a restored VM: files, or live images and their server. */
 record NewDisks(
     Library library, LiveService live, Hypervisor hypervisor, RestoreRequest.Disks kind) {
 
-  /** Names for them that nothing has yet. */
+  /** Chooses unused names for them. */
   Places places(String vm, StoredMachine machine) throws IOException {
     if (kind instanceof RestoreRequest.Copies copies) {
       Path directory = copies.directory().toAbsolutePath();
@@ -32,7 +32,7 @@ record NewDisks(
     Directories directories = hypervisor.directories();
     if (directories.areOfSystem() && Hypervisor.ownUser() != 0) {
       throw new LibraryException(
-          "only root can serve live images to the VMs of the system: use sudo, or --copy DIR");
+          "only root can serve live images to system VMs; use sudo, or --copy DIR");
     }
     Set<String> taken = live.list().stream().map(LiveImage::name).collect(Collectors.toSet());
     return Places.of(vm, machine, false, directories.sockets(), directories.variables())
@@ -53,7 +53,7 @@ record NewDisks(
     for (int number = 0; number < disks.size(); number++) {
       switch (disks.get(number)) {
         case DiskSource.File file -> {
-          // The check-out replaces the empty file, and keeps its mode.
+          // The checkout replaces the empty file, and keeps its mode.
           Path reserved = undo.createFile(file.path());
           CheckOutRequest request = new CheckOutRequest(version, reserved, "qcow2", number, true);
           library

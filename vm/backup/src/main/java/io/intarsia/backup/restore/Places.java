@@ -12,17 +12,17 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The names of all that a restore makes. They come from the name of the VM and the targets of its
- * disks, but only from their letters and digits.
+ * The names of everything that a restore creates. They use only the ASCII letters and digits of the
+ * VM's name and disk targets, so they are safe in paths, URLs and unit names.
  *
- * @param stem what all names begin with
- * @param directory of the copies, or of the socket
- * @param variablesDirectory of the firmware's variables
+ * @param stem the common prefix
+ * @param directory holds the copies, or the socket
+ * @param variablesDirectory holds the UEFI variables
  */
 record Places(
     String stem, List<String> targets, boolean copies, Path directory, Path variablesDirectory) {
 
-  /** The path of a socket has 107 bytes at most. */
+  /** A socket path is limited to 107 bytes. */
   private static final int MAX_STEM_LENGTH = 40;
 
   static Places of(
@@ -31,15 +31,15 @@ record Places(
     List<String> targets = machine.disks().stream().map(StoredMachine.Disk::target).toList();
     if (!targets.stream().allMatch(target -> target.matches("[a-z0-9]{1,20}"))
         || targets.stream().distinct().count() < targets.size()) {
-      throw new LibraryException("the backup does not name its disks as libvirt does: " + targets);
+      throw new LibraryException("the backup has invalid disk names: " + targets);
     }
-    String plain = vm.replaceAll("[^\\w-]", "-").replaceFirst("^[_-]+", "");
+    String plain = vm.replaceAll("\\W+", "-").replaceAll("^[_-]+|-$", "");
     String stem =
         plain.isEmpty() ? "vm" : plain.substring(0, Math.min(plain.length(), MAX_STEM_LENGTH));
     return new Places(stem, targets, copies, directory, variablesDirectory);
   }
 
-  /** These names, with a number where one of them is taken. */
+  /** These names, with a number added if any of them is taken. */
   Places free(Predicate<String> isLiveImage, Predicate<String> isServer) {
     Places places = this;
     for (int n = 2; places.isTaken(isLiveImage, isServer); n++) {
@@ -63,7 +63,7 @@ record Places(
     return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  /** By their targets, in the order of the version. */
+  /** By target, in the order of the version. */
   Map<String, DiskSource> disks() {
     Map<String, DiskSource> disks = new LinkedHashMap<>();
     for (String target : targets) {

@@ -7,122 +7,126 @@ import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.restore.definition.Definition;
 import io.intarsia.backup.restore.definition.Host;
 import io.intarsia.backup.restore.definition.Identity;
+import io.intarsia.backup.restore.host.Definer;
+import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.backup.restore.host.Networks;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveService;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Defines the VM of a backup again. It overwrites nothing, and a failure leaves nothing behind.
+ * Restores a VM from a backup, without overwriting anything. It checks the host and defines the VM
+ * before it creates any disk. A failure until the disks are complete leaves nothing behind; after
+ * that, everything is kept.
  *
- * @param environment of the process, which tells the directories of a user's own libvirt
- * @param people learn of what is no part of the result
+ * @param environment locates the directories of a session libvirt
+ * @param progress also receives the warnings
  */
 public record Restore(
-    Library library, Virsh virsh, Map<String, String> environment, Consumer<String> people) {
+    Library library, Virsh virsh, Map<String, String> environment, Progress progress) {
 
-  /** Twice the flash memory of QEMU's ARM machines, which have the largest. */
-  private static final int MAX_VARIABLES_BYTES = 128 << 20;
-
-  private static final String CONFINED =
-      "AppArmor or SELinux must admit QEMU to the socket of the live images: docs/guides/restore.md has"
-          + " the rule, and --copy DIR needs none";
-
-  public Restored run(RestoreRequest request, Progress progress) throws IOException {
-    VersionDetails details = library.show(request.version());
+  public Restored run(RestoreRequest request) throws IOException {
+    VersionDetails details = new BackupFinder(library, progress::note).find(request.backup());
     ImageReference version =
         new ImageReference(details.summary().image(), details.summary().version());
     StoredMachine machine = StoredMachine.of(library, details);
     if (machine == null) {
       throw new LibraryException(
           version
-              + " is no backup of a VM, so it has no definition: 'intarsia checkout' or 'intarsia"
-              + " clone' give you its disks");
+              + " is not a backup of a VM, so it has no definition; use 'intarsia checkout' or"
+              + " 'intarsia clone' to get its disks");
     }
     Hypervisor hypervisor = new Hypervisor(virsh, environment);
     Host host = hypervisor.host();
-    Xml stored = Xml.parse(machine.definition());
-    Identity identity = Identity.of(stored, host, request.name());
-    boolean hasVariables = machine.variables() != null || hasVariables(stored);
+    Xml domain = Xml.parse(Objects.requireNonNullElse(request.definition(), machine.definition()));
+    Identity identity = Identity.of(Xml.parse(machine.definition()), domain, host, request.name());
+    Findings findings = new Findings();
+    Variables variables = Variables.of(machine);
+    boolean variablesFit = hypervisor.adapt(domain, variables.size(), request.trusted(), findings);
+    Networks networks = Networks.of(virsh);
+    networks.map(domain, request.networks(), findings);
+    boolean isLive = request.disks() instanceof RestoreRequest.Program;
+    if (isLive && hypervisor.enforcesSelinux()) {
+      findings.obstacles().add("SELinux denies QEMU access to live images (use --copy DIR)");
+    }
     try (LiveService live = LiveService.of(library);
-        Undo undo = new Undo(people)) {
+        Undo undo = new Undo(progress::note)) {
       NewDisks disks = new NewDisks(library, live, hypervisor, request.disks());
       Places places = disks.places(identity.name(), machine);
+      boolean hasVariables = Variables.areUsedBy(domain);
       Definition.Storage storage =
           new Definition.Storage(places.disks(), hasVariables ? places.variables() : null);
       Definition definition =
-          Definition.of(machine.definition(), identity, storage, host, request.trusted());
+          Definition.of(domain.toString(), identity, storage, host, request.trusted());
+      networks.check(Xml.parse(definition.text()), findings);
+      reportObstacles(findings, request.start());
+      define(identity, definition, hypervisor.host(), findings, undo);
       if (hasVariables) {
-        writeVariables(machine, places.variables(), undo);
+        if (variables.size() == 0) {
+          progress.note("the backup has no UEFI variables; the firmware starts with its defaults");
+        } else if (variablesFit) {
+          variables.write(undo.createFile(places.variables()));
+        }
       }
       Restored.Server server = disks.make(version, places, undo, progress);
-      define(identity, definition, hypervisor.host(), undo);
-      boolean isConfined = server != null && hypervisor.confinesQemu();
-      if (request.start()) {
-        start(identity, isConfined, undo);
-      } else if (isConfined) {
-        people.accept(CONFINED);
-      }
       undo.keepAll();
+
+      boolean autostart = machine.autostart() && enableAutostart(identity, findings);
+      String error = request.start() ? start(identity) : null;
+      boolean started = request.start() && error == null;
+      if (!started && isLive && hypervisor.lacksAppArmorRule()) {
+        progress.note(
+            "AppArmor may deny QEMU access to live images; docs/guides/restore.md has the rule");
+      }
+      List<String> notes =
+          Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
       return new Restored(
-          version, identity, definition, places.disks(), server, hypervisor.directories().images());
+          version,
+          identity,
+          new Definition(definition.text(), definition.granted(), notes, definition.cardsDown()),
+          places.disks(),
+          server,
+          hypervisor.directories().images(),
+          autostart,
+          started,
+          error);
     }
   }
 
-  /** libvirt before 9.2 leaves the file out of a definition where it chooses the firmware. */
-  private static boolean hasVariables(Xml domain) {
-    return domain.first("os/nvram") != null
-        || (domain.get("os", "firmware").equals("efi")
-            && !domain.get("os/loader", "stateless").equals("yes")
-            && !domain.get("os/loader", "type").equals("rom"));
-  }
-
-  private void writeVariables(StoredMachine machine, Path file, Undo undo) throws IOException {
-    try (InputStream in = machine.openVariables()) {
-      if (in == null) {
-        people.accept("the backup has no variables of the firmware: it starts with its defaults");
-        undo.add(file.toString(), () -> Files.deleteIfExists(file)); // libvirt makes it
-        return;
-      }
-      try (FileOutputStream out = new FileOutputStream(undo.createFile(file).toFile())) {
-        byte[] part = new byte[1 << 20];
-        for (int written = 0; written <= MAX_VARIABLES_BYTES; written += part.length) {
-          int count = in.readNBytes(part, 0, part.length);
-          out.write(part, 0, count);
-          if (count < part.length) {
-            out.getFD().sync();
-            return;
-          }
-        }
-        throw new LibraryException("the variables of the firmware have more than 128 MiB");
-      }
+  /** They are fatal only if the VM is to be started. */
+  private void reportObstacles(Findings findings, boolean start) throws LibraryException {
+    if (start && !findings.obstacles().isEmpty()) {
+      throw new LibraryException(
+          "the VM cannot start here, so nothing was restored: "
+              + String.join("; ", findings.obstacles())
+              + "; --no-start restores it anyway");
     }
+    findings.obstacles().forEach(each -> progress.note("the VM cannot start yet: " + each));
   }
 
-  /** libvirt replaces a VM with the same name and UUID, and copies may have taken hours. */
-  private void define(Identity identity, Definition definition, Host host, Undo undo)
+  /** libvirt would replace a VM that has the same name and UUID. */
+  private void define(
+      Identity identity, Definition definition, Host host, Findings findings, Undo undo)
       throws IOException {
     if (host.names().contains(identity.name()) || host.uuids().contains(identity.uuid())) {
       throw new LibraryException(
-          "a VM '"
-              + identity.name()
-              + "' was defined meanwhile: restore again to get a second one");
+          "a VM '" + identity.name() + "' has just been defined; restore again for a second one");
     }
     undo.add("the VM " + identity.uuid(), () -> undefine(identity.uuid()));
-    virsh.send(definition.text(), "define", Virsh.DOCUMENT);
+    new Definer(virsh, definition.text(), findings).define();
   }
 
   private void undefine(String uuid) throws IOException {
-    if (!isListed(uuid, "--all")) {
+    if (!virsh.run("list", "--uuid", "--all").contains(uuid)) {
       return;
     }
     try {
@@ -132,29 +136,27 @@ public record Restore(
     }
   }
 
-  private void start(Identity identity, boolean isConfined, Undo undo) throws IOException {
-    undo.add(
-        "the running VM " + identity.uuid(),
-        () -> {
-          if (isListed(identity.uuid(), "--persistent")) {
-            virsh.run("destroy", identity.uuid());
-          }
-        });
+  private boolean enableAutostart(Identity identity, Findings findings) throws IOException {
+    if (identity.besideOriginal()) {
+      findings.changes().add("autostart is off, because the original exists");
+      return false;
+    }
     try {
-      virsh.run("start", identity.uuid());
+      virsh.run("autostart", identity.uuid());
+      return true;
     } catch (LibvirtException e) {
-      boolean isDenied = isConfined && String.valueOf(e.getMessage()).contains("Permission denied");
-      throw new LibraryException(
-          "the VM does not start, so nothing was restored: "
-              + e.getMessage()
-              + "; "
-              + (isDenied ? CONFINED : "with --no-start it stays, and 'virsh edit' can change it"),
-          e);
+      progress.note("autostart could not be enabled: " + e.getMessage());
+      return false;
     }
   }
 
-  /** Without {@code --all} only VMs that run are listed. */
-  private boolean isListed(String uuid, String which) throws IOException {
-    return virsh.run("list", "--uuid", which).contains(uuid);
+  /** Returns libvirt's error, or null if the VM runs. */
+  private @Nullable String start(Identity identity) throws IOException {
+    try {
+      virsh.run("start", identity.uuid());
+      return null;
+    } catch (LibvirtException e) {
+      return String.valueOf(e.getMessage());
+    }
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.backup.restore;
 
-import io.intarsia.library.reference.ImageReference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,23 +8,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which backup to restore, and how.
  *
- * @param name of the VM; null for the stored one, or a free one beside the original
- * @param trusted whether the user vouches for all that the definition asks of the host
+ * @param backup the name or UUID of a VM or the name of an image, optionally with {@code @VERSION}
+ * @param name the new VM's name; null for the stored one, or a free one beside the original
+ * @param definition libvirt XML to use instead of the stored definition, or null
+ * @param networks new networks or bridges by the names of those that they replace
+ * @param trusted whether the VM may use all host resources that its definition names
  */
 public record RestoreRequest(
-    ImageReference version, @Nullable String name, Disks disks, boolean start, boolean trusted) {
+    String backup,
+    @Nullable String name,
+    @Nullable String definition,
+    Map<String, String> networks,
+    Disks disks,
+    boolean start,
+    boolean trusted) {
 
   /** What the VM runs from. */
   public sealed interface Disks {}
 
-  /** Files in a directory, which is made if it is missing. */
+  /** Files in a directory, which is created if necessary. */
   public record Copies(Path directory) implements Disks {}
 
   /**
-   * Live images, which another process of this program serves.
+   * Live images, served by another process of this program.
    *
-   * @param words the program with the options that open the store, before the name of a command
-   * @param variables those of the environment that it needs; they may be secret
+   * @param words the program and the options that open the store, without a command
+   * @param variables the environment variables that it needs, which may be secret
    */
   public record Program(List<String> words, Map<String, String> variables) implements Disks {}
 }

@@ -9,12 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VM that was defined again.
+ * A restored VM.
  *
- * @param version with its number
- * @param disks by their targets, in the order of the version
- * @param server of the live images; null for copies
- * @param images the directory in which libvirt's disks usually lie
+ * @param version the backup, with its version number
+ * @param disks by target, in the order of the version
+ * @param server serves the live images; null for copies
+ * @param images libvirt's default directory for disks
+ * @param startError why the VM did not start; null if it did, or was not meant to
  */
 public record Restored(
     ImageReference version,
@@ -22,14 +23,17 @@ public record Restored(
     Definition definition,
     Map<String, DiskSource> disks,
     @Nullable Server server,
-    Path images) {
+    Path images,
+    boolean autostart,
+    boolean started,
+    @Nullable String startError) {
 
   /**
    * What serves the live images.
    *
-   * @param name {@code process 4711}, or systemd's unit
-   * @param stop the shell command that ends it
-   * @param start the one that starts it after a restart of the host; null where systemd does that
+   * @param name {@code process 4711}, or a systemd unit
+   * @param stop the shell command that stops it
+   * @param start the shell command that starts it after a reboot; null if systemd does that
    */
   public record Server(String name, Path socket, String stop, @Nullable String start) {}
 }

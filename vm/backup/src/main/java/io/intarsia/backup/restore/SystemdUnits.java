@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A server that systemd starts for the first client of its socket. The socket is there before
- * libvirt starts any VM, also after a restart of the host.
+ * A server that systemd starts by socket activation. The socket exists before libvirt starts any
+ * VM, even after a reboot.
  *
- * @param directory of the units
+ * @param directory holds the unit files
  * @param systemctl the program
  */
 record SystemdUnits(Path directory, String systemctl) implements DiskService {
 
-  /** Those of this machine, if systemd runs it. */
+  /** Units if this machine runs systemd, otherwise a detached process. */
   static DiskService orProcess() {
     return Files.isDirectory(Path.of("/run/systemd/system"))
         ? new SystemdUnits(Path.of("/etc/systemd/system"), "systemctl")
@@ -56,7 +56,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
     systemctl("enable", "--now", socket);
     if (!Greeting.await(task.socket(), () -> false)) {
       throw new LibraryException(
-          "the server of the live images does not start: 'journalctl -u " + service + "' says why");
+          "the NBD server for the live images did not start; see 'journalctl -u " + service + "'");
     }
     return new Restored.Server(
         service,
@@ -69,7 +69,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
   private static String socketUnit(Task task) {
     return """
     [Unit]
-    Description=Disks of a VM that 'intarsia restore' defined
+    Description=Disks of a VM restored by 'intarsia restore'
 
     [Socket]
     ListenStream=%s
@@ -86,8 +86,8 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
   private static String serviceUnit(Task task, Path variables) {
     return """
     [Unit]
-    Description=Disks of a VM that 'intarsia restore' defined
-    # When the host shuts down, the guests end before their disks, and the disks before the network.
+    Description=Disks of a VM restored by 'intarsia restore'
+    # At shutdown, stop the guests before their disks, and the disks before the network.
     Before=libvirt-guests.service
     After=network-online.target remote-fs.target
     Wants=network-online.target
@@ -105,7 +105,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
     Files.setPosixFilePermissions(unit, PosixFilePermissions.fromString("rw-r--r--"));
   }
 
-  /** As systemd.service(5) has command lines. */
+  /** Quoted as a command line of systemd.service(5). */
   private static String command(Task task) {
     return Stream.of(task.program().words(), List.of("nbd"), task.exports())
         .flatMap(List::stream)
@@ -114,7 +114,7 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
         .collect(Collectors.joining(" "));
   }
 
-  /** As systemd.exec(5) has files of variables. */
+  /** Quoted as an environment file of systemd.exec(5). */
   private static String variables(Task task) {
     return new TreeMap<>(task.program().variables())
         .entrySet().stream()
@@ -127,9 +127,9 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
     List<String> command = new ArrayList<>(List.of(systemctl));
     command.addAll(List.of(words));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.onExit().join().exitValue() != 0) {
-      throw new LibraryException("'systemctl " + String.join(" ", words) + "' failed: " + said);
+      throw new LibraryException("'systemctl " + String.join(" ", words) + "' failed: " + output);
     }
   }
 }

@@ -8,10 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
-/** Takes back what a restore has made, the last thing first, unless it is kept. */
+/** Removes what a restore has created, in reverse order, unless it is kept. */
 final class Undo implements AutoCloseable {
   private final Deque<Made> made = new ArrayDeque<>();
-  private final Consumer<String> people;
+  private final Consumer<String> warnings;
 
   /** Removes one thing. */
   @FunctionalInterface
@@ -22,17 +22,17 @@ final class Undo implements AutoCloseable {
   private record Made(String what, Step removal) {}
 
   /**
-   * @param people learn what could not be removed
+   * @param warnings receives what could not be removed
    */
-  Undo(Consumer<String> people) {
-    this.people = people;
+  Undo(Consumer<String> warnings) {
+    this.warnings = warnings;
   }
 
   void add(String what, Step removal) {
     made.push(new Made(what, removal));
   }
 
-  /** Makes an empty file that only its owner can read; fails if the name is taken. */
+  /** Creates an empty file that only its owner can read; fails if the name is taken. */
   Path createFile(Path file) throws IOException {
     createDirectories(file.getParent() == null ? file : file.getParent());
     Files.createFile(
@@ -41,11 +41,11 @@ final class Undo implements AutoCloseable {
     return file;
   }
 
-  /** QEMU's user passes through these directories, whatever the umask is. */
+  /** QEMU's user must be able to traverse these directories, regardless of the umask. */
   private void createDirectories(Path directory) throws IOException {
-    Path above = directory.getParent();
-    if (above != null && !Files.isDirectory(directory)) {
-      createDirectories(above);
+    Path parent = directory.getParent();
+    if (parent != null && !Files.isDirectory(directory)) {
+      createDirectories(parent);
       Files.createDirectory(directory);
       add(directory.toString(), () -> Files.deleteIfExists(directory));
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
@@ -63,7 +63,7 @@ final class Undo implements AutoCloseable {
       try {
         each.removal.run();
       } catch (IOException | RuntimeException e) {
-        people.accept(each.what + " is left behind: " + e.getMessage());
+        warnings.accept(each.what + " was left behind: " + e.getMessage());
       }
     }
     if (interrupted) {

@@ -1,4 +1,4 @@
-/** Defines the VM of a backup again, on live images or on files (docs/guides/restore.md). */
+/** Restores a VM from a backup, to live images or to files (docs/guides/restore.md). */
 @NullMarked
 package io.intarsia.backup.restore;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the host that a VM starts from: firmware, its variables, and a kernel. */
+/** The host files that a VM boots from: firmware, its variables, and a kernel. */
 final class BootFiles {
   private static final List<String> READ =
       List.of("os/loader", "os/shim", "os/kernel", "os/initrd", "os/dtb", "os/acpi/table");
@@ -49,10 +49,10 @@ final class BootFiles {
     }
     for (Xml nvram : domain.all("os/nvram")) {
       nvram.unset("type").setText(variables.toString());
-      if (HostAccess.isGone(nvram.get("template"))) {
+      if (HostAccess.isMissing(nvram.get("template"))) {
         nvram.unset("template", "templateFormat");
       }
-      require("template of variables", nvram.get("template"), access);
+      require("UEFI variable template", nvram.get("template"), access);
     }
   }
 
@@ -65,8 +65,8 @@ final class BootFiles {
             + what
             + " "
             + file
-            + (HostAccess.isGone(file)
-                ? ", which this host does not have: put it there"
-                : ", which not every user may read: --trust allows that"));
+            + (HostAccess.isMissing(file)
+                ? ", which is missing on this host; install it, or use --definition FILE"
+                : ", which is not world-readable; use --trust to allow that"));
   }
 }

@@ -11,27 +11,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * The definition of a restored VM.
  *
- * @param text libvirt's document
- * @param granted what of the host the VM gets
- * @param notes how the VM differs from the stored one, a sentence each
- * @param cardsDown MAC addresses of the network cards that were disconnected
+ * @param text libvirt's XML
+ * @param granted the host resources that the VM uses
+ * @param notes how the VM differs from the stored one, one sentence each
+ * @param cardsDown MAC addresses of the NICs that were disconnected
  */
 public record Definition(
     String text, List<String> granted, List<String> notes, List<String> cardsDown) {
 
   /**
-   * What takes the place of the original's files.
+   * The replacements for the original's files.
    *
    * @param disks by the targets of the stored disks
-   * @param variables the file for the variables of the firmware; null for a VM without any
+   * @param variables the file for the UEFI variables; null for a VM without any
    */
   public record Storage(Map<String, DiskSource> disks, @Nullable Path variables) {}
 
   /**
    * Rewrites a stored definition.
    *
-   * @param trusted whether the user vouches for all that it asks of the host
-   * @throws LibraryException when the VM cannot be had without what it may not have
+   * @param trusted whether the VM may use all host resources that the definition names
+   * @throws LibraryException if the VM cannot do without a resource that it may not use
    */
   public static Definition of(
       String stored, Identity identity, Storage storage, Host host, boolean trusted)
@@ -49,7 +49,7 @@ public record Definition(
 
   /**
    * libvirt writes namespaces only in the metadata and for extensions such as {@code
-   * qemu:commandline}. Elsewhere it would read a name with a prefix differently than this package.
+   * qemu:commandline}. Elsewhere it would interpret a prefixed name differently from this package.
    */
   private static void checkNamespaces(Xml domain, HostAccess access) throws LibraryException {
     for (Xml part : domain.children()) {
@@ -60,7 +60,7 @@ public record Definition(
       } else if (!part.name().equals("metadata")
           && part.tree().anyMatch(Definition::hasNamespace)) {
         throw new LibraryException(
-            "the stored definition is not libvirt's: it has a namespace in <" + part.name() + ">");
+            "invalid definition: unexpected XML namespace in <" + part.name() + ">");
       }
     }
   }

@@ -6,16 +6,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Decides about all that reaches into the host, other than disks and network cards. */
+/** Keeps or drops the devices that use host resources, other than disks and NICs. */
 final class Devices {
-  /** Kinds of character devices that have no place of the host, or one that libvirt chooses. */
-  private static final Set<String> PLACELESS =
+  /** Character device types that need no host path, or one that libvirt chooses. */
+  private static final Set<String> PATHLESS =
       Set.of("pty", "null", "vc", "spicevmc", "spiceport", "qemu-vdagent", "dbus");
 
   /** A socket that libvirt chose, and chooses again for a channel without a source. */
   private static final Pattern CHOSEN = Pattern.compile(".*/qemu/channel/.*|");
 
-  /** Devices of the host that all VMs may share. */
+  /** Host devices that all VMs may share. */
   private static final Pattern SHARED =
       Pattern.compile("/dev/(u?random|dri/renderD\\d+|dri/by-path/[\\w:.-]+-render)");
 
@@ -40,7 +40,7 @@ final class Devices {
     }
   }
 
-  /** Changes a device so that it can stay, if that is possible. */
+  /** Whether a device is kept. Changes it if that makes it safe to keep. */
   private static boolean stays(Xml device, Host host, HostAccess access) {
     String what = HostAccess.describe(device);
     switch (device.name()) {
@@ -48,9 +48,14 @@ final class Devices {
         return true;
       }
       case "emulator" -> {
-        // Without one, libvirt chooses that of this host.
-        return host.emulators().contains(device.content())
-            || (!HostAccess.isGone(device.content()) && access.allowsPrivileged(what));
+        if (host.emulators().contains(device.content())) {
+          return true;
+        }
+        if (HostAccess.isMissing(device.content())) {
+          access.note(what + " is not installed: using this host's own");
+          return false;
+        }
+        return access.allowsPrivileged(what);
       }
       case "serial", "console", "parallel", "channel" -> {
         port(device, access);
@@ -64,7 +69,7 @@ final class Devices {
       case "hostdev", "shmem", "lease" -> {
         return access.allowsExclusive(what);
       }
-      case "graphics" -> screen(device, access);
+      case "graphics" -> graphics(device, access);
       case "vsock" -> {
         if (access.isBesideOriginal()) {
           device.all("cid").forEach(cid -> cid.set("auto", "yes").unset("address"));
@@ -72,18 +77,18 @@ final class Devices {
       }
       case "tpm" -> {
         if (device.get("backend", "type").equals("emulator")) {
-          access.note("the backup does not have the keys in the TPM: the guest may ask for others");
+          access.note("the TPM state is not in the backup: the guest may ask for a recovery key");
         } else {
           return access.allowsExclusive(what);
         }
       }
       default -> {}
     }
-    return device.tree().noneMatch(Devices::namesPlace) || access.allowsExclusive(what);
+    return device.tree().noneMatch(Devices::namesHostResource) || access.allowsExclusive(what);
   }
 
-  /** Whether an element names a file or an address of the host. */
-  private static boolean namesPlace(Xml element) {
+  /** Whether an element names a file or an address on the host. */
+  private static boolean namesHostResource(Xml element) {
     Stream<String> text =
         element.children().isEmpty() ? Stream.of(element.content().strip()) : Stream.of();
     Map<String, String> attributes = element.attributes();
@@ -106,8 +111,8 @@ final class Devices {
     boolean isChannel = type.equals("unix") && port.get("target", "type").equals("virtio");
     if (type.equals("pty") || (isChannel && CHOSEN.matcher(port.get("source", "path")).matches())) {
       port.unset("tty").all("source").forEach(Xml::remove);
-    } else if (!PLACELESS.contains(type)) {
-      // The first console is the first serial port once more.
+    } else if (!PATHLESS.contains(type)) {
+      // The first console is an alias of the first serial port.
       String name = port.get("target", "type").equals("serial") ? "serial" : port.name();
       if (!access.allowsExclusive((name + " " + type + " " + HostAccess.meaning(port)).strip())) {
         port.all("source").forEach(Xml::remove);
@@ -117,26 +122,26 @@ final class Devices {
     }
   }
 
-  private static void screen(Xml screen, HostAccess access) {
-    for (Xml place : screen.tree().toList()) {
+  private static void graphics(Xml graphics, HostAccess access) {
+    for (Xml place : graphics.tree().toList()) {
       String socket = place.get("socket");
-      if (!socket.isEmpty() && !access.allowsExclusive("screen " + socket)) {
+      if (!socket.isEmpty() && !access.allowsExclusive("console " + socket)) {
         place.unset("socket");
       }
     }
-    boolean hasPorts = Stream.of("port", "tlsPort").anyMatch(name -> !screen.get(name).isEmpty());
+    boolean hasPorts = Stream.of("port", "tlsPort").anyMatch(name -> !graphics.get(name).isEmpty());
     if (hasPorts && access.isBesideOriginal()) {
-      if (!screen.get("autoport").equals("yes")) {
-        access.note("libvirt chooses the port of the screen: 'virsh domdisplay' shows it");
+      if (!graphics.get("autoport").equals("yes")) {
+        access.note("libvirt chooses the console port: 'virsh domdisplay' shows it");
       }
-      screen.unset("port", "tlsPort").set("autoport", "yes");
+      graphics.unset("port", "tlsPort").set("autoport", "yes");
     }
-    if (access.isBesideOriginal() && !screen.get("websocket").isEmpty()) {
-      screen.set("websocket", "-1");
+    if (access.isBesideOriginal() && !graphics.get("websocket").isEmpty()) {
+      graphics.set("websocket", "-1");
     }
-    String address = screen.get("listen", "address");
+    String address = graphics.get("listen", "address");
     if (!Set.of("", "127.0.0.1", "::1").contains(address)) {
-      access.grant(screen.get("type") + " on " + address);
+      access.grant(graphics.get("type") + " on " + address);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.intarsia.backup.restore.definition;
 
 import java.nio.file.Path;
 
-/** Where a restored disk lies. */
+/** Where a restored disk is stored. */
 public sealed interface DiskSource {
 
   /** A qcow2 file. */

@@ -1,24 +1,22 @@
 package io.intarsia.backup.restore.definition;
 
 import io.intarsia.backup.libvirt.Xml;
-import io.intarsia.library.error.LibraryException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** Gives the stored disks their new sources, and decides about the others. */
+/** Points the stored disks to their new sources, and keeps or drops the others. */
 final class Disks {
-  /** Elements that tell of where a disk lay. */
-  private static final List<String> OF_SOURCE =
+  /** Elements that describe a disk's old location. */
+  private static final List<String> SOURCE_ELEMENTS =
       List.of("source", "backingStore", "auth", "encryption", "mirror", "privateData");
 
   private static final String RECONNECT_SECONDS = "60";
 
   private Disks() {}
 
-  static void rewrite(Xml domain, Map<String, DiskSource> sources, HostAccess access)
-      throws LibraryException {
-    Map<String, DiskSource> left = new HashMap<>(sources);
+  static void rewrite(Xml domain, Map<String, DiskSource> sources, HostAccess access) {
+    Map<String, DiskSource> left = new TreeMap<>(sources);
     for (Xml disk : domain.all("devices/disk")) {
       DiskSource source = left.remove(disk.get("target", "dev"));
       if (source != null) {
@@ -27,9 +25,14 @@ final class Disks {
         leaveOut(disk);
       }
     }
-    if (!left.isEmpty()) {
-      throw new LibraryException(
-          "the stored definition has no disk '" + left.keySet().iterator().next() + "'");
+    // A hot-plugged disk may be in the backup, but not in the persistent definition.
+    Xml devices = domain.first("devices");
+    for (Map.Entry<String, DiskSource> each : left.entrySet()) {
+      devices = devices == null ? domain.add("devices") : devices;
+      Xml disk = devices.add("disk").set("device", "disk");
+      disk.add("target").set("dev", each.getKey()); // libvirt derives the bus from the name
+      stored(disk, each.getValue(), access);
+      access.note(name(disk) + " is added: it is in the backup, but not in the definition");
     }
   }
 
@@ -39,9 +42,9 @@ final class Disks {
 
   private static void stored(Xml disk, DiskSource source, HostAccess access) {
     if (disk.tree().anyMatch(each -> each.name().equals("encryption"))) {
-      access.note("the host encrypted " + name(disk) + " of the original, but not this one");
+      access.note(name(disk) + " was encrypted by the original host; the restored disk is not");
     }
-    OF_SOURCE.forEach(name -> disk.all(name).forEach(Xml::remove));
+    SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
     disk.all("shareable").forEach(Xml::remove);
     disk.all("driver/metadata_cache").forEach(Xml::remove);
     if (disk.get("device").equals("lun")) {
@@ -59,7 +62,7 @@ final class Disks {
         Xml nbd = disk.set("type", "network").add("source");
         nbd.set("protocol", "nbd").set("name", live.export());
         nbd.add("host").set("transport", "unix").set("socket", live.socket().toString());
-        nbd.add("reconnect").set("delay", RECONNECT_SECONDS); // libvirt before 9.2 skips it
+        nbd.add("reconnect").set("delay", RECONNECT_SECONDS); // libvirt before 9.2 ignores it
       }
     }
   }
@@ -67,9 +70,12 @@ final class Disks {
   /** Whether a disk that was not stored keeps its source. */
   private static boolean stays(Xml disk, HostAccess access) {
     String file = disk.get("type").equals("file") ? disk.get("source", "file") : "";
-    if (!file.isEmpty() && HostAccess.isGone(file)) {
+    if (!file.isEmpty() && HostAccess.isMissing(file)) {
       access.note(
-          name(disk) + (isDrive(disk) ? " is empty: " : " is left out: ") + file + " is gone");
+          name(disk)
+              + (isDrive(disk) ? " is empty: " : " is left out: ")
+              + file
+              + " does not exist");
       return false;
     }
     String what = name(disk) + " " + HostAccess.meaning(disk);
@@ -86,14 +92,14 @@ final class Disks {
 
   private static void leaveOut(Xml disk) {
     if (isDrive(disk)) {
-      OF_SOURCE.forEach(name -> disk.all(name).forEach(Xml::remove));
+      SOURCE_ELEMENTS.forEach(name -> disk.all(name).forEach(Xml::remove));
       disk.set("type", "file");
     } else {
       disk.remove();
     }
   }
 
-  /** Whether it can be empty. */
+  /** Whether it has removable media. */
   private static boolean isDrive(Xml disk) {
     return List.of("cdrom", "floppy").contains(disk.get("device"));
   }

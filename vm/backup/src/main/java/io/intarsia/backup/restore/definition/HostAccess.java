@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides what of the host a restored VM gets, and keeps the account of it for the user. */
+/** Decides which host resources a restored VM may use, and records the decisions. */
 final class HostAccess {
-  /** Attributes that say which thing of the host an element means. */
+  /** Attributes that identify a host resource. */
   private static final List<String> NAMING =
       List.of(
           "file",
@@ -36,8 +36,8 @@ final class HostAccess {
           "slot",
           "function");
 
-  /** Elements that say how the guest sees a device. */
-  private static final Set<String> OF_GUEST = Set.of("target", "driver", "alias", "address");
+  /** Elements that describe the guest's view of a device. */
+  private static final Set<String> GUEST_ELEMENTS = Set.of("target", "driver", "alias", "address");
 
   private final boolean besideOriginal;
   private final boolean trusted;
@@ -53,16 +53,16 @@ final class HostAccess {
     return besideOriginal;
   }
 
-  /** Whether the VM gets something that it changes, or that only one VM can have. */
+  /** Whether the VM may use a resource that it modifies, or that only one VM can use. */
   boolean allowsExclusive(String what) {
     if (besideOriginal) {
-      note("left out, since the original has it: " + what);
+      note("left out, because the original has it: " + what);
       return false;
     }
     return allowsPrivileged(what);
   }
 
-  /** Whether the VM gets something that disturbs no other VM, but that not everybody may have. */
+  /** Whether the VM may use a resource that can be shared, but requires privileges. */
   boolean allowsPrivileged(String what) {
     if (trusted) {
       grant(what);
@@ -87,7 +87,7 @@ final class HostAccess {
       PosixFileAttributes is = Files.readAttributes(path, PosixFileAttributes.class);
       return path.isAbsolute()
           && is.isRegularFile()
-          && is.size() > 0 // those of /proc have no size, and differ for each process
+          && is.size() > 0 // files in /proc have no size, and differ between processes
           && is.permissions().contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | InvalidPathException e) {
       return false;
@@ -95,7 +95,7 @@ final class HostAccess {
   }
 
   /** Whether a file is known not to exist. */
-  static boolean isGone(String file) {
+  static boolean isMissing(String file) {
     return Files.notExists(Path.of(file));
   }
 
@@ -115,7 +115,7 @@ final class HostAccess {
     return List.copyOf(notes);
   }
 
-  /** An element in a few words: its name, and what it means on the host. */
+  /** An element's name and the host resource that it refers to. */
   static String describe(Xml element) {
     return (element.name() + " " + meaning(element)).strip();
   }
@@ -126,7 +126,8 @@ final class HostAccess {
     String attributes = NAMING.stream().map(element::get).collect(Collectors.joining(" "));
     String others =
         below.stream()
-            .filter(child -> element.name().equals("source") || !OF_GUEST.contains(child.name()))
+            .filter(
+                child -> element.name().equals("source") || !GUEST_ELEMENTS.contains(child.name()))
             .map(HostAccess::meaning)
             .collect(Collectors.joining(" "));
     return String.join(" ", attributes, own, others).strip().replaceAll("\\s+", " ");

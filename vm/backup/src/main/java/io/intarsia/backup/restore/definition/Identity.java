@@ -14,36 +14,45 @@ import org.jspecify.annotations.Nullable;
 public record Identity(String name, String uuid, boolean besideOriginal) {
 
   /**
-   * The stored ones where they are free, else new ones.
+   * The stored name and UUID if they are free, otherwise new ones.
    *
-   * @param wanted the name that the user chose, or null
+   * @param domain the definition to be used; the user may have changed its name or UUID
+   * @param chosen the name given with {@code --name}, or null
    */
-  public static Identity of(Xml domain, Host host, @Nullable String wanted)
+  public static Identity of(Xml stored, Xml domain, Host host, @Nullable String chosen)
       throws LibraryException {
-    String name = domain.text("name");
-    String uuid = domain.text("uuid").toLowerCase(Locale.ROOT);
+    String name = stored.text("name");
+    String uuid = stored.text("uuid").toLowerCase(Locale.ROOT);
+    String given =
+        domain.first("uuid") == null ? uuid : domain.text("uuid").toLowerCase(Locale.ROOT);
     if (!domain.name().equals("domain")
-        || name.isBlank()
-        || !uuid.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
-      throw new LibraryException("the stored definition is none of a VM with a name and a UUID");
+        || domain.text("name").isBlank()
+        || !given.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+      throw new LibraryException("the definition is not a <domain> with a name and a valid UUID");
     }
+    String wanted =
+        chosen == null && !domain.text("name").equals(name) ? domain.text("name") : chosen;
     if (wanted != null && host.names().contains(wanted)) {
-      throw new LibraryException("a VM '" + wanted + "' exists already: choose another --name");
+      throw new LibraryException("a VM '" + wanted + "' exists already; choose another --name");
     }
     boolean beside = host.names().contains(name) || host.uuids().contains(uuid);
     String free = beside ? name + "-restored" : name;
     for (int n = 2; host.names().contains(free); n++) {
       free = name + "-restored-" + n;
     }
+    boolean isTaken = host.uuids().contains(given) || (beside && given.equals(uuid));
     return new Identity(
-        wanted == null ? free : wanted, beside ? UUID.randomUUID().toString() : uuid, beside);
+        wanted == null ? free : wanted, isTaken ? UUID.randomUUID().toString() : given, beside);
   }
 
   void writeInto(Xml domain) {
     domain.unset("id");
     domain.all("name").forEach(each -> each.setText(name));
+    if (domain.first("uuid") == null) {
+      domain.add("uuid");
+    }
     domain.all("uuid").forEach(each -> each.setText(uuid));
-    // A new generation tells the guest that its disks went back in time.
+    // A new generation ID tells the guest that its disks were rolled back.
     domain.all("genid").forEach(each -> each.setText(UUID.randomUUID().toString()));
     if (besideOriginal) {
       domain.all("hwuuid").forEach(Xml::remove);

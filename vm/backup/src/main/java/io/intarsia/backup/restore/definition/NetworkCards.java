@@ -9,17 +9,18 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Keeps a restored VM from taking the place of another one in the network. */
+/** Prevents address conflicts between a restored VM and other VMs. */
 final class NetworkCards {
-  /** Kinds of cards that any number of VMs can have side by side. */
-  private static final Set<String> JOINING = Set.of("network", "bridge", "direct", "user", "null");
+  /** Interface types that any number of VMs can share. */
+  private static final Set<String> SHAREABLE =
+      Set.of("network", "bridge", "direct", "user", "null");
 
-  /** The prefix of QEMU's cards. */
+  /** QEMU's MAC address prefix. */
   private static final String VENDOR = "52:54:00:";
 
   private NetworkCards() {}
 
-  /** Returns the MAC addresses of the cards that it disconnected. */
+  /** Returns the MAC addresses of the NICs that it disconnected. */
   static List<String> rewrite(Xml domain, Host host, HostAccess access) {
     Set<String> taken = new HashSet<>(host.macs());
     List<String> down = new ArrayList<>();
@@ -37,12 +38,12 @@ final class NetworkCards {
         card.add("mac").set("address", mac);
         card.all("virtualport/parameters").forEach(port -> port.unset("interfaceid", "instanceid"));
         access.note(
-            "the card "
+            "the NIC "
                 + old
-                + " has the MAC address "
+                + " has the new MAC address "
                 + mac
                 + (access.isBesideOriginal() ? "" : ": another VM has the old one"));
-        // The guest still has the IP addresses that were set in it.
+        // The guest keeps its static IP addresses.
         if (!card.get("link", "state").equals("down")) {
           card.all("link").forEach(Xml::remove);
           card.add("link").set("state", "down");
@@ -59,13 +60,13 @@ final class NetworkCards {
     String named =
         card.get(
             "source", type.equals("direct") ? "dev" : type.equals("bridge") ? type : "network");
-    if (JOINING.contains(type)
+    if (SHAREABLE.contains(type)
         && card.all("source").stream().noneMatch(each -> each.get("mode").equals("passthrough"))) {
       access.grant(("network " + (named.isEmpty() ? type : named)).strip());
       return true;
     }
     String meaning = source == null ? card.get("target", "dev") : HostAccess.meaning(source);
-    return access.allowsExclusive(("network card " + type + " " + meaning).strip());
+    return access.allowsExclusive(("NIC " + type + " " + meaning).strip());
   }
 
   private static void trim(Xml card, HostAccess access) {
@@ -81,7 +82,7 @@ final class NetworkCards {
                 Set.of("type").containsAll(part.attributes().keySet())
                     || access.allowsExclusive("network backend " + part.attributes().values());
             case "target" ->
-                !JOINING.contains(card.get("type"))
+                !SHAREABLE.contains(card.get("type"))
                     || part.get("dev").matches("(vnet|macvtap|macvlan)\\d*|")
                     || access.allowsExclusive("the name of the tap device " + part.get("dev"));
             default -> true;

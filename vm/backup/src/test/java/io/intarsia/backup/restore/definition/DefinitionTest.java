@@ -51,7 +51,7 @@ class DefinitionTest {
         new Definition.Storage(
             Map.of("sda", new DiskSource.File(Path.of("/new/web.qcow2"))),
             stored.contains("<nvram") ? Path.of("/new/web.fd") : null);
-    Identity identity = Identity.of(Xml.parse(stored), host, null);
+    Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null);
     return Definition.of(stored, identity, storage, host, trusted);
   }
 
@@ -71,7 +71,7 @@ class DefinitionTest {
     assertThat(disk.get("source", "file")).isEqualTo("/new/web.qcow2");
     assertThat(disk.get("driver", "type")).isEqualTo("qcow2");
     assertThat(disk.get("driver", "discard")).isEqualTo("unmap");
-    assertThat(made.notes()).singleElement().asString().contains("encrypted disk sda");
+    assertThat(made.notes()).singleElement().asString().contains("disk sda was encrypted");
   }
 
   @Test
@@ -119,10 +119,12 @@ class DefinitionTest {
     Xml stored = Xml.parse(domain("", ""));
     Host renamed = new Host(Set.of("www"), Set.of(UUID), Set.of(), Set.of());
     Host replaced = new Host(Set.of("web", "web-restored"), Set.of(), Set.of(), Set.of());
-    assertThat(Identity.of(stored, renamed, null).uuid()).isNotEqualTo(UUID);
-    assertThat(Identity.of(stored, replaced, null).name()).isEqualTo("web-restored-2");
-    assertThat(Identity.of(stored, EMPTY, "www")).isEqualTo(new Identity("www", UUID, false));
-    assertThatThrownBy(() -> Identity.of(stored, renamed, "www")).hasMessageContaining("exists");
+    assertThat(Identity.of(stored, stored, renamed, null).uuid()).isNotEqualTo(UUID);
+    assertThat(Identity.of(stored, stored, replaced, null).name()).isEqualTo("web-restored-2");
+    assertThat(Identity.of(stored, stored, EMPTY, "www"))
+        .isEqualTo(new Identity("www", UUID, false));
+    assertThatThrownBy(() -> Identity.of(stored, stored, renamed, "www"))
+        .hasMessageContaining("exists");
   }
 
   @Test
@@ -224,7 +226,23 @@ class DefinitionTest {
     String prefixed = "<serial type='pty'><qemu:log file='/dev/null'/></serial>";
     assertThatThrownBy(() -> restore(domain("", prefixed), EMPTY, false))
         .hasMessageContaining("namespace");
-    assertThatThrownBy(() -> restore(domain("", "").replace("sda", "sdb"), EMPTY, false))
-        .hasMessageContaining("no disk 'sda'");
+  }
+
+  @Test
+  void aStoredDiskThatTheDefinitionLacksIsAdded() throws IOException {
+    Definition made = restore(domain("", "").replace("sda", "sdb"), EMPTY, false);
+    Xml disk = Xml.parse(made.text()).all("devices/disk").getLast();
+    assertThat(disk.get("target", "dev")).isEqualTo("sda");
+    assertThat(disk.get("source", "file")).isEqualTo("/new/web.qcow2");
+    assertThat(made.notes()).anyMatch(note -> note.contains("sda is added"));
+  }
+
+  @Test
+  void anEditedDefinitionMayChangeNameAndUuidButStaysBesideTheOriginal() throws IOException {
+    Xml stored = Xml.parse(domain("", ""));
+    String other = UUID.replace("0001", "0002");
+    Xml edited = Xml.parse(domain("", "").replace(">web<", ">www<").replace(UUID, other));
+    assertThat(Identity.of(stored, edited, WITH_ORIGINAL, null))
+        .isEqualTo(new Identity("www", other, true));
   }
 }

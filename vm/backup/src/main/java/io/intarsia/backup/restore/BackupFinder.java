@@ -1,0 +1,105 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves the name or UUID of a VM, or the name of an image, to a backup. Several VMs can have the
+ * same name: one was rebuilt, or they are on different hosts.
+ */
+record BackupFinder(Library library, Consumer<String> warnings) {
+
+  /**
+   * Finds the version.
+   *
+   * @param text a name or UUID, optionally followed by {@code @} and a version
+   * @throws LibraryException if there is no such backup, or the name is ambiguous
+   */
+  VersionDetails find(String text) throws IOException {
+    int at = text.lastIndexOf('@');
+    ImageReference suffix = at < 0 ? null : parse("vm" + text.substring(at));
+    String name = suffix == null ? text : text.substring(0, at);
+    Integer number = suffix == null ? null : suffix.version();
+    LocalDate lastDay = suffix == null ? null : suffix.lastDay();
+
+    List<KnownVm> known = new KnownVms(library, name, lastDay, warnings).search();
+    List<KnownVm> matches = known.stream().filter(vm -> vm.matches(name)).toList();
+    if (number != null && matches.stream().anyMatch(vm -> vm.image().equals(name))) {
+      return library.show(new ImageReference(name, number));
+    }
+    if (matches.isEmpty()) {
+      return notAVm(text, name);
+    }
+    KnownVm vm = choose(name, matches);
+    VersionDetails version =
+        library.show(
+            number == null && vm.sharesImage()
+                ? new ImageReference(vm.image(), vm.version())
+                : new ImageReference(vm.image(), number, lastDay));
+    if (suffix == null && version.summary().version() < vm.version()) {
+      warnings.accept(
+          "restoring the default version of " + vm.image() + "; the newest backup is " + vm);
+    }
+    for (KnownVm other : known) {
+      if (!other.uuid().equals(vm.uuid())) {
+        if (other.name().equals(vm.name()) && !vm.uuid().equalsIgnoreCase(name)) {
+          warnings.accept("another VM is also named '" + vm.name() + "': " + other);
+        }
+      } else if (other.last().isAfter(vm.last()) && !other.image().equals(vm.image())) {
+        warnings.accept("this VM has a newer backup in another image: " + other);
+      }
+    }
+    return version;
+  }
+
+  private static @Nullable ImageReference parse(String text) {
+    try {
+      return ImageReference.parse(text);
+    } catch (LibraryException e) {
+      return null;
+    }
+  }
+
+  /** The text may still be the ID of a version. Otherwise the library explains what is wrong. */
+  private VersionDetails notAVm(String text, String name) throws IOException {
+    ImageReference reference = parse(text);
+    if (reference == null) {
+      throw new NoSuchVersionException(
+          "there is no such backup of a VM named '" + name + "'; 'intarsia backups' lists the VMs");
+    }
+    return library.show(reference);
+  }
+
+  /** The VM that had the name last, provided that it clearly replaced all others. */
+  private static KnownVm choose(String name, List<KnownVm> matches) throws LibraryException {
+    KnownVm newest =
+        matches.stream()
+            .max(Comparator.comparingLong(KnownVm::imageId).thenComparingInt(KnownVm::version))
+            .orElseThrow();
+    if (!matches.stream().allMatch(vm -> vm.uuid().equals(newest.uuid()) || newest.replaced(vm))) {
+      throw new LibraryException(
+          "'"
+              + name
+              + "' matches several VMs; specify a UUID or IMAGE@VERSION: "
+              + matches.stream().map(KnownVm::toString).collect(Collectors.joining("; ")));
+    }
+    // One VM can have several images. The backup list knows the latest, whatever the clocks did.
+    return matches.stream()
+        .filter(vm -> vm.uuid().equals(newest.uuid()))
+        .max(
+            Comparator.comparing((KnownVm vm) -> vm.image().equals(name))
+                .thenComparing(vm -> vm.host() != null)
+                .thenComparing(KnownVm::last))
+        .orElseThrow();
+  }
+}

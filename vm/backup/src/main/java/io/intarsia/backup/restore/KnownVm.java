@@ -1,0 +1,51 @@
+package io.intarsia.backup.restore;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The backups of one VM in one image.
+ *
+ * @param host null unless the backup list names this image for the VM
+ * @param imageId higher for images that were created later
+ * @param version the VM's newest backup in the image
+ * @param first the time of the image's oldest version
+ * @param last the time of {@code version}
+ * @param sharesImage whether a later version of the image belongs to another VM
+ */
+record KnownVm(
+    String name,
+    String uuid,
+    @Nullable String host,
+    String image,
+    long imageId,
+    int version,
+    Instant first,
+    Instant last,
+    boolean sharesImage) {
+
+  boolean matches(String word) {
+    return name.equals(word) || uuid.equalsIgnoreCase(word) || image.equals(word);
+  }
+
+  /**
+   * Whether this VM took over the name of another one, whose backups ended before its own began.
+   */
+  boolean replaced(KnownVm other) {
+    return name.equals(other.name)
+        && (host == null || other.host == null || host.equals(other.host))
+        && (image.equals(other.image) ? version > other.version : first.isAfter(other.last));
+  }
+
+  @Override
+  public String toString() {
+    return "%s@%d (%s, UUID %s%s)"
+        .formatted(
+            image,
+            version,
+            last.truncatedTo(ChronoUnit.SECONDS),
+            uuid,
+            host == null ? "" : ", host " + host);
+  }
+}

@@ -1,0 +1,48 @@
+package io.intarsia.backup.restore.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.backup.libvirt.Xml;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class NetworksTest {
+  private static final Networks HOST =
+      new Networks(Set.of("lan", "off"), Set.of("lan"), Set.of("br1"), Set.of("br1", "eth1"));
+  private static final String DOMAIN =
+      """
+      <domain><devices><interface type='user'/>
+      <interface type='bridge'><source bridge='br0'/><virtualport type='openvswitch'/></interface>
+      <interface type='network'><source network='off' portgroup='a'/></interface>
+      <interface type='direct'><source dev='eth0' mode='vepa'/></interface>
+      </devices></domain>
+      """;
+
+  @Test
+  void missingAndInactiveNetworksAreObstacles() throws IOException {
+    Findings findings = new Findings();
+    HOST.check(Xml.parse(DOMAIN), findings);
+    assertThat(findings.obstacles()).hasSize(3);
+    assertThat(findings.obstacles().toString())
+        .contains("no bridge 'br0'", "net-start off", "no interface 'eth0'");
+  }
+
+  @Test
+  void aMappingChangesTheInterfaceTypeAsNeeded() throws IOException {
+    Xml domain = Xml.parse(DOMAIN);
+    Findings findings = new Findings();
+    HOST.map(domain, Map.of("br0", "lan", "off", "br1", "eth0", "eth1"), findings);
+    HOST.check(domain, findings);
+    assertThat(findings.obstacles()).isEmpty();
+    assertThat(domain.toString().replace('"', '\''))
+        .contains(
+            "<interface type='network'><source network='lan'/></interface>",
+            "<interface type='bridge'><source bridge='br1'/></interface>",
+            "<interface type='direct'><source dev='eth1' mode='vepa'/></interface>");
+    assertThatThrownBy(() -> HOST.map(domain, Map.of("lan", "wan"), findings))
+        .hasMessageContainingAll("'wan'", "br1, lan, off");
+  }
+}
