@@ -8,6 +8,7 @@
 @param List<FileRow> rows
 @param int from
 @param String next
+@param String problem
 @template.files(frame = frame, head = head, actions = @`<a class="button quiet" href="${head.raw().toString()}" download>Download as tar</a>`, content = @`
 @if(head.names().isEmpty() && head.parts().size() > 1)
 <nav class="bar" aria-label="File systems"><span class="muted">File systems:</span>
@@ -16,6 +17,9 @@
 <a href="${head.other(part).toString()}" aria-current="${part.equals(head.part()) ? "page" : null}">${Shown.name(part)}</a>
 @endfor
 </nav>
+@endif
+@if(!problem.isEmpty())
+<p class="notice">Files may be missing: ${Shown.name(problem)}.</p>
 @endif
 @if(rows.isEmpty())
 <p>This directory is empty.</p>

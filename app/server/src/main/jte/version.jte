@@ -66,7 +66,7 @@
 @for(VersionDetails.DiskDetails disk : details.disks())
 <div class="scroll">
 <table>
-<caption>${disk.name()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))no partition table@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif@if(details.disks().size() > 1) · <a href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", disk.name().substring(1)).toString()}" download="${details.summary().image() + "-" + details.summary().version() + "-" + disk.name() + ".raw"}">download</a>@endif</caption>
+<caption>${disk.label()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))no partition table@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif@if(details.disks().size() > 1) · <a href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", disk.name().substring(1)).toString()}" download="${details.summary().image() + "-" + details.summary().version() + "-" + disk.name() + ".raw"}">download</a>@endif</caption>
 <thead><tr><th scope="col">Partition</th><th scope="col">File system</th><th scope="col">Label</th><th scope="col" class="number">Size</th><th scope="col" class="number">Files</th></tr></thead>
 <tbody>
 @for(VersionDetails.PartitionDetails part : disk.partitions())

@@ -16,7 +16,7 @@
 @if(hasDisks)
 <label>Disk <select name="disk">
 @for(int disk = 0; disk < version.disks().size(); disk++)
-<option value="${disk}">${version.disks().get(disk).name()}: ${Shown.size(version.disks().get(disk).virtualBytes())}</option>
+<option value="${disk}">${version.disks().get(disk).label()}: ${Shown.size(version.disks().get(disk).virtualBytes())}</option>
 @endfor
 </select></label>
 @endif

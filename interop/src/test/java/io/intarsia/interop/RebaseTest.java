@@ -332,7 +332,6 @@ class RebaseTest {
         .containsExactlyElementsOf(conflicts);
     Path files = directory.resolve(name + "-files");
     cli.good("extract", name + ":/", files);
-    cli.good("extract", name + ":p1:/", files.resolve("d0"));
     assertThat(read(files)).isEqualTo(expected);
   }
 

@@ -32,7 +32,11 @@ final class PageVisitor implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String address) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + address));
+    return HttpRequest.newBuilder(URI.create(url() + address));
+  }
+
+  String url() {
+    return "http://127.0.0.1:" + server.port();
   }
 
   /** One try. */

@@ -48,12 +48,12 @@ final class CheckOutCommand extends LibraryCommand {
                       + " vhdx. Default: raw, regardless of the file extension.")
               .converters(Formats::toWrite)
               .completionCandidates(CheckOutRequest.formats()));
-  private final Word<Integer> disk =
+  private final Word<String> disk =
       option(
           "--disk",
-          "N",
-          Arguments.number(0, "a disk number, starting at 0"),
-          "The disk to write, numbered from 0.",
+          "DISK",
+          ChosenDisk::parse,
+          "The disk to write: " + ChosenDisk.FORMS + ".",
           "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
   private final Word<CompressOption> compress =
       option(
@@ -214,12 +214,13 @@ final class CheckOutCommand extends LibraryCommand {
   }
 
   private int write(Library library) throws IOException {
+    ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
     CheckOutRequest request =
         new CheckOutRequest(
-            image.get(),
+            chosen.image(),
             toStandardOutput() ? null : HostFiles.path(file.get()),
             format(),
-            disk.orNull(),
+            chosen.number(),
             true,
             qcow2(),
             noSync.get());

@@ -1,6 +1,5 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -26,12 +25,12 @@ public class CloneCommand extends LibraryCommand {
           Sizes::parseLong,
           "The disk size, such as 20GiB. A clone can be larger than the version, but not"
               + " smaller. Default: the size of the version.");
-  protected final Word<Integer> disk =
+  protected final Word<String> disk =
       option(
           "--disk",
-          "N",
-          Arguments.number(0, "a disk number, starting at 0"),
-          "The disk to clone if the version has several, numbered from 0.");
+          "DISK",
+          ChosenDisk::parse,
+          "The disk to clone if the version has several: " + ChosenDisk.FORMS + ".");
 
   protected CloneCommand(Intarsia program) {
     super(
@@ -91,7 +90,9 @@ public class CloneCommand extends LibraryCommand {
       if (empty.get()) {
         images.createEmpty(name(), size.get());
       } else {
-        images.create(name(), ImageReference.parse(image.get()), disk.orNull(), size.orNull());
+        ChosenDisk chosen =
+            ChosenDisk.of(library, ImageReference.parse(image.get()), disk.orNull());
+        images.create(name(), chosen.image(), chosen.number(), size.orNull());
       }
       return images.find(name());
     }

@@ -1,6 +1,5 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
@@ -29,12 +28,12 @@ final class DeployCommand extends LibraryCommand {
           "A directory that contains previously deployed disks or data from 'cache fill'. Data"
               + " is copied from the most similar disk and from the cache before it is read from the"
               + " store.");
-  private final Word<Integer> disk =
+  private final Word<String> disk =
       option(
           "--disk",
-          "N",
-          Arguments.number(0, "a disk number, starting at 0"),
-          "The disk to deploy if the version has several, numbered from 0.");
+          "DISK",
+          ChosenDisk::parse,
+          "The disk to deploy if the version has several: " + ChosenDisk.FORMS + ".");
 
   DeployCommand(Intarsia program) {
     super(
@@ -53,12 +52,13 @@ final class DeployCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     String cached = cache.orNull();
+    ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
     DeployResult result =
         library.deploy(
             new DeployRequest(
-                image.get(),
+                chosen.image(),
                 HostFiles.path(file.get()),
-                disk.orNull(),
+                chosen.number(),
                 cached == null ? null : LocalPath.ofCache(HostFiles.path(cached))),
             program.progress());
     result.warnings().forEach(program::note);

@@ -1,22 +1,23 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.util.Objects;
 
 /** {@code intarsia digest}. */
 final class DigestCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
-  private final Word<Integer> disk =
+  private final Word<String> disk =
       option(
-          described("--disk", "N", "The disk to hash, numbered from 0. Default: ${DEFAULT-VALUE}.")
-              .converters(Arguments.number(0, "a disk number, starting at 0"))
-              .defaultValue("0"));
+          "--disk",
+          "DISK",
+          ChosenDisk::parse,
+          "The disk to hash: " + ChosenDisk.FORMS + ". Default: 0.");
 
   DigestCommand(Intarsia program) {
     super(
@@ -29,7 +30,10 @@ final class DigestCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    String sha256 = library.digest(image.get(), disk.get(), program.progress());
+    ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
+    String sha256 =
+        library.digest(
+            chosen.image(), Objects.requireNonNullElse(chosen.number(), 0), program.progress());
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.object().put("image", image.get().name()).put("sha256", sha256).endObject();

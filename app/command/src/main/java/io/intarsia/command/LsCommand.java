@@ -6,6 +6,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.FileVisitor;
 import java.io.IOException;
 
 /** {@code intarsia ls}. */
@@ -26,15 +27,30 @@ final class LsCommand extends LibraryCommand {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        library.ls(
-            path.get(), recursive.get(), file -> FileReport.json(json.object(), file).endObject());
+        list(library, file -> FileReport.json(json.object(), file).endObject());
         json.endArray();
       }
     } else {
       try (TextOutput text = text()) {
-        library.ls(path.get(), recursive.get(), file -> FileReport.text(text, file));
+        list(library, file -> FileReport.text(text, file));
       }
     }
     return ExitStatus.DONE;
+  }
+
+  /** Warns about each listed directory whose mounted files are not shown. */
+  private void list(Library library, FileVisitor output) throws IOException {
+    boolean[] isFirst = {true};
+    library.ls(
+        path.get(),
+        recursive.get(),
+        file -> {
+          String problem = file.mountProblem();
+          if (problem != null && (isFirst[0] || recursive.get())) {
+            program.note("files may be missing: " + problem);
+          }
+          isFirst[0] = false;
+          output.file(file);
+        });
   }
 }

@@ -107,6 +107,7 @@ import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.FileVisitor;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.OpenDisk;
 import io.intarsia.library.view.ShowVersion;
 import io.intarsia.library.view.TreePath;
@@ -357,7 +358,7 @@ final class LocalLibrary implements Library {
   @Override
   public void ls(PathReference path, boolean recursive, FileVisitor visitor) throws IOException {
     workspaces.run(workspace -> {
-      TreePath start =
+      MountedPath start =
           new VersionTree(workspace, find(workspace, path.image())).require(path, false);
       new FileLister(workspace.objects()).list(start, recursive, visitor);
     });
@@ -390,7 +391,12 @@ final class LocalLibrary implements Library {
   }
 
   private static TreePath followed(Workspace workspace, PathReference path) throws IOException {
-    return new VersionTree(workspace, find(workspace, path.image())).require(path, true);
+    VersionTree tree = new VersionTree(workspace, find(workspace, path.image()));
+    MountedPath found = tree.require(path, true);
+    // the position in another file system would mean nothing without its partition
+    return found.fileSystem().equals(tree.fileSystems().require(path.partition()))
+        ? found.path()
+        : new TreePath(found.shown(), found.entry());
   }
 
   @Override

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BootedExports implements Exports, AutoCloseable {
   private static final String LIVE = "live/";
-  private static final String OTHER_DISK = ".*/d\\d*[1-9]\\d*";
+  private static final String FIRST_DISK = "[^/]*(/d?0+)?";
   private static final long BOOT_SECONDS = 120;
 
   /** After so long, what the VM has not read is fetched, too. */
@@ -64,7 +64,7 @@ public final class BootedExports implements Exports, AutoCloseable {
   @Override
   public ByteSource open(String name) throws IOException {
     ByteSource disk = exports.open(name);
-    if (name.matches(OTHER_DISK)) {
+    if (!name.startsWith(LIVE) && !name.matches(FIRST_DISK)) {
       return disk;
     }
     BootRecorder recorder = new BootRecorder(System.nanoTime(), disk.size());
@@ -101,7 +101,7 @@ public final class BootedExports implements Exports, AutoCloseable {
     String base =
         name.startsWith(LIVE)
             ? live.find(name.substring(LIVE.length())).base()
-            : name.replaceFirst("/d\\d+$", "");
+            : name.replaceFirst("/.*", "");
     return base == null ? null : ImageReference.parse(base);
   }
 

@@ -5,6 +5,8 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.DiskNames;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
@@ -13,11 +15,10 @@ import java.util.List;
 
 /**
  * The disks of a library as exports: {@code NAME[@V]} is the first disk of a version, {@code
- * NAME[@V]/d1} the second, {@code live/NAME} a live image.
+ * NAME[@V]/d1} or {@code NAME[@V]/vdb} another one, {@code live/NAME} a live image.
  */
 public final class LibraryExports implements Exports {
   private static final String LIVE = "live/";
-  private static final String DISK = "/d";
 
   private final Library library;
   private final LiveImages live;
@@ -63,18 +64,17 @@ public final class LibraryExports implements Exports {
     if (name.startsWith(LIVE)) {
       return live.open(name.substring(LIVE.length()));
     }
-    int slash = name.lastIndexOf(DISK);
-    String image = slash < 0 ? name : name.substring(0, slash);
-    int disk = slash < 0 ? 0 : diskNumber(name, name.substring(slash + DISK.length()));
-    return library.openDisk(ImageReference.parse(image), disk);
-  }
-
-  private static int diskNumber(String name, String digits) throws LibraryException {
-    try {
-      return Integer.parseUnsignedInt(digits);
-    } catch (NumberFormatException e) {
-      throw new LibraryException("invalid export name '" + name + "': specify a disk as NAME/d1");
+    int slash = name.lastIndexOf('/');
+    ImageReference image = ImageReference.parse(slash < 0 ? name : name.substring(0, slash));
+    String disk = slash < 0 ? "d0" : name.substring(slash + 1);
+    Integer number = DiskNames.number(disk);
+    if (number != null) {
+      return library.openDisk(image, number);
     }
+    VersionDetails version = library.show(image);
+    return library.openDisk(
+        new ImageReference(version.summary().image(), version.summary().version()),
+        version.diskNumber(disk));
   }
 
   @Override

@@ -34,6 +34,9 @@ public final class FileReport {
     if (file.absence() != null) {
       json.put("unreadable", file.absence().label());
     }
+    if (file.mountProblem() != null) {
+      json.put("mountProblem", file.mountProblem());
+    }
     if (isDevice(file)) {
       json.put("deviceMajor", file.deviceMajor()).put("deviceMinor", file.deviceMinor());
     }

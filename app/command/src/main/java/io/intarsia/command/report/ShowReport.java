@@ -44,6 +44,7 @@ public final class ShowReport {
     for (DiskDetails disk : details.disks()) {
       json.object()
           .put("name", disk.name())
+          .put("target", disk.target())
           .put("virtualBytes", disk.virtualBytes())
           .put("scheme", disk.scheme())
           .put("sha256", disk.sha256())
@@ -204,7 +205,7 @@ public final class ShowReport {
     text.line()
         .line(
             "disk "
-                + disk.name()
+                + disk.label()
                 + ": "
                 + Sizes.text(disk.virtualBytes())
                 + ", partitions: "

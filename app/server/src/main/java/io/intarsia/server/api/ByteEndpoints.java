@@ -8,6 +8,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.pictures.PictureException;
 import io.intarsia.pictures.Solver;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -18,14 +19,14 @@ final class ByteEndpoints {
   static final Endpoint DISK =
       new ByteEndpoint(
           Description.of(
-              "Downloads a disk in raw format, or a byte range of it. Disks are numbered from 0.",
+              "Downloads a disk in raw format, or a byte range of it. Specify the disk as 0, d1 or vdb.",
               null)) {
         @Override
         void run(ApiRequest request, Library library) throws IOException {
-          int number = (int) Math.min(ApiRequest.number(request.part("disk"), "disk"), 1 << 20);
-          VersionSummary version = version(request, library);
-          try (ByteSource disk = library.openDisk(version.id(), number)) {
-            ByteAnswer.send(request, disk, version.id());
+          VersionDetails version = details(request, library);
+          String id = version.summary().id();
+          try (ByteSource disk = library.openDisk(id, version.diskNumber(request.part("disk")))) {
+            ByteAnswer.send(request, disk, id);
           }
         }
       };
@@ -35,7 +36,7 @@ final class ByteEndpoints {
           Description.of("Downloads a file from a version, or a byte range of it.", null)) {
         @Override
         void run(ApiRequest request, Library library) throws IOException {
-          VersionSummary version = version(request, library);
+          VersionSummary version = details(request, library).summary();
           PathReference path =
               PathReference.parse(
                   NameBytes.encode(
@@ -72,13 +73,12 @@ final class ByteEndpoints {
   private ByteEndpoints() {}
 
   /** Resolves the version. Its ID, not its name, identifies the content. */
-  private static VersionSummary version(ApiRequest request, Library library) throws IOException {
+  private static VersionDetails details(ApiRequest request, Library library) throws IOException {
     String version = request.part("version");
     try {
       String name = request.part("image");
-      return library
-          .show(ImageReference.parse(version.equals("default") ? name : name + "@" + version))
-          .summary();
+      return library.show(
+          ImageReference.parse(version.equals("default") ? name : name + "@" + version));
     } catch (LibraryException e) {
       throw e.getClass() == LibraryException.class && !version.matches("\\d+")
           ? new MalformedMessageException(String.valueOf(e.getMessage()))

@@ -4,14 +4,17 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.TreeEntry;
+import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /** The file browser: directory listings and file previews. */
@@ -95,7 +98,12 @@ final class FilesPage {
     long end = System.nanoTime() + TIME_BUDGET_NANOS;
     for (TreeEntry entry : entries) {
       FileRow row = FileRow.of(entry);
-      rows.add(System.nanoTime() < end ? row.joined(path.tree()) : row);
+      MountedPath child = path.mounted().child(entry.stored());
+      if (child.involvesMounts()) {
+        rows.add(new FileRow(row.name(), FileTree.entryOf(child.path())));
+      } else {
+        rows.add(System.nanoTime() < end ? row.joined(path.tree()) : row);
+      }
     }
     if (from == 0 && next == null) {
       rows.sort(Comparator.comparing(row -> !row.isDirectory()));
@@ -103,6 +111,16 @@ final class FilesPage {
     visit.show(
         title(head),
         "directory.jte",
-        Map.of("head", head, "rows", rows, "from", from, "next", next == null ? "" : next));
+        Map.of(
+            "head",
+            head,
+            "rows",
+            rows,
+            "from",
+            from,
+            "next",
+            next == null ? "" : next,
+            "problem",
+            Objects.requireNonNullElse(path.mounted().problem(), "")));
   }
 }

@@ -1,12 +1,11 @@
 package io.intarsia.server.page;
 
-import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.StoredVersion;
 import io.intarsia.library.tree.TreeEntry;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,23 +15,20 @@ import java.util.stream.Stream;
  *
  * @param names the path's segments, as {@link NameBytes} writes them; empty for the root
  */
-record StoredPath(FileTree tree, TreeEntry entry, List<String> names) {
+record StoredPath(FileTree tree, TreeEntry entry, List<String> names, MountedPath mounted) {
 
   /**
    * Resolves a path.
    *
-   * @throws NotFoundException if it does not exist
+   * @throws io.intarsia.library.error.NotFoundException if it does not exist
    */
   static StoredPath find(StoredVersion version, PathReference path) throws IOException {
-    FileTree tree = version.tree(path.partition());
-    TreePath found = version.find(path);
-    if (found == null) {
-      throw new NotFoundException(
-          "'" + Shown.name(NameBytes.decode(path.path())) + "' not found in " + version.name());
-    }
-    String canonical = NameBytes.decode(path.partition() == null ? found.shown() : found.path());
+    MountedPath found = version.require(path);
+    FileTree tree = version.tree(found.fileSystem().partition());
+    String canonical =
+        NameBytes.decode(path.partition() == null ? found.shown() : found.path().path());
     List<String> names = Stream.of(canonical.split("/")).filter(name -> !name.isEmpty()).toList();
-    return new StoredPath(tree, FileTree.entryOf(found), names);
+    return new StoredPath(tree, FileTree.entryOf(found.path()), names, found);
   }
 
   /** Without a leading slash. */

@@ -5,7 +5,7 @@ import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -49,12 +49,12 @@ public final class ExtractFiles {
     VersionFinder.Found found = VersionFinder.version(workspace, path.image());
     try {
       VersionTree tree = new VersionTree(workspace, found);
-      TreePath start = tree.require(path, false);
+      MountedPath start = tree.require(path, false);
       boolean isFile = start.entry().type() == FileType.FILE;
       progress.begin("extracting", isFile ? start.entry().size() : -1);
       ExtractResult result =
           new Extraction(directory, progress)
-              .run(new StoredOrigin(workspace.store().reader(), start, tree.fileSystem(path)));
+              .run(new StoredOrigin(workspace.store().reader(), start));
       progress.end();
       return result;
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {

@@ -4,7 +4,7 @@ import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -42,9 +42,8 @@ public final class ExtractTar {
       VersionFinder.Found found = VersionFinder.version(workspace, path.image());
       try {
         VersionTree tree = new VersionTree(workspace, found);
-        TreePath start = tree.require(path, false);
-        new TarExtraction(workspace.store().reader(), out, notes, progress)
-            .write(start, tree.fileSystem(path));
+        MountedPath start = tree.require(path, false);
+        new TarExtraction(workspace.store().reader(), out, notes, progress).write(start);
       } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
         throw new DamagedVersionException(found.name(), e);
       }

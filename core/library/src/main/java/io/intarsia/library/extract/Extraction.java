@@ -39,6 +39,7 @@ final class Extraction {
         // all names that the directory is to hold, before anything is written
         origin.visitNames(name -> refuseExisting(posix, base, name));
         write(posix, base, isNew, origin);
+        origin.mountNotes().forEach(note -> note.addTo(notes));
       } finally {
         posix.close(base);
       }

@@ -1,9 +1,9 @@
 package io.intarsia.library.extract;
 
 import io.intarsia.library.manifest.DirectoryEntry;
-import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.MountedPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -50,31 +50,38 @@ final class LinkGroups {
     }
   }
 
-  /**
-   * Loads the groups that have several names below a directory, whose path is empty for the root.
-   */
-  static LinkGroups below(byte[] directory, ObjectSource objects, FileSystemManifest fs)
-      throws IOException {
+  /** Loads the groups that have several names below a directory, by the paths that are shown. */
+  static LinkGroups below(MountedPath start, ObjectSource objects) throws IOException {
     LinkGroups links = new LinkGroups();
+    links.load(start, objects);
+    for (MountedPath mount : start.mountsBelow()) {
+      links.load(mount, objects);
+    }
+    return links;
+  }
+
+  private void load(MountedPath top, ObjectSource objects) throws IOException {
+    byte[] directory = top.path().path().length == 1 ? new byte[0] : top.path().path();
+    String shown = top.shown().length == 1 ? "" : key(top.shown());
     HardLinks.read(
         objects,
-        fs.hardLinks(),
+        top.fileSystem().fileSystem().hardLinks(),
         paths -> {
           Group group = new Group();
-          byte @Nullable [] first = null;
+          String first = null;
           for (byte[] path : paths) {
             if (!isBelow(directory, path)) {
               continue;
             }
+            String key = shown + key(path).substring(directory.length);
             if (first == null) {
-              first = path;
+              first = key;
             } else {
-              links.groups.put(key(first), group);
-              links.groups.put(key(path), group);
+              groups.put(first, group);
+              groups.put(key, group);
             }
           }
         });
-    return links;
   }
 
   private static boolean isBelow(byte[] directory, byte[] path) {

@@ -9,6 +9,7 @@ import io.intarsia.store.error.InvalidObjectException;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ public final class ReceivedTree implements TreeOrigin {
   private static final int MAX_BYTES = 4 << 20;
 
   private static final int MAX_NAMES = 100_000_000;
+
+  private static final int MAX_MOUNT_NOTES = 2000;
 
   private final DataInputStream in;
   private final DirectoryEntry start;
@@ -146,6 +149,18 @@ public final class ReceivedTree implements TreeOrigin {
     if (!entered.isEmpty()) {
       throw EntryStream.malformed();
     }
+  }
+
+  @Override
+  public List<MountNote> mountNotes() throws IOException {
+    List<MountNote> notes = new ArrayList<>();
+    while (in.read() == SentTree.MOUNT_NOTE) {
+      EntryStream.bounded(notes.size(), MAX_MOUNT_NOTES);
+      byte[] point = EntryStream.requireBytes(in);
+      String reason = new String(EntryStream.requireBytes(in), StandardCharsets.UTF_8);
+      notes.add(new MountNote(point, reason, in.readBoolean()));
+    }
+    return notes;
   }
 
   private void file(DirectoryEntry entry, boolean isLeftOut, HostTree target) throws IOException {

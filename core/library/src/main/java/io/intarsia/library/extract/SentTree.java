@@ -7,7 +7,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ContentBytes;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.VersionTree;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -18,6 +18,7 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +33,7 @@ import java.util.List;
  *          'L' path entry   another name of the file that was sent under the path
  *          'X'         files may be missing in this directory
  *          'E'         the end
+ *          'M' path reason failure   a {@link MountNote}; after 'E', where older clients stop
  * data     pieces: length > 0 and bytes, or -1 and a hole's length; 0 at the end, -2 for damage
  * </pre>
  */
@@ -42,6 +44,7 @@ public final class SentTree implements TreeTarget {
   static final int LINK = 'L';
   static final int INCOMPLETE = 'X';
   static final int END = 'E';
+  static final int MOUNT_NOTE = 'M';
 
   static final int DATA_END = 0;
   static final int HOLE = -1;
@@ -81,11 +84,8 @@ public final class SentTree implements TreeTarget {
     VersionFinder.Found found = VersionFinder.version(workspace, path.image());
     try {
       VersionTree tree = new VersionTree(workspace, found);
-      TreePath start = tree.require(path, false);
-      send(
-          new StoredOrigin(workspace.store().reader(), start, tree.fileSystem(path)),
-          target,
-          progress);
+      MountedPath start = tree.require(path, false);
+      send(new StoredOrigin(workspace.store().reader(), start), target, progress);
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       throw new DamagedVersionException(found.name(), e);
     }
@@ -106,6 +106,12 @@ public final class SentTree implements TreeTarget {
     }
     origin.giveTo(new SentTree(origin, out, progress));
     out.writeByte(END);
+    for (MountNote note : origin.mountNotes()) {
+      out.writeByte(MOUNT_NOTE);
+      EntryStream.writeBytes(out, note.path());
+      EntryStream.writeBytes(out, note.reason().getBytes(StandardCharsets.UTF_8));
+      out.writeBoolean(note.isFailure());
+    }
     out.flush();
     progress.end();
   }

@@ -2,15 +2,14 @@ package io.intarsia.library.extract;
 
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
-import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.ContentBytes;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.store.ChunkReader;
 import java.io.IOException;
+import java.util.List;
 
 /** A file or tree in a store of this machine. */
-record StoredOrigin(ChunkReader reader, TreePath place, FileSystemManifest fs)
-    implements TreeOrigin {
+record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin {
 
   @Override
   public DirectoryEntry start() {
@@ -19,7 +18,7 @@ record StoredOrigin(ChunkReader reader, TreePath place, FileSystemManifest fs)
 
   @Override
   public byte[] path() {
-    return place.path();
+    return place.shown();
   }
 
   @Override
@@ -39,8 +38,12 @@ record StoredOrigin(ChunkReader reader, TreePath place, FileSystemManifest fs)
 
   @Override
   public LinkGroups links() throws IOException {
-    byte[] below = path().length == 1 ? new byte[0] : path();
-    return LinkGroups.below(below, reader::readObject, fs);
+    return LinkGroups.below(place, reader::readObject);
+  }
+
+  @Override
+  public List<MountNote> mountNotes() throws IOException {
+    return MountNote.of(reader::readObject, place);
   }
 
   @Override
@@ -57,9 +60,9 @@ record StoredOrigin(ChunkReader reader, TreePath place, FileSystemManifest fs)
   void giveTo(TreeTarget target) throws IOException {
     TreeWriter tree = new TreeWriter(reader::readObject, target);
     if (isRoot()) {
-      tree.writeContents(start());
+      tree.writeContents(place);
     } else {
-      tree.write(start());
+      tree.write(place);
     }
   }
 }

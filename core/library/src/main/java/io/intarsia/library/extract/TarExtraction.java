@@ -4,11 +4,9 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
-import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.ContentBytes;
-import io.intarsia.library.view.Paths;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -31,9 +29,6 @@ final class TarExtraction {
   private final Progress progress;
   private final Notes notes;
 
-  /** What is to be written still. */
-  private record Item(byte[] path, DirectoryEntry entry) {}
-
   TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress progress) {
     this.reader = reader;
     this.out = out;
@@ -42,16 +37,17 @@ final class TarExtraction {
   }
 
   /** Writes what a path leads to, and all below it. */
-  void write(TreePath start, FileSystemManifest fs) throws IOException {
-    boolean isRoot = start.entry().name().length == 0;
-    byte[] parent = isRoot ? NONE : HostPath.parent(start.path(), start.entry().name());
-    LinkGroups links = LinkGroups.below(isRoot ? NONE : start.path(), reader::readObject, fs);
-    ArrayDeque<Item> todo = new ArrayDeque<>();
-    todo.push(new Item(start.path(), start.entry()));
+  void write(MountedPath start) throws IOException {
+    boolean isRoot = start.shown().length == 1;
+    byte[] parent = isRoot ? NONE : HostPath.parent(start.shown(), start.entry().name());
+    LinkGroups links = LinkGroups.below(start, reader::readObject);
+    MountNote.of(reader::readObject, start).forEach(note -> note.addTo(notes));
+    ArrayDeque<MountedPath> todo = new ArrayDeque<>();
+    todo.push(start);
     while (!todo.isEmpty()) {
-      Item item = todo.pop();
-      byte[] name = Arrays.copyOfRange(item.path, parent.length + 1, item.path.length);
-      if (item.entry.type() == FileType.DIRECTORY) {
+      MountedPath item = todo.pop();
+      byte[] name = Arrays.copyOfRange(item.shown(), parent.length + 1, item.shown().length);
+      if (item.entry().type() == FileType.DIRECTORY) {
         directory(item, name, todo);
       } else {
         file(item, name, links);
@@ -59,39 +55,40 @@ final class TarExtraction {
     }
   }
 
-  private void directory(Item item, byte[] name, ArrayDeque<Item> todo) throws IOException {
+  private void directory(MountedPath item, byte[] name, ArrayDeque<MountedPath> todo)
+      throws IOException {
     byte[] named = name.length == 0 ? new byte[] {'.'} : name;
     byte[] withSlash = Arrays.copyOf(named, named.length + 1);
     withSlash[named.length] = '/';
-    out.write(TarHeader.of(withSlash, item.entry, NONE));
-    ArrayDeque<Item> children = new ArrayDeque<>();
+    out.write(TarHeader.of(withSlash, item.entry(), NONE));
+    ArrayDeque<MountedPath> children = new ArrayDeque<>();
     try {
       DirectoryObject.read(
           reader::readObject,
-          item.entry.requireDirectory(),
+          item.entry().requireDirectory(),
           child -> {
-            byte[] path = Paths.child(item.path, child.name());
+            MountedPath below = item.child(child);
             if (HostPath.isName(child.name())) {
-              children.push(new Item(path, child));
+              children.push(below);
             } else {
               notes.addMissing(
                   "files were skipped because their names are invalid in a tar archive",
-                  () -> path);
+                  below::shown);
             }
           });
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
-      notes.addDamaged(() -> item.path);
+      notes.addDamaged(item::shown);
     }
     children.forEach(todo::push); // the last name first, so that the first is written next
   }
 
-  private void file(Item item, byte[] name, LinkGroups links) throws IOException {
-    DirectoryEntry entry = item.entry;
+  private void file(MountedPath item, byte[] name, LinkGroups links) throws IOException {
+    DirectoryEntry entry = item.entry();
     if (entry.type() == FileType.SOCKET) {
-      notes.add("sockets were skipped", () -> item.path);
+      notes.add("sockets were skipped", item::shown);
       return;
     }
-    LinkGroups.Group group = links.of(item.path);
+    LinkGroups.Group group = links.of(item.shown());
     byte[] first = group == null ? null : group.pathOf(entry);
     if (first != null) {
       out.write(TarHeader.of(name, entry, first));
@@ -108,12 +105,12 @@ final class TarExtraction {
   }
 
   /** Writes a regular file; false when its data cannot be had. */
-  private boolean data(Item item, byte[] name) throws IOException {
-    DirectoryEntry entry = item.entry;
+  private boolean data(MountedPath item, byte[] name) throws IOException {
+    DirectoryEntry entry = item.entry();
     if (entry.content().kind() == ContentId.Kind.UNKNOWN) {
       notes.addMissing(
           "files were skipped because their data is unavailable ('intarsia cat' shows the reason)",
-          () -> item.path);
+          item::shown);
       return false;
     }
     Data data = new Data(TarHeader.of(name, entry, NONE));
@@ -123,7 +120,7 @@ final class TarExtraction {
       if (data.begun) {
         throw e;
       }
-      notes.addDamaged(() -> item.path);
+      notes.addDamaged(item::shown);
       return false;
     }
     data.finish();

@@ -3,6 +3,7 @@ package io.intarsia.library.extract;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
+import java.util.List;
 
 /** Where a file or tree comes from that is extracted. */
 interface TreeOrigin extends FileContents {
@@ -34,4 +35,7 @@ interface TreeOrigin extends FileContents {
 
   /** Gives all away. */
   void write(HostTree target) throws IOException;
+
+  /** The mounts that were left out. Call this after {@link #write}. */
+  List<MountNote> mountNotes() throws IOException;
 }

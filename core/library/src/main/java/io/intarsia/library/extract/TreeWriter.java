@@ -4,6 +4,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
@@ -25,21 +26,21 @@ final class TreeWriter {
   }
 
   /** A directory whose files are written, and what is still to be done below it. */
-  private record Level(DirectoryEntry directory, ArrayDeque<DirectoryEntry> subdirectories) {}
+  private record Level(MountedPath directory, ArrayDeque<MountedPath> subdirectories) {}
 
   /** Writes an entry, and all below it, into the current directory. */
-  void write(DirectoryEntry entry) throws IOException {
-    if (entry.type() != FileType.DIRECTORY) {
-      writeFile(entry);
+  void write(MountedPath start) throws IOException {
+    if (start.entry().type() != FileType.DIRECTORY) {
+      writeFile(start.entry());
       return;
     }
-    enter(entry);
+    enter(start);
     finishLevels();
   }
 
   /** Writes what is in a directory into the current directory. */
-  void writeContents(DirectoryEntry directory) throws IOException {
-    for (DirectoryEntry subdirectory : writeFiles(directory)) {
+  void writeContents(MountedPath directory) throws IOException {
+    for (MountedPath subdirectory : writeFiles(directory)) {
       write(subdirectory);
     }
   }
@@ -47,34 +48,34 @@ final class TreeWriter {
   private void finishLevels() throws IOException {
     while (!way.isEmpty()) {
       Level level = way.element();
-      DirectoryEntry next = level.subdirectories.poll();
+      MountedPath next = level.subdirectories.poll();
       if (next != null) {
         enter(next);
       } else {
-        target.leave(level.directory);
+        target.leave(level.directory.entry());
         way.pop();
       }
     }
   }
 
-  private void enter(DirectoryEntry directory) throws IOException {
-    if (target.enter(directory)) {
+  private void enter(MountedPath directory) throws IOException {
+    if (target.enter(directory.entry())) {
       way.push(new Level(directory, writeFiles(directory)));
     }
   }
 
   /** Writes all but the subdirectories, and returns those. */
-  private ArrayDeque<DirectoryEntry> writeFiles(DirectoryEntry directory) throws IOException {
-    ArrayDeque<DirectoryEntry> subdirectories = new ArrayDeque<>();
+  private ArrayDeque<MountedPath> writeFiles(MountedPath directory) throws IOException {
+    ArrayDeque<MountedPath> subdirectories = new ArrayDeque<>();
     try {
       DirectoryObject.read(
           objects,
-          directory.requireDirectory(),
+          directory.entry().requireDirectory(),
           entry -> {
             if (entry.type() == FileType.DIRECTORY) {
-              subdirectories.add(entry);
+              subdirectories.add(directory.child(entry));
             } else {
-              writeFile(entry);
+              writeFile(directory.child(entry).entry());
             }
           });
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {

@@ -71,6 +71,25 @@ public record DirectoryEntry(
         deviceMinor);
   }
 
+  /** Returns a copy with a different name. */
+  public DirectoryEntry withName(byte[] other) {
+    return new DirectoryEntry(
+        other,
+        type,
+        mode,
+        uid,
+        gid,
+        mtimeSeconds,
+        mtimeNanos,
+        xattrs,
+        size,
+        content,
+        directory,
+        target,
+        deviceMajor,
+        deviceMinor);
+  }
+
   /** Returns a copy with a different directory fingerprint. */
   DirectoryEntry withDirectory(@Nullable Fingerprint object) {
     return new DirectoryEntry(

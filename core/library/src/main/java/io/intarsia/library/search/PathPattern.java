@@ -7,8 +7,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.Paths;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.VersionTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -48,29 +47,37 @@ public final class PathPattern {
     while (pattern.path()[start - 1] != '/') {
       start--;
     }
-    List<TreePath> found = new ArrayList<>();
+    List<MountedPath> found = new ArrayList<>();
     PathReference directory =
         new PathReference(
             pattern.image(), pattern.partition(), Arrays.copyOf(pattern.path(), start));
-    found.add(tree.require(directory, true));
+    MountedPath top = tree.require(directory, true);
+    found.add(top);
     for (byte[] name : names(pattern.path(), start)) {
-      found = children(found, new Glob(name, tree.ignoresCase(pattern)));
+      found = children(found, name);
     }
     if (found.isEmpty()) {
       throw new NotFoundException(
-          "nothing matches '" + new String(pattern.path(), StandardCharsets.UTF_8) + "'");
+          "nothing matches '"
+              + new String(pattern.path(), StandardCharsets.UTF_8)
+              + (top.problem() == null ? "'" : "': " + top.problem()));
     }
-    // what was found begins at the root of its file system, not at that of the system
-    String partition = tree.partition(pattern);
-    return found.stream()
-        .map(each -> new PathReference(pattern.image(), partition, each.path()))
-        .toList();
+    return found.stream().map(each -> reference(pattern, each)).toList();
   }
 
-  private List<TreePath> children(List<TreePath> directories, Glob glob) throws IOException {
-    List<TreePath> children = new ArrayList<>();
-    for (TreePath directory : directories) {
+  /** A partition would leave out the mounts, and is otherwise the exact way to name a file. */
+  private static PathReference reference(PathReference pattern, MountedPath match) {
+    return pattern.partition() == null && match.involvesMounts()
+        ? new PathReference(pattern.image(), null, match.shown())
+        : new PathReference(pattern.image(), match.fileSystem().partition(), match.path().path());
+  }
+
+  private List<MountedPath> children(List<MountedPath> directories, byte[] name)
+      throws IOException {
+    List<MountedPath> children = new ArrayList<>();
+    for (MountedPath directory : directories) {
       if (directory.entry().type() == FileType.DIRECTORY) {
+        Glob glob = new Glob(name, directory.ignoresCase());
         DirectoryObject.read(
             objects,
             directory.entry().requireDirectory(),
@@ -81,14 +88,14 @@ public final class PathPattern {
   }
 
   private static void add(
-      List<TreePath> children, TreePath directory, DirectoryEntry entry, Glob glob)
+      List<MountedPath> children, MountedPath directory, DirectoryEntry entry, Glob glob)
       throws LibraryException {
     if (glob.matches(entry.name())) {
       if (children.size() == MAX_PATHS) {
         throw new LibraryException(
             "more than " + MAX_PATHS + " files match; specify their directory instead");
       }
-      children.add(new TreePath(Paths.child(directory.path(), entry.name()), entry));
+      children.add(directory.child(entry));
     }
   }
 

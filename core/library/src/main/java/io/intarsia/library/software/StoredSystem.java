@@ -41,7 +41,7 @@ final class StoredSystem {
   List<SystemTree> trees() throws IOException {
     List<SystemTree> trees = new ArrayList<>();
     MountedSystem system =
-        ContentSource.optional(() -> MountedSystem.of(reader, image, fileSystems));
+        ContentSource.optional(() -> MountedSystem.of(reader, image, fileSystems, true));
     if (system != null) {
       trees.add(path -> file(() -> system.find(path)));
     }

@@ -3,6 +3,7 @@ package io.intarsia.library.tree;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.DiskSession;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
@@ -39,8 +40,8 @@ public final class StoredVersion {
     } catch (DamagedException | MissingChunkException e) {
       throw new DamagedVersionException(found.name(), e);
     }
-    this.fileSystems = new StoredFileSystems(reader, image);
-    this.paths = new VersionTree(reader::readObject, found, fileSystems);
+    this.paths = new VersionTree(reader, found, image);
+    this.fileSystems = paths.fileSystems();
   }
 
   /** {@code NAME@V}. */
@@ -92,7 +93,27 @@ public final class StoredVersion {
 
   /** What a path leads to, links followed; null when nothing is there. */
   public @Nullable TreePath find(PathReference path) throws IOException {
-    return paths.find(path, true);
+    MountedPath found = paths.find(path, true);
+    return found == null ? null : found.path();
+  }
+
+  /**
+   * Resolves a path, following links, and tells which file system holds the result.
+   *
+   * @throws io.intarsia.library.error.NotFoundException if it does not exist
+   */
+  public MountedPath require(PathReference path) throws IOException {
+    return paths.require(path, true);
+  }
+
+  /** The libvirt targets of the disks, in their order; empty if this is not a VM backup. */
+  public List<String> diskTargets() throws IOException {
+    return fileSystems.diskTargets();
+  }
+
+  /** The name of a partition with its disk's target, as in {@code vdb/p1}; null if it has none. */
+  public @Nullable String targetName(String partition) throws IOException {
+    return fileSystems.targetName(partition);
   }
 
   OpenTrees trees() {

@@ -1,13 +1,17 @@
 package io.intarsia.library.view;
 
 import io.intarsia.formats.filesystem.Absence;
+import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentList;
+import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out a stored content in order. */
@@ -85,5 +89,19 @@ public final class ContentBytes {
             }
           }
         });
+  }
+
+  /**
+   * Reads a small regular file as UTF-8.
+   *
+   * @throws LibraryException if it is not such a file, or its contents are not available
+   */
+  static String text(ChunkReader reader, DirectoryEntry file, int maxBytes) throws IOException {
+    if (file.type() != FileType.FILE || file.size() > maxBytes) {
+      throw new LibraryException("not a regular file of at most " + maxBytes + " bytes");
+    }
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    copy(reader, file.content(), text);
+    return text.toString(StandardCharsets.UTF_8);
   }
 }

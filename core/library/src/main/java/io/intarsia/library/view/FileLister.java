@@ -24,23 +24,23 @@ public final class FileLister {
    * Visits what a path leads to, and for a directory what is in it; recursively, all that is below,
    * each directory before its entries.
    */
-  public void list(TreePath start, boolean recursive, FileVisitor visitor) throws IOException {
-    visitor.file(describe(start.shown(), start.entry()));
-    ArrayDeque<TreePath> todo = new ArrayDeque<>();
+  public void list(MountedPath start, boolean recursive, FileVisitor visitor) throws IOException {
+    visitor.file(describe(start.shown(), start.entry(), start.problem()));
+    ArrayDeque<MountedPath> todo = new ArrayDeque<>();
     if (start.entry().type() == FileType.DIRECTORY) {
       todo.push(start);
     }
     while (!todo.isEmpty()) {
-      TreePath directory = todo.pop();
-      ArrayDeque<TreePath> below = new ArrayDeque<>();
+      MountedPath directory = todo.pop();
+      ArrayDeque<MountedPath> below = new ArrayDeque<>();
       DirectoryObject.read(
           objects,
           directory.entry().requireDirectory(),
           entry -> {
-            byte[] path = Paths.child(directory.shown(), entry.name());
-            visitor.file(describe(path, entry));
+            MountedPath child = directory.child(entry);
+            visitor.file(describe(child.shown(), child.entry(), child.ownProblem()));
             if (recursive && entry.type() == FileType.DIRECTORY) {
-              below.push(new TreePath(path, entry));
+              below.push(child);
             }
           });
       below.forEach(todo::push);
@@ -49,6 +49,11 @@ public final class FileLister {
 
   /** The line of a listing for one entry. */
   public ListedFile describe(byte[] path, DirectoryEntry entry) throws IOException {
+    return describe(path, entry, null);
+  }
+
+  private ListedFile describe(byte[] path, DirectoryEntry entry, @Nullable String mountProblem)
+      throws IOException {
     byte[] target = entry.target();
     return new ListedFile(
         path,
@@ -63,7 +68,8 @@ public final class FileLister {
         target,
         entry.deviceMajor(),
         entry.deviceMinor(),
-        absence(entry));
+        absence(entry),
+        mountProblem);
   }
 
   private static @Nullable Absence absence(DirectoryEntry entry) {

@@ -1,13 +1,18 @@
 package io.intarsia.library.view;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads {@code /etc/fstab}: what is mounted where, and which subvolumes of one btrfs. */
 public final class Fstab {
+  static final int MAX_BYTES = 1 << 16;
+
   private static final int SPEC = 0;
   private static final int MOUNT_POINT = 1;
   private static final int TYPE = 2;
@@ -16,6 +21,12 @@ public final class Fstab {
 
   /** Ubuntu's installer writes {@code /dev/disk/by-uuid/X} for {@code UUID=X}. */
   private static final String LINK = "^/dev/disk/by-(uuid|label|partuuid|partlabel)/";
+
+  private static final Pattern QUOTED_TAG = Pattern.compile("^(\\w+=)([\"'])(.*?)\\2");
+
+  /** Octal escapes are those of fstab, hexadecimal ones those of udev's links. */
+  private static final Pattern ESCAPE =
+      Pattern.compile("\\\\(?:([0-3][0-7]{2})|x(\\p{XDigit}{2}))");
 
   private static final String SUBVOLUME = "subvol=";
 
@@ -28,6 +39,11 @@ public final class Fstab {
    * @param directory absolute, without a slash at its end
    */
   public record Line(String device, String directory, String type, List<String> options) {
+
+    /** Whether it is mounted at boot, or on first access. */
+    public boolean isAutomatic() {
+      return !options.contains("noauto") || options.contains("x-systemd.automount");
+    }
 
     /** The subvolume of btrfs that is meant, absolute; null for none. */
     public @Nullable String subvolume() {
@@ -62,6 +78,7 @@ public final class Fstab {
         @Nullable String label,
         @Nullable String fileSystemUuid,
         @Nullable String fileSystemLabel) {
+      String mapped = name.replace("-", "--").replace('/', '-');
       return switch (tag()) {
         case "UUID" -> value().equalsIgnoreCase(fileSystemUuid);
         case "LABEL" -> value().equals(fileSystemLabel);
@@ -69,7 +86,11 @@ public final class Fstab {
         case "PARTLABEL" -> value().equals(label);
         case "" ->
             device.equals("/dev/" + name)
-                || device.equals("/dev/mapper/" + name.replace("-", "--").replace('/', '-'));
+                || device.equals("/dev/mapper/" + mapped)
+                || device.equals("/dev/disk/by-id/dm-name-" + mapped)
+                || (uuid != null
+                    && device.startsWith("/dev/disk/by-id/dm-uuid-LVM-")
+                    && device.endsWith(uuid.replace("-", "")));
         default -> false;
       };
     }
@@ -78,17 +99,43 @@ public final class Fstab {
   /** All lines that mount something in a directory, in their order. */
   public static List<Line> read(String text) {
     return text.lines()
-        .limit(MAX_LINES)
-        .map(line -> line.strip().split("\\s+", -1))
+        .map(line -> unquote(line.strip()).split("\\s+", -1))
         .filter(fields -> fields.length > TYPE && !fields[SPEC].startsWith("#"))
         .filter(fields -> fields[MOUNT_POINT].startsWith("/"))
+        .limit(MAX_LINES)
         .map(fields ->
             new Line(
-                fields[SPEC].replace("\"", "").replaceFirst(LINK, "$1="),
-                fields[MOUNT_POINT].replace("\\040", " ").replaceFirst("(?<=.)/+$", ""),
+                unescape(fields[SPEC]).replaceFirst(LINK, "$1="),
+                unescape(fields[MOUNT_POINT]).replaceAll("/+", "/").replaceFirst("(?<=.)/$", ""),
                 fields[TYPE],
-                fields.length > OPTIONS ? List.of(fields[OPTIONS].split(",", -1)) : List.of()))
+                fields.length > OPTIONS
+                    ? List.of(unescape(fields[OPTIONS]).replace("\"", "").split(",", -1))
+                    : List.of()))
         .toList();
+  }
+
+  /** Turns {@code LABEL="a b"} at the start of a line into one field without quotes. */
+  private static String unquote(String line) {
+    return QUOTED_TAG
+        .matcher(line)
+        .replaceFirst(
+            tag -> Matcher.quoteReplacement(tag.group(1) + tag.group(3).replace(" ", "\\040")));
+  }
+
+  private static String unescape(String field) {
+    String bytes = new String(field.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    String plain =
+        ESCAPE
+            .matcher(bytes)
+            .replaceAll(escape -> {
+              String octal = escape.group(1);
+              int value =
+                  octal != null
+                      ? Integer.parseInt(octal, 8)
+                      : Integer.parseInt(escape.group(2), 16);
+              return Matcher.quoteReplacement(Character.toString(value));
+            });
+    return new String(plain.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
   /**

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param sha256 of a regular file's content in hexadecimal, null when unknown or no regular file
  * @param target of a symbolic link, else null; empty when it is encrypted
  * @param absence why the contents cannot be read although the file system is sound, else null
+ * @param mountProblem why the file system that the guest mounts here is not shown, else null
  */
 public record ListedFile(
     byte[] path,
@@ -29,7 +30,40 @@ public record ListedFile(
     byte @Nullable [] target,
     int deviceMajor,
     int deviceMinor,
-    @Nullable Absence absence) {
+    @Nullable Absence absence,
+    @Nullable String mountProblem) {
+
+  /** A file without a mount problem. */
+  public ListedFile(
+      byte[] path,
+      FileType type,
+      int mode,
+      long uid,
+      long gid,
+      long size,
+      long mtimeSeconds,
+      int mtimeNanos,
+      @Nullable String sha256,
+      byte @Nullable [] target,
+      int deviceMajor,
+      int deviceMinor,
+      @Nullable Absence absence) {
+    this(
+        path,
+        type,
+        mode,
+        uid,
+        gid,
+        size,
+        mtimeSeconds,
+        mtimeNanos,
+        sha256,
+        target,
+        deviceMajor,
+        deviceMinor,
+        absence,
+        null);
+  }
 
   /** A file whose contents can be read, or for another reason cannot. */
   public ListedFile(

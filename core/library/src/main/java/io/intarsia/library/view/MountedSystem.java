@@ -1,93 +1,252 @@
 package io.intarsia.library.view;
 
-import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.StoredFileSystems.Named;
 import io.intarsia.store.ChunkReader;
-import java.io.ByteArrayOutputStream;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The files of the system in a version as the system itself sees them: with the file systems that
- * its {@code /etc/fstab} mounts.
- */
+/** The files of a version as its guest sees them, with the mounts in {@code /etc/fstab}. */
 public final class MountedSystem {
-  private static final int MAX_FSTAB_BYTES = 1 << 16;
+  /** File system types that store nothing, so that no version is expected to contain them. */
+  private static final Set<String> VIRTUAL =
+      Set.of(
+          ("binfmt_misc bpf cgroup cgroup2 configfs debugfs devpts devtmpfs efivarfs fusectl"
+                  + " hugetlbfs ignore mqueue nfsd proc pstore ramfs rpc_pipefs securityfs"
+                  + " selinuxfs swap sysfs tmpfs tracefs usbfs xenfs")
+              .split(" "));
 
   private final ChunkReader reader;
-  private final StoredImage image;
-  private final FileSystemManifest fileSystem;
-  private final TreePath root;
-  private final Map<String, TreePath> mounts = new HashMap<>();
+  private final StoredFileSystems fileSystems;
+  private final boolean lenient;
+  private final MountTable mounts = new MountTable();
+  private MountedPath root;
 
-  private MountedSystem(ChunkReader reader, StoredImage image, StoredFileSystems.Root root)
-      throws IOException {
+  private MountedSystem(
+      ChunkReader reader,
+      StoredFileSystems fileSystems,
+      StoredFileSystems.Root found,
+      boolean lenient) {
     this.reader = reader;
-    this.image = image;
-    this.fileSystem = root.named().fileSystem();
-    SystemRoot system = root.system();
-    this.root = system == null ? TreePath.top(fileSystem) : system.directory();
-    if (system != null) {
-      mounts.putAll(system.mounts());
-    }
-    Fstab.read(fstab()).reversed().stream() // the last one lies above the others
-        .filter(line -> !line.directory().equals("/"))
-        .forEach(this::mount);
-  }
-
-  /** The system of an image; null where no file system is its root. */
-  public static @Nullable MountedSystem of(
-      ChunkReader reader, StoredImage image, StoredFileSystems fileSystems) throws IOException {
-    StoredFileSystems.Root root = fileSystems.systemRoot();
-    return root == null ? null : new MountedSystem(reader, image, root);
+    this.fileSystems = fileSystems;
+    this.lenient = lenient;
+    this.root = rootWithSubvolumes(found, mounts);
   }
 
   /**
-   * Follows a path, symbolic links too.
+   * Reads the mounts of a version.
    *
-   * @return null when nothing is there, or links go round in circles
+   * @param lenient whether to also mount {@code noauto} entries and the first of several candidates
+   * @return null if no file system is its root
+   */
+  public static @Nullable MountedSystem of(
+      ChunkReader reader, StoredImage image, StoredFileSystems fileSystems, boolean lenient)
+      throws IOException {
+    StoredFileSystems.Root found = fileSystems.systemRoot();
+    if (found == null) {
+      return null;
+    }
+    MountedSystem system = new MountedSystem(reader, fileSystems, found, lenient);
+    system.mountAll(image);
+    return system;
+  }
+
+  /** The system's root directory, with only the mounts that come from the same file system. */
+  static MountedPath rootWithSubvolumes(StoredFileSystems.Root found, MountTable mounts) {
+    Named named = found.named();
+    SystemRoot system = found.system();
+    if (system == null) {
+      return new MountedPath(TreePath.top(named.fileSystem()), named, mounts, null);
+    }
+    system
+        .mounts()
+        .forEach((point, source) ->
+            mounts.mount(MountTable.path(point), new MountedPath(source, named, mounts, null)));
+    return new MountedPath(system.directory(), named, mounts, null);
+  }
+
+  MountedPath root() {
+    return root;
+  }
+
+  /**
+   * Resolves a path, following symbolic links.
+   *
+   * @return null if it does not exist, or has a loop of links
    */
   public @Nullable TreePath find(String path) throws IOException {
-    PathWalk walk =
-        new PathWalk(reader::readObject, NameRule.of(fileSystem.type()), root, root, mounts);
+    MountedPath found = find(root, path);
+    return found == null ? null : found.path();
+  }
+
+  private @Nullable MountedPath find(MountedPath top, String path) throws IOException {
     try {
-      return walk.find(path.getBytes(StandardCharsets.UTF_8), true);
+      return new PathWalk(reader::readObject, top, top).find(bytes(path), true);
     } catch (LibraryException e) {
       return null;
     }
   }
 
-  private String fstab() throws IOException {
-    TreePath found = find("/etc/fstab");
-    DirectoryEntry entry = found == null ? null : found.entry();
-    if (entry == null || entry.type() != FileType.FILE || entry.size() > MAX_FSTAB_BYTES) {
-      return "";
-    }
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
-    try {
-      ContentBytes.copy(reader, entry.content(), text);
-    } catch (LibraryException e) {
-      return "";
-    }
-    return text.toString(StandardCharsets.UTF_8);
-  }
-
-  private void mount(Fstab.Line line) {
-    for (StoredPlace place : image.places()) {
-      FileSystemManifest mounted = place.fileSystem();
-      if (mounted != null
-          && !mounted.equals(fileSystem)
-          && line.isOn(
-              place.name(), place.uuid(), place.label(), mounted.uuid(), mounted.label())) {
-        byte[] where = line.directory().getBytes(StandardCharsets.UTF_8);
-        mounts.putIfAbsent(new String(where, StandardCharsets.ISO_8859_1), TreePath.top(mounted));
-        return;
+  /** Mounts in the order of systemd: outer directories first, bind mounts after their sources. */
+  private void mountAll(StoredImage image) throws IOException {
+    List<Fstab.Line> lines = new ArrayList<>(readFstab(image));
+    String rootDevice =
+        lines.stream().filter(MountedSystem::isRoot).map(Fstab.Line::device).findAny().orElse("");
+    StoredPlace rootPlace = Objects.requireNonNull(image.place(root.fileSystem().partition()));
+    FstabDevices devices = new FstabDevices(reader, image, fileSystems, rootPlace, rootDevice);
+    lines.removeIf(line -> isRoot(line) || (VIRTUAL.contains(line.type()) && !isBind(line)));
+    lines.sort(
+        Comparator.comparing(MountedSystem::isBind)
+            .thenComparingInt(line -> line.directory().split("/", -1).length));
+    List<Fstab.Line> deferred = new ArrayList<>();
+    for (Fstab.Line line : lines) {
+      if (!mount(line, devices, false)) {
+        deferred.add(line);
       }
     }
+    for (Fstab.Line line : deferred) {
+      mount(line, devices, true);
+    }
+  }
+
+  private List<Fstab.Line> readFstab(StoredImage image) throws IOException {
+    try {
+      MountedPath file = find(root, "/etc/fstab");
+      return file == null
+          ? List.of()
+          : Fstab.read(ContentBytes.text(reader, file.entry(), Fstab.MAX_BYTES));
+    } catch (LibraryException
+        | DamagedException
+        | MissingChunkException
+        | InvalidObjectException e) {
+      if (image.places().size() > 1) {
+        String problem =
+            "/etc/fstab is unreadable, so other file systems are only available as NAME:PART:/path";
+        root = new MountedPath(root.path(), root.fileSystem(), mounts, problem);
+      }
+      return List.of();
+    }
+  }
+
+  /** Returns false if the mount point does not exist yet; a later mount may provide it. */
+  private boolean mount(Fstab.Line line, FstabDevices devices, boolean isLastTry)
+      throws IOException {
+    byte[] point = bytes(line.directory());
+    try {
+      MountedPath target = find(root, line.directory());
+      if (target == null && !isLastTry) {
+        return false;
+      }
+      point = target == null ? point : target.shown();
+      MountedPath source = isBind(line) ? bindSource(line) : source(line, devices, point);
+      if (source == null || point.length == 1) {
+        return true;
+      }
+      if (target == null || target.entry().type() != source.entry().type()) {
+        throw new LibraryException(
+            "the mount point is missing; the files are in " + source.fileSystem().partition());
+      }
+      mounts.mount(point, source);
+    } catch (LibraryException e) {
+      fail(line, point, String.valueOf(e.getMessage()));
+    } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+      fail(line, point, "the directory is damaged in the store");
+    }
+    return true;
+  }
+
+  private void fail(Fstab.Line line, byte[] point, String reason) {
+    String entry = "/etc/fstab mounts " + line.device() + " at " + line.directory();
+    mounts.fail(point, entry + ", but " + reason);
+  }
+
+  private @Nullable MountedPath bindSource(Fstab.Line line) throws IOException {
+    if (!line.isAutomatic() || line.device().matches("/(dev|proc|run|sys)(/.*)?")) {
+      return null;
+    }
+    MountedPath source = find(root, line.device());
+    if (source == null || source.problem() != null) {
+      throw new LibraryException("that directory is not in this version");
+    }
+    return source;
+  }
+
+  /**
+   * What an entry mounts.
+   *
+   * @return null to leave the mount point as it is
+   * @throws LibraryException with the reason why it cannot be mounted
+   */
+  private @Nullable MountedPath source(Fstab.Line line, FstabDevices devices, byte[] point)
+      throws IOException {
+    List<StoredPlace> places = devices.find(line);
+    boolean isMounted = mounts.source(point) != null;
+    if (places.isEmpty()) {
+      // without disk names, a subvolume on an unknown device path is taken to be the root's
+      boolean isOwnSubvolume =
+          isMounted
+              && line.subvolume() != null
+              && line.device().startsWith("/dev/")
+              && fileSystems.diskTargets().isEmpty();
+      if (isOwnSubvolume || !line.isAutomatic()) {
+        return null;
+      }
+      throw new LibraryException("that file system was not found in this version");
+    }
+    String names = String.join(" and ", places.stream().map(StoredPlace::name).toList());
+    if (!line.isAutomatic() && !lenient) {
+      if (isMounted) {
+        return null;
+      }
+      throw new LibraryException("with the option noauto; the files are in " + names);
+    }
+    if (places.size() > 1 && !lenient) {
+      throw new LibraryException("that matches " + names + "; choose one with NAME:PART:/path");
+    }
+    FileSystemManifest fs = places.getFirst().fileSystem();
+    if (fs == null) {
+      throw new LibraryException(names + " has no readable file system");
+    }
+    MountedPath top = MountedPath.top(new Named(places.getFirst().name(), fs));
+    MountedPath source = fs.type().equals("btrfs") ? find(top, subvolume(line, fs, names)) : top;
+    if (source == null) {
+      throw new LibraryException(names + " has no such subvolume");
+    }
+    return source;
+  }
+
+  private static String subvolume(Fstab.Line line, FileSystemManifest fs, String partition)
+      throws LibraryException {
+    String named = line.subvolume();
+    if (named != null || line.options().contains("subvolid=5")) {
+      return named == null ? "/" : named;
+    }
+    if (line.options().stream().anyMatch(option -> option.startsWith("subvolid="))) {
+      throw new LibraryException("subvolid is not supported; the files are in " + partition);
+    }
+    byte[] chosen = fs.defaultRoot();
+    return chosen == null ? "/" : new String(chosen, StandardCharsets.UTF_8);
+  }
+
+  private static boolean isRoot(Fstab.Line line) {
+    return line.directory().equals("/");
+  }
+
+  private static boolean isBind(Fstab.Line line) {
+    return line.options().contains("bind") || line.options().contains("rbind");
+  }
+
+  private static byte[] bytes(String path) {
+    return path.getBytes(StandardCharsets.UTF_8);
   }
 }

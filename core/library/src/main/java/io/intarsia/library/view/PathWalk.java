@@ -6,12 +6,10 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start where paths begin
  * @param root where absolute targets of links begin, and paths too if it is {@code start}
- * @param mounts what stands in place of directories below the root, by their paths as shown, each
- *     of their bytes a character
  */
-record PathWalk(
-    ObjectSource objects,
-    NameRule names,
-    TreePath start,
-    TreePath root,
-    Map<String, TreePath> mounts) {
+record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
   private static final int MAX_LINKS = 40;
   private static final int MAX_NAMES = 1 << 16;
 
@@ -40,17 +31,28 @@ record PathWalk(
    * @return null when nothing is there
    * @throws LibraryException when links go round in circles
    */
-  @Nullable TreePath find(byte[] path, boolean followLast) throws IOException {
+  @Nullable MountedPath find(byte[] path, boolean followLast) throws IOException {
+    return walk(path, followLast).found;
+  }
+
+  /** The mount problem that may explain why a path does not exist, or null. */
+  @Nullable String whyMissing(byte[] path) throws IOException {
+    return walk(path, true).problem;
+  }
+
+  private record Result(@Nullable MountedPath found, @Nullable String problem) {}
+
+  private Result walk(byte[] path, boolean followLast) throws IOException {
     ArrayDeque<byte[]> todo = split(path);
     boolean follow = followLast || (path.length > 0 && path[path.length - 1] == '/');
-    List<TreePath> way = new ArrayList<>();
+    List<MountedPath> way = new ArrayList<>();
     way.add(start);
     int links = 0;
     while (!todo.isEmpty()) {
       byte[] name = todo.pop();
-      TreePath here = way.getLast();
+      MountedPath here = way.getLast();
       if (here.entry().type() != FileType.DIRECTORY) {
-        return null;
+        return new Result(null, null);
       }
       if (isDots(name)) {
         if (name.length == 2 && way.size() > 1) {
@@ -58,17 +60,18 @@ record PathWalk(
         }
         continue;
       }
-      TreePath next = step(here, name, way.getFirst().equals(root));
-      if (next == null) {
-        return null;
+      DirectoryEntry entry = child(here, name);
+      if (entry == null) {
+        return new Result(null, here.problemOfMissing(name));
       }
+      MountedPath next = here.child(entry);
       byte[] target = next.entry().target();
       if (target == null || (!follow && todo.isEmpty())) {
         way.add(next);
         continue;
       }
       if (target.length == 0) {
-        return null;
+        return new Result(null, null);
       }
       if (++links > MAX_LINKS || todo.size() > MAX_NAMES) {
         throw new LibraryException(
@@ -80,27 +83,16 @@ record PathWalk(
       }
       split(target).descendingIterator().forEachRemaining(todo::push);
     }
-    return way.getLast();
-  }
-
-  private @Nullable TreePath step(TreePath here, byte[] name, boolean mounted) throws IOException {
-    DirectoryEntry entry = child(here.entry(), name);
-    if (entry == null) {
-      return null;
-    }
-    byte[] shown = Paths.child(here.shown(), entry.name());
-    TreePath mount = mounted ? mounts.get(new String(shown, StandardCharsets.ISO_8859_1)) : null;
-    return mount != null
-        ? new TreePath(mount.path(), mount.entry(), shown)
-        : new TreePath(Paths.child(here.path(), entry.name()), entry, shown);
+    return new Result(way.getLast(), null);
   }
 
   /** The entry of that name in a directory, or else of one that the rule takes for the same. */
-  private @Nullable DirectoryEntry child(DirectoryEntry directory, byte[] name) throws IOException {
+  private @Nullable DirectoryEntry child(MountedPath directory, byte[] name) throws IOException {
+    NameRule names = NameRule.of(directory.fileSystem().fileSystem().type());
     DirectoryEntry[] found = new DirectoryEntry[1];
     DirectoryObject.read(
         objects,
-        directory.requireDirectory(),
+        directory.entry().requireDirectory(),
         entry -> {
           boolean isExact = Arrays.equals(entry.name(), name);
           if (isExact || (found[0] == null && names.isSame(entry.name(), name))) {

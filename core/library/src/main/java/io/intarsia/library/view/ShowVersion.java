@@ -34,9 +34,11 @@ public final class ShowVersion {
     VersionRecord entry =
         VersionRecordCodec.decode(workspace.readRecord(found.version().recordNumber()));
     List<VersionDetails.DiskDetails> details = new ArrayList<>();
+    List<String> targets = fileSystems.diskTargets();
     for (StoredDisk disk : image.disks()) {
       byte[] sha256 = VersionDigest.remembered(workspace, disk);
-      details.add(describe(image, disk, sha256, root));
+      String target = targets.isEmpty() ? null : targets.get(disk.number());
+      details.add(describe(image, disk, target, sha256, root));
     }
     DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
     List<String> readers =
@@ -69,8 +71,7 @@ public final class ShowVersion {
     List<ListedFile> listed = new ArrayList<>();
     FileSystemManifest tree = image.attachments();
     if (tree != null) {
-      TreePath top = new TreePath(new byte[] {'/'}, tree.root());
-      new FileLister(workspace.objects()).list(top, true, listed::add);
+      new FileLister(workspace.objects()).list(MountedPath.top(tree), true, listed::add);
       listed.removeIf(file -> file.type() != FileType.FILE);
     }
     return listed;
@@ -80,6 +81,7 @@ public final class ShowVersion {
   private static VersionDetails.DiskDetails describe(
       StoredImage image,
       StoredDisk disk,
+      @Nullable String target,
       byte @Nullable [] sha256,
       StoredFileSystems.@Nullable Root root)
       throws IOException {
@@ -97,7 +99,8 @@ public final class ShowVersion {
         sha256 == null ? null : HexFormat.of().formatHex(sha256),
         disk.manifest().problems(),
         partitions,
-        disk.manifest().sectorBytes());
+        disk.manifest().sectorBytes(),
+        target);
   }
 
   private static VersionDetails.PartitionDetails describe(

@@ -27,6 +27,7 @@ public final class StoredFileSystems {
 
   private final ObjectSource objects;
   private final @Nullable ChunkReader reader;
+  private final StoredImage image;
   private final List<Named> named = new ArrayList<>();
 
   /** File systems of partitions and volumes. */
@@ -40,6 +41,7 @@ public final class StoredFileSystems {
 
   private @Nullable Root root;
   private boolean searched;
+  private volatile @Nullable List<String> targets;
 
   /**
    * A file system and its place's name.
@@ -68,6 +70,7 @@ public final class StoredFileSystems {
   private StoredFileSystems(ObjectSource objects, @Nullable ChunkReader reader, StoredImage image) {
     this.objects = objects;
     this.reader = reader;
+    this.image = image;
     for (StoredPlace place : image.places()) {
       if (place.fileSystem() != null) {
         Named each = new Named(place.name(), place.fileSystem());
@@ -89,6 +92,16 @@ public final class StoredFileSystems {
 
   public List<Named> all() {
     return List.copyOf(named);
+  }
+
+  /** The libvirt targets of the disks, in their order; empty if the version is not a VM backup. */
+  public List<String> diskTargets() throws IOException {
+    List<String> known = targets;
+    if (known == null) {
+      known = reader == null ? List.of() : DiskNames.stored(reader, image);
+      targets = known;
+    }
+    return known;
   }
 
   /**
@@ -185,10 +198,10 @@ public final class StoredFileSystems {
                       + names())
               + problems);
     }
-    for (Named candidate : named) {
-      if (candidate.partition().equals(partition)) {
-        return candidate;
-      }
+    Named found = find(partition);
+    found = found != null ? found : find(DiskNames.partition(diskTargets(), partition));
+    if (found != null) {
+      return found;
     }
     throw new NotFoundException(
         "there is no supported file system '"
@@ -198,11 +211,25 @@ public final class StoredFileSystems {
             + problems);
   }
 
-  private String names() {
-    StringBuilder names = new StringBuilder();
-    for (Named candidate : named) {
-      names.append(names.isEmpty() ? "" : ", ").append(candidate.partition());
+  private @Nullable Named find(String partition) {
+    return named.stream().filter(each -> each.partition.equals(partition)).findFirst().orElse(null);
+  }
+
+  /** The name of a partition with its disk's target, as in {@code vdb/p1}; null if it has none. */
+  public @Nullable String targetName(String partition) throws IOException {
+    StoredPlace place = image.place(partition);
+    if (place == null || place.kind() != StoredPlace.Kind.PARTITION || diskTargets().isEmpty()) {
+      return null;
     }
-    return names.isEmpty() ? "none" : names.toString();
+    return diskTargets().get(place.disk()) + "/" + partition.substring(partition.indexOf('/') + 1);
+  }
+
+  private String names() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (Named each : named) {
+      String other = targetName(each.partition);
+      names.add(other == null ? each.partition : each.partition + " (" + other + ")");
+    }
+    return names.isEmpty() ? "none" : String.join(", ", names);
   }
 }

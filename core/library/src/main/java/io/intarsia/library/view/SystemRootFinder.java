@@ -2,14 +2,12 @@ package io.intarsia.library.view;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,8 +29,6 @@ final class SystemRootFinder {
    */
   private static final List<String> SUBVOLUMES =
       List.of("/@", "/@rootfs", "/root", "/@/.snapshots/1/snapshot");
-
-  private static final int MAX_FSTAB_BYTES = 1 << 16;
 
   private final ObjectSource objects;
   private final @Nullable ChunkReader reader;
@@ -150,19 +146,13 @@ final class SystemRootFinder {
   private Map<String, String> subvolumes(String path) throws IOException {
     boolean mayMount = reader != null && fs.type().equals("btrfs");
     TreePath file = mayMount ? find(path + "/etc/fstab", true) : null;
-    DirectoryEntry entry = file == null ? null : file.entry();
-    if (reader == null
-        || entry == null
-        || entry.type() != FileType.FILE
-        || entry.size() > MAX_FSTAB_BYTES) {
+    if (reader == null || file == null) {
       return Map.of();
     }
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {
-      ContentBytes.copy(reader, entry.content(), text);
+      return Fstab.subvolumes(ContentBytes.text(reader, file.entry(), Fstab.MAX_BYTES), fs.uuid());
     } catch (LibraryException | DamagedException | MissingChunkException e) {
       return Map.of();
     }
-    return Fstab.subvolumes(text.toString(StandardCharsets.UTF_8), fs.uuid());
   }
 }

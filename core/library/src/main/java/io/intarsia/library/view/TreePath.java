@@ -4,7 +4,6 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import java.io.IOException;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,8 @@ public record TreePath(byte[] path, DirectoryEntry entry, byte[] shown) {
   public static @Nullable TreePath find(
       ObjectSource objects, FileSystemManifest fs, byte[] path, boolean followLast)
       throws IOException {
-    TreePath top = top(fs);
-    return new PathWalk(objects, NameRule.of(fs.type()), top, top, Map.of()).find(path, followLast);
+    MountedPath top = MountedPath.top(fs);
+    MountedPath found = new PathWalk(objects, top, top).find(path, followLast);
+    return found == null ? null : found.path();
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.library.record.Dropped;
@@ -45,6 +46,39 @@ public record VersionDetails(
   }
 
   /**
+   * The number of the disk called {@code 1}, {@code d1} or {@code vdc}.
+   *
+   * @throws NotFoundException if there is none; the message lists the disks
+   */
+  public int diskNumber(String name) throws NotFoundException {
+    Integer number = DiskNames.number(name);
+    int found = number != null ? number : targets().indexOf(name);
+    if (found < 0 || found >= disks.size()) {
+      throw new NotFoundException(
+          "%s@%d has no disk %s; it has %s"
+              .formatted(
+                  summary.image(),
+                  summary.version(),
+                  number == null ? "'" + name + "'" : "d" + number,
+                  String.join(", ", disks.stream().map(DiskDetails::label).toList())));
+    }
+    return found;
+  }
+
+  /** The listed name of a partition that may be given with its disk's target: {@code vdb/p1}. */
+  public String partitionName(String name) {
+    boolean isListed =
+        disks.stream()
+            .flatMap(disk -> disk.partitions.stream())
+            .anyMatch(partition -> partition.name.equals(name));
+    return isListed ? name : DiskNames.partition(targets(), name);
+  }
+
+  private List<String> targets() {
+    return disks.stream().map(disk -> disk.target == null ? disk.name : disk.target).toList();
+  }
+
+  /**
    * An original image file, available from {@link io.intarsia.library.Library#openFile}.
    *
    * @param format the container format, such as {@code raw} or {@code qcow2}
@@ -61,6 +95,7 @@ public record VersionDetails(
    * @param problems problems with the partition table
    * @param sectorBytes the guest-visible sector size if the image specified one other than 512,
    *     otherwise 0
+   * @param target its name in the VM that was backed up, such as {@code vda}; else null
    */
   public record DiskDetails(
       String name,
@@ -69,7 +104,25 @@ public record VersionDetails(
       @Nullable String sha256,
       List<String> problems,
       List<PartitionDetails> partitions,
-      int sectorBytes) {
+      int sectorBytes,
+      @Nullable String target) {
+
+    /** A disk without a target name. */
+    public DiskDetails(
+        String name,
+        long virtualBytes,
+        String scheme,
+        @Nullable String sha256,
+        List<String> problems,
+        List<PartitionDetails> partitions,
+        int sectorBytes) {
+      this(name, virtualBytes, scheme, sha256, problems, partitions, sectorBytes, null);
+    }
+
+    /** Its names for display: {@code d1 (vdc)}, or {@code d1}. */
+    public String label() {
+      return target == null ? name : name + " (" + target + ")";
+    }
 
     /** Creates the details of a disk with the default sector size. */
     public DiskDetails(

@@ -5,53 +5,42 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
-import io.intarsia.library.manifest.FileSystemManifest;
-import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ChunkReader;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The file trees of one version, asked by path. */
 public final class VersionTree {
-  private final ObjectSource objects;
+  private final ChunkReader reader;
   private final VersionFinder.Found found;
+  private final StoredImage image;
   private final StoredFileSystems fileSystems;
+  private volatile @Nullable MountedSystem system;
 
   public VersionTree(Workspace workspace, VersionFinder.Found found) throws IOException {
     this(
-        workspace.objects(),
+        workspace.store().reader(),
         found,
-        new StoredFileSystems(
-            workspace.store().reader(),
-            StoredImage.of(workspace.objects(), Fingerprint.read(found.version().manifest(), 0))));
+        StoredImage.of(workspace.objects(), Fingerprint.read(found.version().manifest(), 0)));
   }
 
-  /** Of a version whose file systems are known. */
-  public VersionTree(
-      ObjectSource objects, VersionFinder.Found found, StoredFileSystems fileSystems) {
-    this.objects = objects;
+  /** For a version whose manifests have been read. */
+  public VersionTree(ChunkReader reader, VersionFinder.Found found, StoredImage image) {
+    this.reader = reader;
     this.found = found;
-    this.fileSystems = fileSystems;
+    this.image = image;
+    this.fileSystems = new StoredFileSystems(reader, image);
   }
 
-  /** The file system that the path lies in. */
-  public FileSystemManifest fileSystem(PathReference path) throws IOException {
-    return fileSystems.require(path.partition()).fileSystem();
-  }
-
-  /** The partition that the path lies in, as {@code show} lists it. */
-  public String partition(PathReference path) throws IOException {
-    return fileSystems.require(path.partition()).partition();
-  }
-
-  /** Whether the file system that the path lies in takes names of another case for the same. */
-  public boolean ignoresCase(PathReference path) throws IOException {
-    return NameRule.of(fileSystem(path).type()) == NameRule.WITHOUT_CASE;
+  public StoredFileSystems fileSystems() {
+    return fileSystems;
   }
 
   /** Whether something has that very path. */
@@ -64,9 +53,14 @@ public final class VersionTree {
    *
    * @throws LibraryException when nothing is there
    */
-  public TreePath require(PathReference path, boolean followLast) throws IOException {
-    TreePath there = find(path, followLast);
+  public MountedPath require(PathReference path, boolean followLast) throws IOException {
+    MountedPath there = find(path, followLast);
     if (there == null) {
+      String problem = walks(path).getFirst().whyMissing(path.path());
+      if (problem != null) {
+        throw new NotFoundException(
+            "there is no '" + text(path.path()) + "' in " + found.name() + ": " + problem);
+      }
       requireNoLink(path);
       throw new NotFoundException(
           "there is no '"
@@ -81,49 +75,67 @@ public final class VersionTree {
   }
 
   /**
-   * Follows a path. Without a partition it begins at the root of the system, and where nothing is
-   * there, or an empty directory, at that of the file system. Links stay in the system either way.
+   * Resolves a path. Without a partition, it starts at the system's root and follows {@code
+   * /etc/fstab}. If that root is a subdirectory, such as a btrfs subvolume, and the result is
+   * missing or empty, the path is also tried from the top of the file system.
    *
-   * @return null when nothing is there
+   * @return null if it does not exist
    */
-  public @Nullable TreePath find(PathReference path, boolean followLast) throws IOException {
-    StoredFileSystems.Named named = fileSystems.require(path.partition());
-    FileSystemManifest fs = named.fileSystem();
-    TreePath top = TreePath.top(fs);
-    StoredFileSystems.Root root = fileSystems.systemRoot();
-    SystemRoot system =
-        root != null && root.named().partition().equals(named.partition()) ? root.system() : null;
-    if (system == null || !system.isInside()) {
-      return walk(fs, top, top, Map.of()).find(path.path(), followLast);
+  public @Nullable MountedPath find(PathReference path, boolean followLast) throws IOException {
+    List<PathWalk> walks = walks(path);
+    MountedPath first = walks.getFirst().find(path.path(), followLast);
+    if (walks.size() == 1
+        || (first != null && (first.involvesMounts() || !isEmpty(first.entry())))) {
+      return first;
     }
-    TreePath directory = system.directory();
-    TreePath inside =
-        path.partition() == null
-            ? walk(fs, directory, directory, system.mounts()).find(path.path(), followLast)
-            : null;
-    if (inside != null && !isEmpty(inside.entry())) {
-      return inside;
-    }
-    TreePath outside = walk(fs, top, directory, system.mounts()).find(path.path(), followLast);
-    return outside == null ? inside : outside;
+    MountedPath second = walks.getLast().find(path.path(), followLast);
+    return second == null ? first : second;
   }
 
-  private PathWalk walk(
-      FileSystemManifest fs, TreePath start, TreePath root, Map<String, TreePath> mounts) {
-    return new PathWalk(objects, NameRule.of(fs.type()), start, root, mounts);
+  /** The ways to resolve a path, in order. Absolute links always start at the system's root. */
+  private List<PathWalk> walks(PathReference path) throws IOException {
+    StoredFileSystems.Named named = fileSystems.require(path.partition());
+    MountedPath top = MountedPath.top(named);
+    StoredFileSystems.Root root = fileSystems.systemRoot();
+    if (root == null || !root.named().partition().equals(named.partition())) {
+      return List.of(walk(top, top));
+    }
+    SystemRoot directory = root.system();
+    boolean isInside = directory != null && directory.isInside();
+    if (path.partition() != null) {
+      return List.of(
+          walk(top, isInside ? MountedSystem.rootWithSubvolumes(root, new MountTable()) : top));
+    }
+    MountedPath mounted = system().root();
+    return isInside
+        ? List.of(walk(mounted, mounted), walk(top, mounted))
+        : List.of(walk(mounted, mounted));
+  }
+
+  private PathWalk walk(MountedPath start, MountedPath root) {
+    return new PathWalk(reader::readObject, start, root);
+  }
+
+  private MountedSystem system() throws IOException {
+    MountedSystem known = system;
+    if (known == null) {
+      known = Objects.requireNonNull(MountedSystem.of(reader, image, fileSystems, false));
+      system = known;
+    }
+    return known;
   }
 
   private boolean isEmpty(DirectoryEntry entry) throws IOException {
     boolean[] empty = {entry.type() == FileType.DIRECTORY};
     if (empty[0]) {
-      DirectoryObject.read(objects, entry.requireDirectory(), child -> empty[0] = false);
+      DirectoryObject.read(reader::readObject, entry.requireDirectory(), child -> empty[0] = false);
     }
     return empty[0];
   }
 
   /** A link that leads nowhere is there itself. */
   private void requireNoLink(PathReference path) throws IOException {
-    TreePath link = find(path, false);
+    MountedPath link = find(path, false);
     byte[] target = link == null ? null : link.entry().target();
     if (target != null && target.length == 0) {
       throw new LibraryException(

@@ -9,7 +9,7 @@ import io.intarsia.library.manifest.DirectoryWriter;
 import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.HardLinks;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreOptions;
@@ -198,7 +198,7 @@ final class StoredTree implements AutoCloseable {
         new FileSystemManifest("ext4", null, null, 4096, "test/1", root, 0, 0, List.of(), table);
     seal();
     return new Extraction(into, Progress.none())
-        .run(new StoredOrigin(store.reader(), new TreePath(bytes("/"), root), fs));
+        .run(new StoredOrigin(store.reader(), MountedPath.top(fs)));
   }
 
   List<String> extract(DirectoryEntry root, Path into) throws IOException {

@@ -35,6 +35,8 @@ class FstabTest {
     "PARTLABEL=EFI, true",
     "/dev/vg-0/usr, true",
     "/dev/mapper/vg--0-usr, true",
+    "/dev/disk/by-id/dm-name-vg--0-usr, true",
+    "/dev/disk/by-id/dm-uuid-LVM-groupcd, true",
     "UUID=c-d, false",
     "LABEL=EFI, false",
     "/dev/mapper/vg-0-usr, false",

@@ -101,14 +101,16 @@ class SystemRootFinderTest {
     FileSystemManifest fs =
         new FileSystemManifest(
             "btrfs", null, null, 1, "test/1", dir("", system, home), 0, 0, List.of(), List.of());
-    TreePath top = TreePath.top(fs);
+    MountedPath top = MountedPath.top(fs);
     TreePath root = Objects.requireNonNull(TreePath.find(objects, fs, "/@".getBytes(UTF_8), true));
     TreePath shown = new TreePath(root.path(), root.entry(), "/".getBytes(UTF_8));
     TreePath mounted = TreePath.find(objects, fs, "/@home".getBytes(UTF_8), true);
-    PathWalk walk =
-        new PathWalk(
-            objects, NameRule.EXACT, top, shown, Map.of("/home", Objects.requireNonNull(mounted)));
-    TreePath found = Objects.requireNonNull(walk.find("/@/link".getBytes(UTF_8), true));
+    SystemRoot subvolumes = new SystemRoot(shown, Map.of("/home", Objects.requireNonNull(mounted)));
+    MountedPath inside =
+        MountedSystem.rootWithSubvolumes(
+            new StoredFileSystems.Root(top.fileSystem(), subvolumes), new MountTable());
+    PathWalk walk = new PathWalk(objects, top, inside);
+    TreePath found = Objects.requireNonNull(walk.find("/@/link".getBytes(UTF_8), true)).path();
     assertThat(new String(found.path(), UTF_8)).isEqualTo("/@home/file");
     assertThat(new String(found.shown(), UTF_8)).isEqualTo("/home/file");
   }

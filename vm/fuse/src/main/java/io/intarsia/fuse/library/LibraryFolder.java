@@ -152,6 +152,10 @@ public final class LibraryFolder {
           file,
           new DiskNode(
               place.child(file), sizes.get(i), null, () -> library.openDisk(reference, disk)));
+      if (!version.diskTargets().isEmpty()) {
+        String alias = version.diskTargets().get(i) + ".raw";
+        nodes.putIfAbsent(alias, new LinkNode(place.child(alias), file));
+      }
     }
     nodes.put("files", trees(place.child("files"), version, version.partitions(), ""));
     if (!version.inFiles().isEmpty()) {
@@ -182,7 +186,27 @@ public final class LibraryFolder {
                 : trees(below, version, names, around + first + "/"));
       }
     }
+    if (around.isEmpty()) {
+      addTargetNames(place, version, names, nodes);
+    }
     return folder(place, nodes);
+  }
+
+  /** Adds links such as {@code vdb/p1} for the partitions of a VM backup. */
+  private static void addTargetNames(
+      Place place, StoredVersion version, List<String> partitions, Map<String, Node> nodes)
+      throws IOException {
+    Map<String, Map<String, Node>> disks = new LinkedHashMap<>();
+    for (String partition : partitions) {
+      String alias = version.targetName(partition);
+      if (alias != null) {
+        String[] names = alias.split("/", 2);
+        disks
+            .computeIfAbsent(names[0], _ -> new LinkedHashMap<>())
+            .put(names[1], new LinkNode(place.child(names[0]).child(names[1]), "../" + partition));
+      }
+    }
+    disks.forEach((disk, links) -> nodes.putIfAbsent(disk, folder(place.child(disk), links)));
   }
 
   private Map<Thing, Maker> live(Place place, LiveImages images, Flush flush) throws IOException {

@@ -5,6 +5,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.LiveImages;
 import io.intarsia.packages.OperatingSystem;
@@ -104,7 +105,8 @@ public final class MountedImage implements AutoCloseable {
       throw new LibraryException("'" + live + "' was created empty: commit it before you mount it");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
-    DiskDetails disk = library.show(version).disks().get(base.disk());
+    VersionDetails details = library.show(version);
+    DiskDetails disk = details.disks().get(base.disk());
     List<Part> all = Part.of(disk, base.disk());
     PartUse use = new PartUse();
     WorkDirectory work = WorkDirectory.make();
@@ -127,7 +129,7 @@ public final class MountedImage implements AutoCloseable {
               mounter);
       MountedImage mounted = new MountedImage(library, version, work, parts, system, use);
       try {
-        system.mount(part);
+        system.mount(part == null ? null : details.partitionName(part));
         system.sync();
         mounted.writesAtFirst = use.writes();
         mounted.menu = BootMenu.of(system.root());

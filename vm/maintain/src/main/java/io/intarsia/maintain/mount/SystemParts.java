@@ -20,9 +20,6 @@ public final class SystemParts {
 
   private static final Pattern FIRST = Pattern.compile("/dev/(?:[hsv]da|xvda|nvme0n1p|mmcblk0p)");
 
-  /** With this, {@code noauto} leaves the mount to the first use of the directory. */
-  private static final String AUTOMOUNT = "x-systemd.automount";
-
   static final Comparator<Mount> OUTER_FIRST =
       Comparator.comparingInt(mount -> mount.line().directory().split("/+", -1).length);
 
@@ -67,7 +64,7 @@ public final class SystemParts {
       if (part != null
           && part.details().filesystem() != null
           && !line.directory().equals("/")
-          && (!line.options().contains("noauto") || line.options().contains(AUTOMOUNT))) {
+          && line.isAutomatic()) {
         mounts.add(new Mount(part, line));
       }
     }

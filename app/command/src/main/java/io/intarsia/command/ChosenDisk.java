@@ -1,0 +1,40 @@
+package io.intarsia.command;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.DiskNames;
+import io.intarsia.library.view.VersionDetails;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The disk that {@code --disk} selects.
+ *
+ * @param image the exact version if a name was looked up, since numbers differ between versions
+ * @param number null without the option
+ */
+record ChosenDisk(ImageReference image, @Nullable Integer number) {
+  /** For the help of the option. */
+  static final String FORMS = "a number from 0, or a name that 'show' lists, such as d1 or vdb";
+
+  /** Checks the value of the option. */
+  static String parse(String text) {
+    if (text.isEmpty() || text.startsWith("-")) {
+      throw new TypeConversionException("invalid disk '" + text + "': expected " + FORMS);
+    }
+    return text;
+  }
+
+  static ChosenDisk of(Library library, ImageReference image, @Nullable String disk)
+      throws IOException {
+    Integer number = disk == null ? null : DiskNames.number(disk);
+    if (disk == null || number != null) {
+      return new ChosenDisk(image, number);
+    }
+    VersionDetails version = library.show(image);
+    return new ChosenDisk(
+        new ImageReference(version.summary().image(), version.summary().version()),
+        version.diskNumber(disk));
+  }
+}

@@ -1,0 +1,113 @@
+package io.intarsia.library.view;
+
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.store.ChunkReader;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The libvirt target names ({@code vda}) of the disks in a VM backup. They come from the version's
+ * attachments, which are untrusted: an invalid attachment names no disks.
+ */
+public final class DiskNames {
+  private static final Pattern NUMBER = Pattern.compile("[d+]?\\d{1,9}");
+  private static final Pattern TARGET = Pattern.compile("[a-z]{2}[a-z0-9_]{1,30}");
+
+  private DiskNames() {}
+
+  /** The disk that {@code 1} or {@code d1} refers to; null for any other name. */
+  public static @Nullable Integer number(String name) {
+    return NUMBER.matcher(name).matches() ? Integer.valueOf(name.replace("d", "")) : null;
+  }
+
+  /**
+   * Translates {@code vdb/p1} to the name that {@code show} lists; returns other names unchanged.
+   *
+   * @param targets in the order of the disks; empty if they have none
+   */
+  static String partition(List<String> targets, String name) {
+    int slash = name.indexOf('/');
+    String disk = name.substring(0, Math.max(0, slash));
+    int number = disk.equals("d0") ? 0 : targets.indexOf(disk);
+    return number < 0 ? name : (number == 0 ? "" : "d" + number + "/") + name.substring(slash + 1);
+  }
+
+  /** The targets of the stored disks, in their order; empty if the version is not a VM backup. */
+  static List<String> stored(ChunkReader reader, StoredImage image) throws IOException {
+    List<String> targets = read(reader, image, "/backup.xml");
+    boolean isValid =
+        targets.size() == image.disks().size() && Set.copyOf(targets).size() == targets.size();
+    return isValid ? targets : List.of();
+  }
+
+  /** The targets of all disks of the VM, including those that were excluded from the backup. */
+  static List<String> defined(ChunkReader reader, StoredImage image) throws IOException {
+    return read(reader, image, "/domain.xml");
+  }
+
+  private static List<String> read(ChunkReader reader, StoredImage image, String attachment)
+      throws IOException {
+    FileSystemManifest attachments = image.attachments();
+    if (attachments == null) {
+      return List.of();
+    }
+    try {
+      byte[] path = attachment.getBytes(StandardCharsets.UTF_8);
+      TreePath file = TreePath.find(reader::readObject, attachments, path, false);
+      List<String> targets =
+          file == null
+              ? List.of()
+              : targets(ContentBytes.text(reader, file.entry(), Attachment.MAX_BYTES));
+      return targets.stream().allMatch(TARGET.asMatchPredicate()) ? targets : List.of();
+    } catch (XMLStreamException
+        | LibraryException
+        | DamagedException
+        | MissingChunkException
+        | InvalidObjectException e) {
+      return List.of();
+    }
+  }
+
+  /** Reads both {@code <disk target="vda"/>} and {@code <disk><target dev="vda"/></disk>}. */
+  private static List<String> targets(String document) throws XMLStreamException {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    XMLStreamReader xml = factory.createXMLStreamReader(new StringReader(document));
+    List<String> targets = new ArrayList<>();
+    boolean needsTarget = false;
+    while (xml.hasNext()) {
+      if (xml.next() != XMLStreamConstants.START_ELEMENT) {
+        continue;
+      }
+      String target = null;
+      if (xml.getLocalName().equals("disk")) {
+        String device = Objects.requireNonNullElse(xml.getAttributeValue(null, "device"), "disk");
+        needsTarget = device.equals("disk") || device.equals("lun");
+        target = xml.getAttributeValue(null, "target");
+      } else if (xml.getLocalName().equals("target")) {
+        target = xml.getAttributeValue(null, "dev");
+      }
+      if (needsTarget && target != null) {
+        targets.add(target);
+        needsTarget = false;
+      }
+    }
+    return targets;
+  }
+}

@@ -1,0 +1,57 @@
+package io.intarsia.library.view;
+
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mount points of a stored system. Each has either a source or a problem, which says why its
+ * files are not shown. Keys are absolute paths with one character for each byte.
+ */
+final class MountTable {
+  private final NavigableMap<String, MountedPath> sources = new TreeMap<>();
+  private final NavigableMap<String, String> problems = new TreeMap<>();
+
+  void mount(byte[] point, MountedPath source) {
+    problems.remove(key(point));
+    sources.put(key(point), source);
+  }
+
+  void fail(byte[] point, String problem) {
+    sources.remove(key(point));
+    problems.put(key(point), problem);
+  }
+
+  @Nullable MountedPath source(byte[] point) {
+    return sources.isEmpty() ? null : sources.get(key(point));
+  }
+
+  @Nullable String problem(byte[] point) {
+    return problems.isEmpty() ? null : problems.get(key(point));
+  }
+
+  /** Outer mount points first. */
+  Map<String, MountedPath> sourcesBelow(byte[] directory) {
+    return below(sources, directory);
+  }
+
+  Map<String, String> problemsBelow(byte[] directory) {
+    return below(problems, directory);
+  }
+
+  private static <T> Map<String, T> below(NavigableMap<String, T> all, byte[] directory) {
+    String path = directory.length == 1 ? "" : key(directory);
+    return new LinkedHashMap<>(all.subMap(path + '/', false, path + (char) ('/' + 1), false));
+  }
+
+  static String key(byte[] path) {
+    return new String(path, StandardCharsets.ISO_8859_1);
+  }
+
+  static byte[] path(String key) {
+    return key.getBytes(StandardCharsets.ISO_8859_1);
+  }
+}

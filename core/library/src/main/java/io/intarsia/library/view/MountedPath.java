@@ -1,0 +1,125 @@
+package io.intarsia.library.view;
+
+import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.view.StoredFileSystems.Named;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A file or directory of a version, together with the file systems that are mounted below it. */
+public final class MountedPath {
+  private final TreePath path;
+  private final Named fileSystem;
+  private final MountTable mounts;
+  private final @Nullable String problem;
+
+  /**
+   * A mount point whose files are not shown.
+   *
+   * @param reason a complete clause
+   */
+  public record Problem(byte[] path, String reason) {}
+
+  MountedPath(TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {
+    this.path = path;
+    this.fileSystem = fileSystem;
+    this.mounts = mounts;
+    this.problem = problem;
+  }
+
+  /** The root of a file system in which nothing is mounted. */
+  public static MountedPath top(Named fileSystem) {
+    return new MountedPath(
+        TreePath.top(fileSystem.fileSystem()), fileSystem, new MountTable(), null);
+  }
+
+  /** The same where the name of the partition does not matter. */
+  public static MountedPath top(FileSystemManifest fileSystem) {
+    return top(new Named("", fileSystem));
+  }
+
+  /** Its position in its own file system. */
+  public TreePath path() {
+    return path;
+  }
+
+  public Named fileSystem() {
+    return fileSystem;
+  }
+
+  public DirectoryEntry entry() {
+    return path.entry();
+  }
+
+  /** The path that listings print. */
+  public byte[] shown() {
+    return path.shown();
+  }
+
+  /** Why the guest may see other files here than the version shows; null if it does not. */
+  public @Nullable String problem() {
+    return problem;
+  }
+
+  /** The problem of exactly this mount point, ignoring those above it. */
+  @Nullable String ownProblem() {
+    return mounts.problem(shown());
+  }
+
+  /** Whether names in its file system are compared without regard to case. */
+  public boolean ignoresCase() {
+    return NameRule.of(fileSystem.fileSystem().type()) == NameRule.WITHOUT_CASE;
+  }
+
+  /** An entry of this directory, or what is mounted on that entry. */
+  public MountedPath child(DirectoryEntry entry) {
+    byte[] shown = Paths.child(shown(), entry.name());
+    MountedPath source = mounts.source(shown);
+    if (source != null && source.entry().type() == entry.type()) {
+      return mounted(source, source.entry().withName(entry.name()), shown);
+    }
+    String own = mounts.problem(shown);
+    TreePath child = new TreePath(Paths.child(path.path(), entry.name()), entry, shown);
+    return new MountedPath(child, fileSystem, mounts, own == null ? problem : own);
+  }
+
+  private MountedPath mounted(MountedPath source, DirectoryEntry entry, byte[] point) {
+    TreePath at = new TreePath(source.path.path(), entry, point);
+    return new MountedPath(at, source.fileSystem, mounts, source.problem);
+  }
+
+  /** The problem that may explain why this directory has no entry of that name. */
+  @Nullable String problemOfMissing(byte[] name) {
+    byte[] missing = Paths.child(shown(), name);
+    String own = mounts.problem(missing);
+    return own != null
+        ? own
+        : mounts.problemsBelow(missing).values().stream().findFirst().orElse(problem);
+  }
+
+  /** What is mounted below this directory, outer mounts first. */
+  public List<MountedPath> mountsBelow() {
+    return mounts.sourcesBelow(shown()).entrySet().stream()
+        .map(each ->
+            mounted(each.getValue(), each.getValue().entry(), MountTable.path(each.getKey())))
+        .toList();
+  }
+
+  /** Its own problem, if any, and those of the mount points below it. */
+  public List<Problem> problems() {
+    List<Problem> all = new ArrayList<>();
+    if (problem != null) {
+      all.add(new Problem(shown(), problem));
+    }
+    mounts
+        .problemsBelow(shown())
+        .forEach((point, reason) -> all.add(new Problem(MountTable.path(point), reason)));
+    return all;
+  }
+
+  /** Whether it is a mount point, or has mounts or problems below it. */
+  public boolean involvesMounts() {
+    return mounts.source(shown()) != null || !mountsBelow().isEmpty() || !problems().isEmpty();
+  }
+}

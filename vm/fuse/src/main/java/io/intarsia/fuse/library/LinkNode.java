@@ -1,0 +1,21 @@
+package io.intarsia.fuse.library;
+
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.fuse.node.Attributes;
+import io.intarsia.fuse.node.Node;
+import java.nio.charset.StandardCharsets;
+
+/** A symbolic link that gives a disk or a partition a second name. */
+record LinkNode(Place place, String destination) implements Node {
+  private static final int PERMISSIONS = 7;
+
+  @Override
+  public Attributes attributes() {
+    return place.attributes(FileType.SYMLINK, PERMISSIONS, target().length);
+  }
+
+  @Override
+  public byte[] target() {
+    return destination.getBytes(StandardCharsets.UTF_8);
+  }
+}
