@@ -28,6 +28,24 @@ if [ "$INTARSIA_STORE" = /var/lib/intarsia ] && [ ! -e /var/lib/intarsia/store ]
 fi
 
 status=0
+
+# Verify first, so that tonight's backups store lost data again instead of depending on it.
+sample=${INTARSIA_BACKUP_VERIFY:-5%}
+if [ "$sample" != no ] && [ -d "$INTARSIA_STORE" ]; then
+  key='' previous=''
+  for word; do
+    case $previous,$word in
+    --key-file,*) key=$word ;;
+    *,--key-file=*) key=${word#*=} ;;
+    esac
+    previous=$word
+  done
+  intarsia verify --sample "$sample" ${key:+--key-file "$key"} || status=$?
+  if [ "$status" = 3 ]; then
+    echo "intarsia: the store $INTARSIA_STORE is damaged: check its disk, then run 'intarsia verify' and 'intarsia repair'" >&2
+  fi
+fi
+
 intarsia backup --all "$@" || status=$?
 
 # Also after a failure: the store may be full. A token seldom has the right to run gc.

@@ -217,7 +217,7 @@ public class CheckInCommand extends LibraryCommand {
         CheckInReport.text(text, result);
       }
     }
-    return ExitStatus.DONE;
+    return ExitStatus.of(result);
   }
 
   enum FreeSpaceOption {

@@ -62,7 +62,7 @@ public class CommitCommand extends LibraryCommand {
       new DefaultVersion(library).afterCommit(result).forEach(program::note);
     }
     print(result);
-    return ExitStatus.DONE;
+    return ExitStatus.of(result);
   }
 
   protected final void print(@Nullable CheckInResult result) throws IOException {

@@ -1,5 +1,8 @@
 package io.intarsia.command;
 
+import io.intarsia.library.checkin.CheckInResult;
+import org.jspecify.annotations.Nullable;
+
 /** The exit statuses of the program. */
 public final class ExitStatus {
   public static final int DONE = 0;
@@ -11,4 +14,9 @@ public final class ExitStatus {
   public static final int SCAN_INCOMPLETE = 5;
 
   private ExitStatus() {}
+
+  /** The status of a command that has stored a version, or none: 3 if the version is damaged. */
+  public static int of(@Nullable CheckInResult version) {
+    return version != null && version.lost() > 0 ? DAMAGE_FOUND : DONE;
+  }
 }

@@ -15,6 +15,7 @@ import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkin.GivenMachine.Changes;
 import io.intarsia.library.checkin.GivenMachine.Disk;
+import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
@@ -31,6 +32,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -38,10 +40,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server reads the disks of a machine through the connection. */
 class MachineThroughServerTest {
@@ -140,6 +145,59 @@ class MachineThroughServerTest {
     assertThatThrownBy(() -> remote.checkIn(unreadable, REQUEST, Progress.none()))
         .hasMessageContaining("is not to be read");
     assertThat(local.versions("vm")).hasSize(2);
+  }
+
+  /** The server has only the changes, and must not take the rest of the disk for zeros. */
+  @Test
+  void aDamagedBaseIsSentAgain() throws IOException {
+    byte[] bytes = noise(SIZE);
+    MemorySource source = new MemorySource("disk", bytes);
+    try (Library remote = at("http://127.0.0.1:" + server.port())) {
+      GivenMachine first = new GivenMachine(List.of(new Disk(source, 512, null)), List.of(), null);
+      String base = remote.checkIn(first, REQUEST, Progress.none()).id();
+      deletePacks(1 << 20);
+      local.verify(VerifyRequest.full(), Progress.none());
+      Disk unchanged =
+          new Disk(source, 512, new Changes(0, ChangedRanges.of(new RangeList(), SIZE)));
+      remote.checkIn(
+          new GivenMachine(List.of(unchanged), List.of(), base), REQUEST, Progress.none());
+      assertIntact(remote, bytes);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRemoteCheckInSendsLostDataAgain(boolean verified) throws IOException {
+    byte[] bytes = noise(SIZE);
+    CheckInRequest request = CheckInRequest.of(Files.write(directory.resolve("disk"), bytes), "vm");
+    try (Library remote = at("http://127.0.0.1:" + server.port())) {
+      remote.checkIn(request, Progress.none());
+      deletePacks(
+          verified ? 1 << 20 : 0); // without its objects, the check-in finds the damage itself
+      if (verified) {
+        local.verify(VerifyRequest.full(), Progress.none());
+      }
+      remote.checkIn(request, Progress.none());
+      assertIntact(remote, bytes);
+    }
+  }
+
+  private void deletePacks(long largerThan) throws IOException {
+    try (Stream<Path> files = Files.walk(directory.resolve("store/packs"))) {
+      for (Path pack : files.filter(Files::isRegularFile).toList()) {
+        if (Files.size(pack) > largerThan) {
+          Files.delete(pack);
+        }
+      }
+    }
+  }
+
+  private void assertIntact(Library remote, byte[] bytes) throws IOException {
+    assertThat(remote.versions("vm")).hasSize(2).allMatch(version -> version.lost() == 0);
+    try (ByteSource stored = local.openDisk(ImageReference.parse("vm@2"), 0)) {
+      assertThat(Arrays.mismatch(stored.read(0, SIZE), bytes)).isNegative();
+    }
+    assertThat(local.verify(VerifyRequest.full(), Progress.none()).damaged()).isEmpty();
   }
 
   /** The proxy gives the call a name that the server does not know. */

@@ -27,6 +27,8 @@ import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.deploy.Deploy;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
@@ -72,6 +74,7 @@ import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.repair.AutomaticRepair;
 import io.intarsia.library.repair.Heal;
 import io.intarsia.library.repair.HealResult;
 import io.intarsia.library.repair.Repair;
@@ -237,8 +240,13 @@ final class LocalLibrary implements Library {
   }
 
   private static CheckInResult stored(Workspace workspace, CheckInResult result) {
-    VersionSoftware.prepare(workspace, Fingerprint.parse(result.id()));
-    return result;
+    Fingerprint manifest = Fingerprint.parse(result.id());
+    VersionSoftware.prepare(workspace, manifest);
+    CheckInResult noted = result;
+    for (String note : AutomaticRepair.run(workspace, manifest)) {
+      noted = noted.withNote(note);
+    }
+    return noted;
   }
 
   @Override
@@ -307,7 +315,7 @@ final class LocalLibrary implements Library {
   @Override
   public List<ImageSummary> list() throws IOException {
     return workspaces.call(workspace -> {
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(catalog -> VersionLists.images(workspace.rights(), catalog, marks));
     });
   }
@@ -315,7 +323,7 @@ final class LocalLibrary implements Library {
   @Override
   public List<VersionSummary> versions(String name) throws IOException {
     return workspaces.call(workspace -> {
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(
           catalog -> VersionLists.versions(workspace.rights(), catalog, name, marks));
     });
@@ -324,7 +332,7 @@ final class LocalLibrary implements Library {
   @Override
   public ImageSummary image(String name) throws IOException {
     return workspaces.call(workspace -> {
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(
           catalog -> VersionLists.image(workspace.rights(), catalog, name, marks));
     });
@@ -333,7 +341,7 @@ final class LocalLibrary implements Library {
   @Override
   public List<VersionSummary> removed(@Nullable String name) throws IOException {
     return workspaces.call(workspace -> {
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(
           catalog -> VersionLists.removed(workspace.rights(), catalog, name, marks));
     });
@@ -503,7 +511,7 @@ final class LocalLibrary implements Library {
   @Override
   public List<VersionSummary> derived(String name) throws IOException {
     return workspaces.call(workspace -> {
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(
           catalog -> VersionLists.derived(workspace.rights(), catalog, name, marks));
     });
@@ -601,6 +609,7 @@ final class LocalLibrary implements Library {
       workspace.requireWritable();
       VersionFinder.Found found = find(workspace, image);
       workspace.rights().require(AccessRight.WRITE, found.image());
+      Quarantine.prepare(workspace);
       CheckInResult result = new Reindex(workspace, found, progress).run();
       new VersionSoftware(workspace).of(find(workspace, image));
       return result;
@@ -737,6 +746,8 @@ final class LocalLibrary implements Library {
       try (Position position = new Position(progress, "rebuilding the index")) {
         RebuildIndex.run(workspace.location(), workspace.keys(), position);
       }
+      // A missing pack has now left the index, so no read would report it.
+      KnownDamage.assess(workspace);
     });
   }
 

@@ -50,6 +50,9 @@ public interface ChunkReader {
    */
   default void expect(Fingerprint fingerprint) throws IOException {}
 
+  /** Records that a frame has a valid checksum but the wrong contents. */
+  default void reportDamage(FrameId frame) throws IOException {}
+
   /**
    * An object, its fingerprint verified.
    *

@@ -46,6 +46,7 @@ public final class Inserter implements AutoCloseable {
   private long newObjectBytes;
   private long indexBytes;
   private boolean finished;
+  private boolean allowsLost;
 
   Inserter(Store store, StoreParts parts, Executor compressors) {
     this.store = store;
@@ -203,9 +204,17 @@ public final class Inserter implements AutoCloseable {
     return parts.fingerprints();
   }
 
+  /**
+   * Lets objects reference lost data. The caller must take such references from a version that gc
+   * keeps, and mark the new version as damaged.
+   */
+  public void allowLostReferences() {
+    allowsLost = true;
+  }
+
   private void referenceAll(List<Fingerprint> fingerprints) throws IOException {
     for (Fingerprint fingerprint : fingerprints) {
-      if (!reference(fingerprint)) {
+      if (!reference(fingerprint) && !allowsLost) {
         throw notLive(fingerprint);
       }
     }

@@ -27,6 +27,7 @@ import io.intarsia.store.read.FrameCache;
 import io.intarsia.store.read.IndexPlaces;
 import io.intarsia.store.read.PackReader;
 import io.intarsia.store.read.StoreReader;
+import io.intarsia.store.read.SuspectPacks;
 import io.intarsia.store.record.BlobRecordLog;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +104,7 @@ public final class Store implements AutoCloseable {
             new SegmentNames(sessionId),
             new AtomicInteger(),
             codec,
-            new PackReader(blobs, codec, places),
+            new PackReader(blobs, codec, places, suspects(index, raw)),
             location.reserve(),
             location.workers(),
             keys);
@@ -139,6 +141,16 @@ public final class Store implements AutoCloseable {
       doWithout(e);
       return new Index(blobs, Condemned.NONE);
     }
+  }
+
+  /** Records damage that reads find. Condemned packs are expected to fail: gc deletes them. */
+  private Consumer<PackId> suspects(Index index, BlobStore raw) {
+    SuspectPacks suspects = new SuspectPacks(raw);
+    return pack -> {
+      if (access == Access.WRITE && index.view().condemned().state(pack) != Condemned.CONDEMNED) {
+        suspects.add(pack);
+      }
+    };
   }
 
   private void doWithout(DamagedException damage) throws DamagedException {

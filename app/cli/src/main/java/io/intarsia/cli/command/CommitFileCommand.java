@@ -59,6 +59,6 @@ final class CommitFileCommand extends CommitCommand {
     result.notes().forEach(program::note);
     new DefaultVersion(library).after(result).forEach(program::note);
     print(result);
-    return ExitStatus.DONE;
+    return ExitStatus.of(result);
   }
 }

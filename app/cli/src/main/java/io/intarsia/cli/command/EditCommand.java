@@ -168,8 +168,8 @@ final class EditCommand extends LibraryCommand {
         program.note("the command changed nothing; no version was created");
       }
       print(result);
+      return ExitStatus.of(result);
     }
-    return ExitStatus.DONE;
   }
 
   private void print(@Nullable CheckInResult result) throws IOException {
@@ -200,17 +200,36 @@ final class EditCommand extends LibraryCommand {
     if (retry.get()) {
       images = edit.notYetDone(images, request);
     }
+    int[] status = {ExitStatus.DONE};
+    EditMany.Listener damage =
+        outcome -> status[0] = Math.max(status[0], ExitStatus.of(outcome.result()));
     int failed;
     if (program.json()) {
       try (JsonOutput json = json().array()) {
-        failed = edit.run(images, request, program.progress(), outcome -> json(json, outcome));
+        failed =
+            edit.run(
+                images,
+                request,
+                program.progress(),
+                outcome -> {
+                  damage.edited(outcome);
+                  json(json, outcome);
+                });
         json.endArray();
       }
     } else {
-      failed = edit.run(images, request, program.progress(), this::say);
+      failed =
+          edit.run(
+              images,
+              request,
+              program.progress(),
+              outcome -> {
+                damage.edited(outcome);
+                say(outcome);
+              });
     }
     if (failed == 0) {
-      return ExitStatus.DONE;
+      return status[0];
     }
     program.note(
         failed
@@ -218,7 +237,7 @@ final class EditCommand extends LibraryCommand {
             + images.size()
             + " images failed and were left unchanged; repeat the command with --retry to retry"
             + " only those");
-    return ExitStatus.FAILED;
+    return Math.max(status[0], ExitStatus.FAILED);
   }
 
   private static void json(JsonOutput json, EditOutcome outcome) {

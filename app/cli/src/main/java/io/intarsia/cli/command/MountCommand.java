@@ -202,7 +202,10 @@ final class MountCommand extends LibraryCommand {
           new FlushImage(
               live,
               directory.resolve("live"),
-              made -> said.afterCommit(made).forEach(program::note));
+              made -> {
+                made.notes().forEach(program::note);
+                said.afterCommit(made).forEach(program::note);
+              });
       Node top = what == null ? folder.all(live, flush::run) : files(folder, what);
       Set<MountFlag> flags = flags(UNTRUSTED);
       if (what != null) {

@@ -23,6 +23,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
@@ -129,10 +130,13 @@ final class NbdCommand extends LibraryCommand {
         certificate.isAbsent()
             ? null
             : TlsIdentity.load(certificate.get(), key.get(), authority.orNull(), program::note);
+    AtomicInteger status = new AtomicInteger(ExitStatus.DONE);
     try (LiveImages live = new LiveImages(library)) {
       if (commitOnClose.get()) {
         live.commitOnClose(version -> {
           program.hint("committed " + version.image() + "@" + version.version());
+          version.notes().forEach(program::note);
+          status.accumulateAndGet(ExitStatus.of(version), Math::max);
           new DefaultVersion(library).afterCommit(version).forEach(program::note);
         });
       }
@@ -150,7 +154,7 @@ final class NbdCommand extends LibraryCommand {
         listen(offered, identity);
       }
     }
-    return ExitStatus.DONE;
+    return status.get();
   }
 
   private void listen(Exports offered, @Nullable TlsIdentity identity) throws IOException {

@@ -132,6 +132,7 @@ final class RebaseCommand extends LibraryCommand {
   private void tellDefault(DefaultVersion said, @Nullable RebaseResult result) {
     CheckInResult version = result == null ? null : result.version();
     if (version != null) {
+      version.notes().forEach(program::note);
       said.after(version).forEach(program::note);
     }
   }
@@ -149,7 +150,16 @@ final class RebaseCommand extends LibraryCommand {
       }
     }
     tellDefault(said, result);
-    return result.hasOpenConflicts() ? ExitStatus.FAILED : ExitStatus.DONE;
+    return status(result);
+  }
+
+  /** Damage takes precedence over conflicts. */
+  private static int status(@Nullable RebaseResult result) {
+    return result == null
+        ? ExitStatus.FAILED
+        : Math.max(
+            ExitStatus.of(result.version()),
+            result.hasOpenConflicts() ? ExitStatus.FAILED : ExitStatus.DONE);
   }
 
   private boolean isDispensable(RebaseResult result) {
@@ -158,7 +168,7 @@ final class RebaseCommand extends LibraryCommand {
 
   private int runAll(DerivedImages derived, RebaseRequest request, DefaultVersion said)
       throws IOException {
-    boolean[] failed = {false};
+    int[] worst = {ExitStatus.DONE};
     try (JsonOutput json = json();
         TextOutput text = text()) {
       if (program.json()) {
@@ -170,7 +180,7 @@ final class RebaseCommand extends LibraryCommand {
           program.progress(),
           outcome -> {
             RebaseResult result = outcome.result();
-            failed[0] |= result == null || result.hasOpenConflicts();
+            worst[0] = Math.max(worst[0], status(result));
             if (program.json()) {
               RebaseReport.json(json, outcome);
             } else if (result == null) {
@@ -184,6 +194,6 @@ final class RebaseCommand extends LibraryCommand {
         json.endArray();
       }
     }
-    return failed[0] ? ExitStatus.FAILED : ExitStatus.DONE;
+    return worst[0];
   }
 }

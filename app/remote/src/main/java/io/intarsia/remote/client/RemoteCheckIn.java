@@ -9,8 +9,10 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.transfer.CheckInElsewhere;
+import io.intarsia.remote.protocol.DamagedRemotelyException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -22,6 +24,29 @@ import java.util.List;
 record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
 
   CheckInResult run(CheckInRequest request, Progress progress) throws IOException {
+    try {
+      return attempt(request, progress);
+    } catch (LostBaseException e) {
+      if (request.file() == null) {
+        throw e; // standard input cannot be read again
+      }
+      return attempt(request, progress);
+    }
+  }
+
+  /** Chunks that the temporary store left out are not on the server after all. */
+  private static final class LostBaseException extends LibraryException {
+    private static final long serialVersionUID = 1L;
+
+    LostBaseException(IOException cause) {
+      super(
+          "the previous version is damaged or was removed; run the check-in again: "
+              + cause.getMessage(),
+          cause);
+    }
+  }
+
+  private CheckInResult attempt(CheckInRequest request, Progress progress) throws IOException {
     List<VersionSummary> versions = Retries.whileBroken(() -> versions(request.name()));
     int chunkSize = Retries.whileBroken(library::chunkSize);
     try (Scratch work = Scratch.of(scratch, server + " " + request.name())) {
@@ -33,13 +58,21 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
           know(image, base, true);
         }
         if (!versions.isEmpty()) {
+          image.follow(Instant.parse(versions.getLast().created()));
           know(image, reference(versions.getLast()), base == null);
         }
         CheckInResult stored = image.checkIn(request, null, progress);
         if (request.keepDefault() && !versions.isEmpty()) {
           library.setDefault(request.name(), library.image(request.name()).defaultVersion());
         }
-        result = send(image, stored, versions.isEmpty(), progress);
+        try {
+          result = send(image, stored, versions.isEmpty(), progress);
+        } catch (LibraryException e) {
+          throw image.isBaseLost() ? new LostBaseException(e) : e;
+        }
+      } catch (LostBaseException e) {
+        work.clear();
+        throw e;
       }
       work.clear();
       return result;
@@ -70,10 +103,14 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
 
   private static void know(CheckInElsewhere image, ImageReference version, boolean isBase)
       throws IOException {
-    Retries.whileBroken(() -> {
-      image.know(version, isBase);
-      return true;
-    });
+    try {
+      Retries.whileBroken(() -> {
+        image.know(version, isBase);
+        return true;
+      });
+    } catch (DamagedRemotelyException e) {
+      return; // nothing of a damaged version is left out
+    }
   }
 
   private List<VersionSummary> versions(String name) throws IOException {

@@ -4,6 +4,8 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -11,6 +13,7 @@ import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
+import io.intarsia.remote.protocol.DamagedRemotelyException;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import java.io.IOException;
@@ -99,9 +102,27 @@ public final class RemoteLibrary implements InvocationHandler {
     }
     Operation operation = Operations.of(method);
     if (operation != null) {
-      return call(operation, arguments);
+      return arguments.length > 0 && arguments[0] instanceof GivenMachine machine
+          ? checkIn(operation, machine, arguments)
+          : call(operation, arguments);
     }
     return otherwise(proxy, method, arguments);
+  }
+
+  /** The server receives only the changes. If their base is damaged, it needs the whole disks. */
+  private @Nullable Object checkIn(
+      Operation operation, GivenMachine machine, @Nullable Object[] arguments) throws IOException {
+    try {
+      return call(operation, arguments);
+    } catch (DamagedRemotelyException e) {
+      if (!machine.hasChanges() || !machine.canBeReadInFull()) {
+        throw e;
+      }
+      @Nullable Object[] again = arguments.clone();
+      again[0] = machine.inFull();
+      CheckInResult result = (CheckInResult) Objects.requireNonNull(call(operation, again));
+      return result.withNote(GivenMachine.READ_IN_FULL);
+    }
   }
 
   /** Calls an operation on the server. */

@@ -2,6 +2,7 @@ package io.intarsia.library.backup;
 
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
 import io.intarsia.library.workspace.Workspace;
@@ -44,7 +45,7 @@ public final class StoredBackups implements BackupRecords {
       Map<String, List<BackupDetails>> details =
           files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
       Instant now = workspace.now();
-      DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+      DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(catalog -> {
         BackupView view = new BackupView(workspace.rights(), catalog);
         List<BackupStatus> list = new ArrayList<>();

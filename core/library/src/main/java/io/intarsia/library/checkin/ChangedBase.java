@@ -4,19 +4,20 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.Root;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.base.BaseMaps;
+import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.checkin.base.SameRanges;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.kept.KeptDisk;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Keeping;
-import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.DiskManifest;
+import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredImage;
@@ -137,24 +138,19 @@ final class ChangedBase {
   }
 
   /**
-   * What is taken from the stored disk; null where something of it is known to be lost: then all is
-   * read, and it turns out whether this disk needs it.
+   * What is taken from the stored disk.
    *
-   * @param guides of this
-   * @param inserter of the new version
+   * @param known the chunks and objects that the new version may reference
    */
-  @Nullable BaseDisk disk(ImagePlan plan, Guides guides, Inserter inserter) throws IOException {
-    if (isDamaged()) {
-      return null;
-    }
+  BaseDisk disk(ImagePlan plan, Guides guides, BaseDisk.Known known) throws IOException {
     ChunkReader reader = DiskSession.readerOfTask(workspace.store());
     StoredImage image = image();
     BaseMaps maps = new BaseMaps();
     long storedEnd = 0;
     for (int i = 0; i < disks.size(); i++) {
-      GivenMachine.Changes known = disks.get(i).changes();
-      if (known != null) {
-        DiskManifest disk = stored(image, known).manifest();
+      GivenMachine.Changes changed = disks.get(i).changes();
+      if (changed != null) {
+        DiskManifest disk = stored(image, changed).manifest();
         long start = plan.disks().get(i).start();
         maps.add(start, disk.blockMap(reader::readObject));
         storedEnd = start + disk.size();
@@ -162,18 +158,12 @@ final class ChangedBase {
     }
     SameRanges ranges = new SameRanges(changes::nextChanged, changes::nextSame, plan, storedEnd);
     return new BaseDisk(
-        maps,
-        ranges,
-        plan,
-        guides.files(),
-        reader,
-        inserter::known,
-        workspace.store().header().chunkSize());
+        maps, ranges, plan, guides.files(), reader, known, workspace.store().header().chunkSize());
   }
 
   /** Finds what of a single disk still holds, so that it need not be planned. */
   Keeping keeping() throws IOException {
-    if (disks.size() > 1 || isDamaged()) {
+    if (disks.size() > 1) {
       return _ -> null;
     }
     StoredImage image = image();
@@ -206,6 +196,32 @@ final class ChangedBase {
     return ranges;
   }
 
+  String id() {
+    return manifest.toHex();
+  }
+
+  /** Stores a single disk as blocks, reading only its changes. Returns the image manifest. */
+  Fingerprint patch(Inserter inserter, String problem) throws IOException {
+    DiskManifest old = stored(image(), only()).manifest();
+    ByteSource disk = disks.getFirst().bytes();
+    ObjectSource objects = workspace.objects();
+    List<@Nullable Fingerprint> nodes =
+        new PatchedBlockMap(disk, inserter, workspace.store().header().chunkSize())
+            .write(old.blockMap(objects), objects, changes::nextChanged, changes::nextSame);
+    List<DiskManifest.PartitionEntry> partitions =
+        old.partitions().stream()
+            .filter(each -> each.partition().offset() + each.partition().length() <= disk.size())
+            .map(each ->
+                new DiskManifest.PartitionEntry(each.partition(), each.signature(), problem, null))
+            .toList();
+    Fingerprint id =
+        new DiskManifest(
+                disk.size(), old.scheme(), old.problems(), partitions, nodes, old.sectorBytes())
+            .put(inserter::putObject);
+    return new ImageManifest(List.of(id), List.of(), List.of(), null, null)
+        .put(inserter::putObject);
+  }
+
   private StoredImage image() throws IOException {
     return StoredImage.of(workspace.objects(), manifest);
   }
@@ -217,18 +233,5 @@ final class ChangedBase {
 
   private StoredDisk stored(StoredImage image, GivenMachine.Changes known) throws IOException {
     return image.disk("the version " + manifest.toHex(), known.baseDisk());
-  }
-
-  private boolean isDamaged() throws IOException {
-    DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
-    if (marks.versions().isEmpty()) {
-      return false;
-    }
-    for (Root root : workspace.catalog().roots()) {
-      if (marks.lost(root.id()) > 0 && Arrays.equals(root.manifest(), manifest.toBytes())) {
-        return true;
-      }
-    }
-    return false;
   }
 }

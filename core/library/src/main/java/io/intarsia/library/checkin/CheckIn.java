@@ -10,6 +10,8 @@ import io.intarsia.formats.image.DiskImages;
 import io.intarsia.formats.image.ImageOptions;
 import io.intarsia.formats.image.NeededAllowedBackingFiles;
 import io.intarsia.formats.image.Unpacking;
+import io.intarsia.library.damage.Quarantine;
+import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
@@ -63,15 +65,19 @@ public final class CheckIn {
       requireStorable(image);
       ChangedBase base = backing == null ? null : backing.base(image);
       try {
-        return new ImageCheckIn(
-                workspace,
-                request,
-                image,
-                source.source(),
-                base,
-                source::requireUnchanged,
-                progress)
-            .run();
+        return Quarantine.storing(
+            workspace,
+            quarantine ->
+                new ImageCheckIn(
+                        workspace,
+                        request,
+                        image,
+                        source.source(),
+                        base,
+                        source::requireUnchanged,
+                        quarantine,
+                        progress)
+                    .run());
       } catch (OutOfRangeException e) {
         source.requireUnchanged(); // who cut it short meanwhile is told so
         throw e;
@@ -100,8 +106,12 @@ public final class CheckIn {
                 Fingerprint.parse(id),
                 ChangedBase.oneDisk(changed.disk(), changed.baseDisk(), changed.changes()),
                 null);
-    return new ImageCheckIn(workspace, request, image, changed.disk(), base, () -> {}, progress)
-        .run();
+    return Quarantine.storing(
+        workspace,
+        quarantine ->
+            new ImageCheckIn(
+                    workspace, request, image, changed.disk(), base, () -> {}, quarantine, progress)
+                .run());
   }
 
   /**
@@ -114,10 +124,27 @@ public final class CheckIn {
     if (request.keepFile() || request.backing() != null) {
       throw new LibraryException("--keep-file and --backing cannot be used when checking in a VM");
     }
+    return Quarantine.storing(
+        workspace,
+        quarantine -> {
+          String base = machine.base();
+          if (base == null || !machine.hasChanges() || !quarantine.isDamaged(base)) {
+            return store(machine, quarantine);
+          }
+          if (!machine.canBeReadInFull()) {
+            throw new DamagedVersionException(
+                "the base version", new LibraryException("its lost data is not among the changes"));
+          }
+          return store(machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
+        });
+  }
+
+  private CheckInResult store(GivenMachine machine, Quarantine quarantine) throws IOException {
     try (MachineImage image = MachineImage.open(workspace, machine)) {
       requireStorable(image);
       ChangedBase base = image.base(workspace);
-      return new ImageCheckIn(workspace, request, image, image.disk(), base, () -> {}, progress)
+      return new ImageCheckIn(
+              workspace, request, image, image.disk(), base, () -> {}, quarantine, progress)
           .run();
     }
   }

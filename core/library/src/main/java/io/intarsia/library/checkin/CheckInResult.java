@@ -23,6 +23,7 @@ import java.util.List;
  * @param understood one entry for each partition or volume
  * @param leftOut container features that were not kept
  * @param notes warnings about the container, one sentence each
+ * @param lost the number of lost chunks and objects inherited from a damaged base
  */
 public record CheckInResult(
     String image,
@@ -40,7 +41,46 @@ public record CheckInResult(
     double seconds,
     List<Understood> understood,
     List<String> leftOut,
-    List<String> notes) {
+    List<String> notes,
+    long lost) {
+
+  /** A result for a version that is not damaged. */
+  public CheckInResult(
+      String image,
+      int version,
+      String id,
+      long virtualBytes,
+      long dataBytes,
+      long newFileBytes,
+      long newSkeletonBytes,
+      BlockCounts blocks,
+      long metadataBytes,
+      long storedBytes,
+      long droppedBytes,
+      List<Dropped> dropped,
+      double seconds,
+      List<Understood> understood,
+      List<String> leftOut,
+      List<String> notes) {
+    this(
+        image,
+        version,
+        id,
+        virtualBytes,
+        dataBytes,
+        newFileBytes,
+        newSkeletonBytes,
+        blocks,
+        metadataBytes,
+        storedBytes,
+        droppedBytes,
+        dropped,
+        seconds,
+        understood,
+        leftOut,
+        notes,
+        0);
+  }
 
   /** Returns a copy with the name and number that the version has in another store. */
   public CheckInResult as(String otherImage, int otherVersion) {
@@ -65,16 +105,32 @@ public record CheckInResult(
 
   /** Returns a copy with an additional note. */
   public CheckInResult withNote(String note) {
+    return with(note, lost);
+  }
+
+  /** Returns a copy with a count of {@link #lost} data, and a warning unless the count is 0. */
+  CheckInResult withLost(long count) {
+    return count == 0
+        ? this
+        : with(
+            image
+                + "@"
+                + version
+                + " is damaged: it has your changes, but its base has lost data; run 'intarsia repair --from' with a copy of the base",
+            count);
+  }
+
+  private CheckInResult with(String note, long lostCount) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return with(understood, all);
+    return with(understood, all, lostCount);
   }
 
   CheckInResult withUnderstood(List<Understood> places) {
-    return with(places, notes);
+    return with(places, notes, lost);
   }
 
-  private CheckInResult with(List<Understood> places, List<String> all) {
+  private CheckInResult with(List<Understood> places, List<String> all, long lostCount) {
     return new CheckInResult(
         image,
         version,
@@ -91,7 +147,8 @@ public record CheckInResult(
         seconds,
         places,
         leftOut,
-        all);
+        all,
+        lostCount);
   }
 
   public long newBytes() {

@@ -22,9 +22,31 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   /** The maximum number of attached files. */
   public static final int MAX_FILES = 16;
 
+  /** The note of a check-in that could not use the changes. */
+  public static final String READ_IN_FULL =
+      "the previous version was damaged, so the disks were read in full";
+
   public GivenMachine {
     disks = List.copyOf(disks);
     files = List.copyOf(files);
+  }
+
+  /** Whether any disk refers to the base. */
+  public boolean hasChanges() {
+    return disks.stream().anyMatch(disk -> disk.changes != null);
+  }
+
+  /** Whether the unchanged bytes of all disks are available. */
+  public boolean canBeReadInFull() {
+    return disks.stream().allMatch(disk -> disk.changes == null || !disk.changes.onlyChanges);
+  }
+
+  /** The same machine without a base; requires {@link #canBeReadInFull}. */
+  public GivenMachine inFull() {
+    return new GivenMachine(
+        disks.stream().map(disk -> new Disk(disk.bytes, disk.sectorBytes, null)).toList(),
+        files,
+        null);
   }
 
   /**
@@ -55,10 +77,15 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   public record Disk(ByteSource bytes, int sectorBytes, @Nullable Changes changes) {}
 
   /**
-   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is
-   * read.
+   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read unless the stored disk is damaged.
    *
    * @param baseDisk the number of the stored disk in the base version, starting at 0
+ * @param onlyChanges whether the given disk is valid only in these ranges. If so, the check-in fails if the stored disk is damaged
    */
-  public record Changes(int baseDisk, ChangedRanges ranges) {}
+  public record Changes(int baseDisk, ChangedRanges ranges, boolean onlyChanges) {
+    /** The changes of a disk that can be read in full. */
+    public Changes(int baseDisk, ChangedRanges ranges) {
+      this(baseDisk, ranges, false);
+    }
+  }
 }

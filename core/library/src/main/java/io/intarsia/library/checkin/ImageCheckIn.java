@@ -3,17 +3,20 @@ package io.intarsia.library.checkin;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.image.DiskImage;
+import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Renewed;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.file.KeepFile;
 import io.intarsia.library.manifest.FileRecipe;
@@ -55,7 +58,20 @@ final class ImageCheckIn {
   private final @Nullable ChangedBase base;
   private final Still source;
   private final Progress progress;
+  private final Quarantine quarantine;
   private final long startNanos = System.nanoTime();
+
+  /** How a base is used. */
+  private BaseUse baseUse = BaseUse.INTACT;
+
+  private enum BaseUse {
+    /** Unchanged data is referenced without reading it. */
+    INTACT,
+    /** The base is damaged, so all data is read from the source. */
+    NONE,
+    /** The source lacks the lost data too, so the new version inherits the damage. */
+    DAMAGED
+  }
 
   /**
    * @param file that the image is in
@@ -68,7 +84,9 @@ final class ImageCheckIn {
       ByteSource file,
       @Nullable ChangedBase base,
       Still source,
+      Quarantine quarantine,
       Progress progress) {
+    this.quarantine = quarantine;
     this.workspace = workspace;
     this.request = request;
     this.image = image;
@@ -79,6 +97,52 @@ final class ImageCheckIn {
   }
 
   CheckInResult run() throws IOException {
+    if (base == null || !quarantine.isDamaged(base.id())) {
+      return planAndStore();
+    }
+    for (BaseUse use : List.of(BaseUse.NONE, BaseUse.DAMAGED)) {
+      baseUse = use;
+      try {
+        return planAndStore();
+      } catch (IOException e) {
+        if (!Quarantine.isDamage(e) || !quarantine.isCurrent() || request.keepFile()) {
+          throw e;
+        }
+      }
+    }
+    return workspace.storing(_ -> storeBlocks(base));
+  }
+
+  /** The last resort, if file system metadata or the bytes around a change are lost. */
+  private CheckInResult storeBlocks(ChangedBase damaged) throws IOException {
+    VersionId derivedFrom = derivedFrom();
+    try (Inserter inserter = workspace.store().inserter()) {
+      inserter.allowLostReferences();
+      String problem =
+          "its files were not indexed because data is lost; run 'intarsia reindex' after a repair";
+      Fingerprint manifest = damaged.patch(inserter, problem);
+      source.requireUnchanged();
+      inserter.seal();
+      InsertCounts counts = inserter.counts();
+      Version parent = derivedFrom == null ? null : workspace.catalog().version(derivedFrom);
+      long size = image.disk().size();
+      long dataBytes = counts.newChunkBytes() + (parent == null ? 0 : parent.sizes().dataBytes());
+      VersionSizes sizes =
+          new VersionSizes(
+              size,
+              Math.min(size, dataBytes),
+              0,
+              counts.newChunkBytes(),
+              counts.newObjectBytes(),
+              counts.storedBytes());
+      VersionCommit.Stored stored =
+          new VersionCommit.Stored(
+              manifest, sizes, BlockCounts.NONE, List.of(), List.of(), 0, List.of());
+      return version(derivedFrom).commit(inserter, stored, _ -> {});
+    }
+  }
+
+  private CheckInResult planAndStore() throws IOException {
     PlanOptions options =
         new PlanOptions(request.index(), request.freeSpace() == FreeSpace.DROP, request.drop());
     try (Planning planning = planning(options)) {
@@ -99,7 +163,7 @@ final class ImageCheckIn {
   }
 
   private Planning planning(PlanOptions options) throws IOException {
-    ChangedBase known = base;
+    ChangedBase known = baseUse == BaseUse.NONE ? null : base;
     return known == null
         ? new Planning(image.disks(), options)
         : new Planning(image.disks(), options, known.keeping(), known::changedBytes);
@@ -179,7 +243,7 @@ final class ImageCheckIn {
               image.attachments(),
               null,
               guides,
-              base == null ? null : base.disk(plan, guides, inserter),
+              baseDisk(plan, guides, inserter),
               inserter,
               chunkSize,
               threads,
@@ -223,6 +287,18 @@ final class ImageCheckIn {
     }
   }
 
+  private @Nullable BaseDisk baseDisk(ImagePlan plan, Guides guides, Inserter inserter)
+      throws IOException {
+    if (base == null || baseUse == BaseUse.NONE) {
+      return null;
+    }
+    if (baseUse == BaseUse.INTACT) {
+      return base.disk(plan, guides, inserter::known);
+    }
+    inserter.allowLostReferences();
+    return base.disk(plan, guides, _ -> true);
+  }
+
   private long dataBytes(ImagePlan plan, ImageImport.Result imported, long read)
       throws IOException {
     if (base == null) {
@@ -247,7 +323,7 @@ final class ImageCheckIn {
   }
 
   private VersionCommit version(@Nullable VersionId derivedFrom) {
-    return new VersionCommit(workspace, request, image, derivedFrom, startNanos);
+    return new VersionCommit(workspace, quarantine, request, image, derivedFrom, startNanos);
   }
 
   private static VersionCommit.Stored stored(

@@ -9,6 +9,7 @@ import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import io.intarsia.formats.image.DiskImage;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.record.Dropped;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.rights.ImageRights;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 record VersionCommit(
     Workspace workspace,
+    Quarantine quarantine,
     CheckInRequest request,
     DiskImage image,
     @Nullable VersionId derivedFrom,
@@ -94,9 +96,11 @@ record VersionCommit(
    */
   CheckInResult commit(@Nullable Inserter inserter, Stored stored, Condition condition)
       throws IOException {
+    long lost = quarantine.lost(stored.manifest());
     VersionFinder.Found there = request.reuse() ? find(stored.manifest()) : null;
     if (there != null) {
-      return result(there.image().name(), there.version().id().number(), stored);
+      quarantine.requireCurrent();
+      return result(there.image().name(), there.version().id().number(), stored).withLost(lost);
     }
     if (request.keepDefault()) {
       keepDefault();
@@ -107,8 +111,13 @@ record VersionCommit(
             catalog -> {
               workspace.rights().requireCheckIn(request.name(), catalog.image(request.name()));
               condition.require(catalog);
+              quarantine.requireCurrent();
+              CatalogChange.VersionAdded added = added(catalog, stored);
+              if (lost > 0) {
+                quarantine.mark(added.id(), lost);
+              }
               return new VersionRecord(
-                  added(catalog, stored),
+                  added,
                   leftOut(),
                   notes(stored),
                   stored.droppedBytes(),
@@ -117,7 +126,7 @@ record VersionCommit(
                   request.keepFile());
             });
     long number = ((CatalogChange.VersionAdded) entry.change()).id().number();
-    return result(request.name(), number, stored);
+    return result(request.name(), number, stored).withLost(lost);
   }
 
   /** A version that is there and has a manifest; null if none has. */

@@ -54,13 +54,14 @@ final class FrameWriter {
     return a.disk() + a.length() == b.disk() && a.frameOffset() + a.length() == b.frameOffset();
   }
 
-  private void verify(FrameWork work, List<FrameWork.Piece> pieces) throws DamagedException {
+  private void verify(FrameWork work, List<FrameWork.Piece> pieces) throws IOException {
     int verifiedOffset = -1;
     for (FrameWork.Piece piece : pieces) {
       if (piece.chunkOffset() != verifiedOffset) {
         Fingerprint found =
             reader.fingerprints().ofChunk(plain, piece.chunkOffset(), piece.chunkLength());
         if (!found.equals(piece.chunk())) {
+          reader.reportDamage(work.frame());
           throw new DamagedException(
               "pack " + work.frame().pack(),
               "a chunk does not match its fingerprint",

@@ -1,6 +1,6 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
@@ -22,12 +22,13 @@ public final class VerifyLibrary {
 
   /** Verifies, and remembers what is damaged. */
   public VerifyResult run(VerifyRequest request) throws IOException {
-    var checked = check(request);
+    Set<PackId> suspects = KnownDamage.packs(workspace);
+    var checked = check(request, suspects);
     DamageReport report = new DamageReport(checked, CatalogCheck.check(workspace));
     try (TouchedVersions touched = new TouchedVersions(workspace)) {
       report.describe(touched);
     }
-    report.marks().write(workspace.location(), workspace.keys());
+    KnownDamage.save(workspace, report.marks(), suspects);
     return new VerifyResult(
         checked.checkedChunks(),
         checked.checkedBytes(),
@@ -42,7 +43,7 @@ public final class VerifyLibrary {
 
   /** Checks the files of the store; packs known to be damaged in any case. */
   public io.intarsia.store.verify.VerifyResult check(VerifyRequest request) throws IOException {
-    return check(request, DamageMarks.read(workspace.location(), workspace.keys()).packs());
+    return check(request, KnownDamage.packs(workspace));
   }
 
   /** The same, with other packs that are read in any case. */

@@ -16,7 +16,6 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.error.StoreException;
-import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -48,7 +47,7 @@ final class VersionLoss {
    * @return how many chunks and objects of it are lost
    */
   int find(Fingerprint manifest) throws IOException {
-    lost.addAll(lostBelow(manifest));
+    lost.addAll(walk.lostBelow(manifest));
     lost.forEach(touches::version);
     try {
       StoredImage image = StoredImage.of(objects, manifest);
@@ -68,41 +67,6 @@ final class VersionLoss {
       }
     }
     return lost.size();
-  }
-
-  /** All that is lost at an object or below. */
-  private Set<Fingerprint> lostBelow(Fingerprint root) throws IOException {
-    Set<Fingerprint> found = new HashSet<>();
-    Set<Fingerprint> seen = new HashSet<>();
-    ArrayDeque<Fingerprint> todo = new ArrayDeque<>();
-    todo.push(root);
-    while (!todo.isEmpty()) {
-      Fingerprint next = todo.pop();
-      if (!walk.isTouched(next) || !seen.add(next)) {
-        continue;
-      }
-      if (walk.lostObjects().contains(next)) {
-        found.add(next);
-      }
-      StoredObject object = read(next);
-      if (object != null) {
-        object.objectRefs().forEach(todo::push);
-        for (Fingerprint chunk : object.chunkRefs()) {
-          if (walk.lostChunks().contains(chunk)) {
-            found.add(chunk);
-          }
-        }
-      }
-    }
-    return found;
-  }
-
-  private @Nullable StoredObject read(Fingerprint object) throws IOException {
-    try {
-      return objects.get(object);
-    } catch (StoreException e) {
-      return null;
-    }
   }
 
   private void files(String partition, @Nullable FileSystemManifest fileSystem) throws IOException {
@@ -160,7 +124,7 @@ final class VersionLoss {
     if (content.kind() == ContentId.Kind.CHUNK) {
       touches.touch(id, partition, path, null);
     } else {
-      for (Fingerprint each : lostBelow(id)) {
+      for (Fingerprint each : walk.lostBelow(id)) {
         touches.touch(each, partition, path, null);
       }
     }

@@ -3,6 +3,7 @@ package io.intarsia.library.overview;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.VersionLists;
@@ -30,7 +31,7 @@ public record Overview(
     @Nullable StoreUse use) {
 
   public static Overview of(Workspace workspace) throws IOException {
-    DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+    DamageMarks marks = KnownDamage.of(workspace);
     return workspace.read(catalog -> of(workspace, catalog, marks));
   }
 

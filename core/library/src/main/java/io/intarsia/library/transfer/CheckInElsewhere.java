@@ -20,7 +20,9 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public final class CheckInElsewhere implements AutoCloseable {
   private final NameSet chunks = new NameSet();
   private final NameSet objects = new NameSet();
   private final List<SentVersion> known = new ArrayList<>();
+  private final Set<Instant> siblings = new LinkedHashSet<>();
   private @Nullable SentVersion base;
 
   private CheckInElsewhere(Transfer to, Workspaces workspaces) {
@@ -63,10 +66,15 @@ public final class CheckInElsewhere implements AutoCloseable {
    */
   public void know(ImageReference version, boolean isBase) throws IOException {
     SentVersion there = to.offer(version).version();
+    follow(there.created());
     if (isBase) {
       base = there;
     }
     if (known.stream().anyMatch(each -> each.id().equals(there.id()))) {
+      return;
+    }
+    if (to.known(List.of(there.id())).isEmpty()) {
+      known.add(there); // it is damaged, so its chunks may have to be sent
       return;
     }
     try (ListedGroups all = ListedGroups.of(out -> to.needed(there.id(), List.of(), out));
@@ -77,6 +85,17 @@ public final class CheckInElsewhere implements AutoCloseable {
       }
     }
     known.add(there);
+  }
+
+  /** Identifies the image in the other store by the creation time of one of its versions. */
+  public void follow(Instant created) {
+    siblings.add(created);
+  }
+
+  /** Whether a version that was passed to {@link #know} is damaged or has been removed. */
+  public boolean isBaseLost() throws IOException {
+    List<String> ids = known.stream().map(SentVersion::id).toList();
+    return !to.known(ids).containsAll(ids);
   }
 
   /**
@@ -134,11 +153,12 @@ public final class CheckInElsewhere implements AutoCloseable {
     @Override
     public Offer offer(ImageReference version) throws IOException {
       SentVersion sent = here.offer(version).version();
-      List<Instant> siblings = known.stream().map(SentVersion::created).toList();
+
       SentVersion from = base;
       List<SentVersion.Ancestor> ancestors =
           from == null ? List.of() : List.of(new SentVersion.Ancestor(from.id(), from.created()));
-      return new Offer(sent.of(siblings, ancestors), known.stream().map(SentVersion::id).toList());
+      return new Offer(
+          sent.of(List.copyOf(siblings), ancestors), known.stream().map(SentVersion::id).toList());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.record.VersionRecord;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name of its image here
  */
-record Finishing(Workspace workspace, SharedNames names, SentVersion sent, String name) {
+record Finishing(
+    Workspace workspace, Quarantine quarantine, SharedNames names, SentVersion sent, String name) {
   /** Of more than these, numbers are given anew, so that an image never runs out of them. */
   private static final long MAX_NUMBER = 1_000_000_000;
 
@@ -53,6 +55,9 @@ record Finishing(Workspace workspace, SharedNames names, SentVersion sent, Strin
         workspace.read(catalog -> Optional.ofNullable(find(catalog, manifest))).orElse(null);
     if (there != null) {
       return new Received(name, (int) there.id().number(), false);
+    }
+    if (quarantine.lost(manifest) > 0) {
+      throw incomplete();
     }
     Store store = workspace.store();
     try (Inserter inserter = store.inserter()) {
@@ -131,6 +136,7 @@ record Finishing(Workspace workspace, SharedNames names, SentVersion sent, Strin
     if (find(catalog, manifest) != null) {
       throw new AddedMeanwhileException();
     }
+    quarantine.requireCurrent();
     if (sent.isCheckIn()) {
       SentNames.read(workspace)
           .save(workspace.store(), List.of(new SentNames.Entry(checkIn(), checkIn())));

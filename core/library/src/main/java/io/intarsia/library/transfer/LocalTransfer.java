@@ -1,9 +1,14 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.catalog.Version;
+import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
+import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.repair.AutomaticRepair;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.workspace.VersionFinder;
@@ -116,10 +121,15 @@ public final class LocalTransfer implements Transfer {
   @Override
   public List<String> known(List<String> versions) throws IOException {
     return workspaces.call(workspace -> {
+      if (workspace.isWritable()) {
+        Quarantine.prepare(workspace);
+      }
+      DamageMarks marks = KnownDamage.of(workspace);
       SharedVersions here = SharedVersions.read(workspace, names(workspace));
       List<String> known = new ArrayList<>();
       for (String id : versions) {
-        if (here.has(SharedVersions.parse(id))) {
+        List<Version> same = here.of(SharedVersions.parse(id));
+        if (!same.isEmpty() && same.stream().allMatch(each -> marks.lost(each.id()) == 0)) {
           known.add(id);
         }
       }
@@ -198,6 +208,7 @@ public final class LocalTransfer implements Transfer {
       throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
+      Quarantine quarantine = Quarantine.prepare(workspace);
       Receiver receiver = Receiver.of(workspace, common);
       Fingerprint id = SharedVersions.parse(version.id());
       Fingerprint manifest = receiver.reach.has(id) ? receiver.names.ownObject(id) : null;
@@ -206,9 +217,11 @@ public final class LocalTransfer implements Transfer {
       }
       progress.begin("verifying received data", -1);
       Received received =
-          new Finishing(workspace, receiver.names, version, name).run(manifest, receiver.common);
+          new Finishing(workspace, quarantine, receiver.names, version, name)
+              .run(manifest, receiver.common);
       progress.end();
       VersionSoftware.prepare(workspace, manifest);
+      AutomaticRepair.run(workspace, manifest).forEach(progress::note);
       return received;
     });
   }

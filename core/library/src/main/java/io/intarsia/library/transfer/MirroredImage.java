@@ -35,8 +35,13 @@ public record MirroredImage(
    * A version of an image.
    *
    * @param order grows from one version of the store to the next
+   * @param damaged whether it is known to have lost data
    */
-  public record Entry(int number, Instant created, long order) {}
+  public record Entry(int number, Instant created, long order, boolean damaged) {
+    public Entry(int number, Instant created, long order) {
+      this(number, created, order, false);
+    }
+  }
 
   /** The same image as long as it takes new versions. */
   MirroredImage unlocked() {

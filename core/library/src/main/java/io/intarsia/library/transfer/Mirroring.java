@@ -9,6 +9,8 @@ import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.DetailChanges;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.workspace.VersionFinder;
@@ -26,18 +28,20 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
 
   /** All images with a version that the user may read, by name. */
   static List<MirroredImage> images(Workspace workspace) throws IOException {
+    DamageMarks marks = KnownDamage.of(workspace);
     return workspace.read(catalog -> {
       List<MirroredImage> images = new ArrayList<>();
       for (Image image : catalog.images()) {
         if (image.versionCount() > 0 && workspace.rights().mayRead(image)) {
-          images.add(image(catalog, image));
+          images.add(image(catalog, image, marks));
         }
       }
       return images;
     });
   }
 
-  private static MirroredImage image(Catalog catalog, Image image) throws IOException {
+  private static MirroredImage image(Catalog catalog, Image image, DamageMarks marks)
+      throws IOException {
     ImageDetails details = image.details();
     Long chosen = image.chosenDefault();
     Version byDefault = chosen == null ? null : catalog.version(new VersionId(image.id(), chosen));
@@ -47,7 +51,10 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
         catalog.versions(image.id(), false).stream()
             .map(version ->
                 new MirroredImage.Entry(
-                    (int) version.id().number(), version.created(), version.recordNumber()))
+                    (int) version.id().number(),
+                    version.created(),
+                    version.recordNumber(),
+                    marks.lost(version.id()) > 0))
             .toList(),
         byDefault == null ? null : byDefault.created(),
         image.locked(),
@@ -58,8 +65,8 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
   }
 
   private MirroredImage now(String name) throws IOException {
-    return workspace.read(
-        catalog -> image(catalog, VersionFinder.image(workspace.rights(), catalog, name)));
+    return workspace.read(catalog ->
+        image(catalog, VersionFinder.image(workspace.rights(), catalog, name), DamageMarks.NONE));
   }
 
   /**

@@ -6,6 +6,8 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionFileSystem;
+import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.workspace.VersionFinder;
@@ -126,6 +128,8 @@ final class Offering {
         likely.addAll(catalog.newestVersionsWithFileSystem(uuid, MAX_WITH_FILE_SYSTEM));
       }
     }
+    DamageMarks marks = KnownDamage.of(workspace);
+    likely.removeIf(each -> marks.lost(each.id()) > 0);
     Set<String> similar = new LinkedHashSet<>();
     for (Version each : likely) {
       Fingerprint id = names.shared(Fingerprint.read(each.manifest(), 0));

@@ -44,9 +44,11 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
     for (MirroredImage image : images) {
       MirroredImage other = there.get(image.name());
       Set<Instant> known = other == null ? Set.of() : created(other);
+      Set<Instant> damaged = other == null ? Set.of() : damaged(other);
       boolean isComplete = true;
       for (MirroredImage.Entry version : image.versions()) {
-        if (!known.contains(version.created())) {
+        if (!known.contains(version.created())
+            || (damaged.contains(version.created()) && !version.damaged())) {
           missing.add(new Sent(image, version));
           isComplete = false;
         }
@@ -87,6 +89,14 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
     Map<String, MirroredImage> there = new HashMap<>();
     to.images().forEach(image -> there.put(image.name(), image));
     return there;
+  }
+
+  /** The versions that are sent again to repair them. */
+  private static Set<Instant> damaged(MirroredImage image) {
+    return image.versions().stream()
+        .filter(MirroredImage.Entry::damaged)
+        .map(MirroredImage.Entry::created)
+        .collect(Collectors.toSet());
   }
 
   private static Set<Instant> created(MirroredImage image) {

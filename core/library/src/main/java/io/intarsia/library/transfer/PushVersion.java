@@ -53,21 +53,40 @@ public final class PushVersion {
     SentVersion sent = offer.version();
     Set<String> candidates = new LinkedHashSet<>(List.of(sent.id()));
     candidates.addAll(offer.similar());
-    List<String> known = to.known(List.copyOf(candidates));
-    List<String> common = known.subList(0, Math.min(known.size(), MAX_COMMON));
+    List<String> common = common(candidates);
     String there = name == null ? sent.image() : name;
     for (int attempt = 1; ; attempt++) {
-      if (!common.contains(sent.id())) {
-        send(sent.id(), common);
-      }
+      boolean isSent = false;
       try {
+        if (!common.contains(sent.id())) {
+          send(sent.id(), common);
+        }
+        isSent = true;
         Received received = to.finish(sent, common, there, progress);
         return new PushResult(received, sentChunks, sentBytes, knownChunks);
       } catch (IOException e) {
-        if (attempt == MAX_ATTEMPTS || !isMissing(sent.id(), common)) {
+        List<String> before = common;
+        // The receiver may have found that a common version is damaged.
+        common = commonAfter(e, candidates);
+        if (attempt == MAX_ATTEMPTS
+            || (common.containsAll(before) && !(isSent && isMissing(sent.id(), common)))) {
           throw e;
         }
       }
+    }
+  }
+
+  private List<String> common(Set<String> candidates) throws IOException {
+    List<String> known = to.known(List.copyOf(candidates));
+    return known.subList(0, Math.min(known.size(), MAX_COMMON));
+  }
+
+  private List<String> commonAfter(IOException failure, Set<String> candidates) throws IOException {
+    try {
+      return common(candidates);
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+      throw failure;
     }
   }
 

@@ -71,10 +71,7 @@ public interface Transfer {
 
   // The receiver
 
-  /**
-   * Returns the given versions that exist in this store and that the user may read, in the same
-   * order.
-   */
+  /** Returns those of the given versions that are here, readable and not known to be damaged, in order. */
   List<String> known(List<String> versions) throws IOException;
 
   /**

@@ -135,6 +135,14 @@ final class RenewedReader implements ChunkReader {
   }
 
   @Override
+  public void reportDamage(FrameId frame) throws IOException {
+    read(reader -> {
+      reader.reportDamage(frame);
+      return true;
+    });
+  }
+
+  @Override
   public StoredObject readObject(Fingerprint fingerprint) throws IOException {
     return read(reader -> reader.readObject(fingerprint));
   }

@@ -2,6 +2,7 @@ package io.intarsia.library.view;
 
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.FileSystemManifest;
@@ -40,7 +41,7 @@ public final class ShowVersion {
       String target = targets.isEmpty() ? null : targets.get(disk.number());
       details.add(describe(image, disk, target, sha256, root));
     }
-    DamageMarks marks = DamageMarks.read(workspace.location(), workspace.keys());
+    DamageMarks marks = KnownDamage.of(workspace);
     List<String> readers =
         fileSystems.all().stream().map(named -> named.fileSystem().reader()).distinct().toList();
     return new VersionDetails(

@@ -77,7 +77,8 @@ final class DependentMoves {
       if (!target.hasBase(base)) {
         throw new DamagedException(PackLayout.key(pack.id()), "the delta base of a frame is lost");
       }
-      staysWhole &= !marks.isReleased(base);
+      // A base that is still in a retired pack may be damaged, so the frame has to be decoded.
+      staysWhole &= !marks.isReleased(base) && target.hasLiveBase(base);
     }
     boolean[] moves = new boolean[frame.chunkCount()];
     boolean any = false;

@@ -8,6 +8,7 @@ import io.intarsia.store.StoreSettings;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.index.Index;
+import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.index.SegmentPack;
 import io.intarsia.store.insert.Base;
@@ -104,6 +105,13 @@ final class NewPacks {
   /** Whether a chunk can be read without others. */
   boolean hasBase(Fingerprint chunk) {
     return parts.index().view().locateBase(chunk) != null;
+  }
+
+  /** The same, in a live pack. */
+  boolean hasLiveBase(Fingerprint chunk) {
+    IndexView view = parts.index().view();
+    Place place = view.locateBase(chunk);
+    return place != null && view.condemned().state(place.frame().pack()) == 0;
   }
 
   /** Where a chunk lies, if possible where it can be read without others. */

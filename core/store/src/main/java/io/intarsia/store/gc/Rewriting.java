@@ -223,6 +223,7 @@ final class Rewriting {
       }
       return true;
     } catch (DamagedException | EOFException | NoSuchFileException e) {
+      parts.packs().suspect(id);
       return false;
     }
   }

@@ -5,11 +5,14 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.error.StoreException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +72,9 @@ final class FrameLoader {
         at += pack.frames().get(i).storedLength();
       }
       return new Contents(pack, numbers);
+    } catch (StoreException | NoSuchFileException | EOFException e) {
+      packs.suspect(id);
+      throw e;
     }
   }
 }

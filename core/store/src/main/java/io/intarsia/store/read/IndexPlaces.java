@@ -75,7 +75,11 @@ public final class IndexPlaces implements PlaceSource {
     return places;
   }
 
-  boolean isCondemned(PackId pack) {
+  boolean isLive(PackId pack) {
+    return index.view().condemned().state(pack) == 0;
+  }
+
+  private boolean isCondemned(PackId pack) {
     return index.view().condemned().state(pack) == Condemned.CONDEMNED;
   }
 

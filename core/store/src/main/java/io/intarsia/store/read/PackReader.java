@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads frames from packs, which it keeps open, the least recently used closed. Thread-safe. */
@@ -36,11 +37,19 @@ public final class PackReader implements AutoCloseable {
   private final Set<PackId> healed = new HashSet<>();
   private final ThreadLocal<byte[]> buffers = ThreadLocal.withInitial(() -> new byte[0]);
   private final BaseReader bases;
+  private final Consumer<PackId> suspects;
 
   /**
    * @param places of the chunks that frames with a prefix need
    */
   public PackReader(BlobStore blobs, FrameCodec codec, PlaceSource places) {
+    this(blobs, codec, places, _ -> {});
+  }
+
+  /** The same, and passes each pack in which it finds damage to {@code suspects}. */
+  public PackReader(
+      BlobStore blobs, FrameCodec codec, PlaceSource places, Consumer<PackId> suspects) {
+    this.suspects = suspects;
     this.blobs = blobs;
     this.codec = codec;
     this.bases = new BaseReader(places, this);
@@ -56,6 +65,11 @@ public final class PackReader implements AutoCloseable {
    */
   public int read(FrameId frame, byte[] into) throws IOException {
     return healing(frame.pack(), () -> readOnce(frame, into));
+  }
+
+  /** Records that a pack appears to be damaged. */
+  public void suspect(PackId pack) {
+    suspects.accept(pack);
   }
 
   private interface Reading<T> {
@@ -77,6 +91,7 @@ public final class PackReader implements AutoCloseable {
           e.addSuppressed(again);
         }
       }
+      suspect(pack);
       if (!openHealed(pack)) {
         throw e;
       }

@@ -75,7 +75,8 @@ public final class StoreReader implements ChunkReader {
     Place place = places.locate(fingerprint);
     if (place != null && tables != null) {
       PackId pack = place.frame().pack();
-      if (!places.isCondemned(pack)) {
+      // the table of a retired pack would hide intact copies in live packs
+      if (places.isLive(pack)) {
         tables.read(pack);
       }
     }
@@ -139,6 +140,11 @@ public final class StoreReader implements ChunkReader {
     }
   }
 
+  @Override
+  public void reportDamage(FrameId frame) {
+    packs.suspect(frame.pack());
+  }
+
   private byte[] cut(Place place) throws IOException {
     byte[] frame = cache.get(place.frame(), packs);
     return Arrays.copyOfRange(frame, place.offset(), place.offset() + place.length());
@@ -174,6 +180,7 @@ public final class StoreReader implements ChunkReader {
   private DamagedException damaged(Fingerprint fingerprint, @Nullable String what)
       throws IOException {
     Place place = place(fingerprint);
+    reportDamage(place.frame());
     return new DamagedException(
         PackLayout.key(place.frame().pack()),
         String.valueOf(what),

@@ -39,6 +39,10 @@ final class FrameChoice {
     return start + width;
   }
 
+  boolean isSuspect(PackId pack) {
+    return whole.contains(pack);
+  }
+
   boolean takes(PackId pack, int frame) {
     return all
         || whole.contains(pack)

@@ -1,6 +1,7 @@
 package io.intarsia.store.verify;
 
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.Store;
 import io.intarsia.store.chunk.Fingerprint;
@@ -76,6 +77,18 @@ public final class LossWalk {
         fingerprint -> damaged.contains(fingerprint) || !isThere(fingerprint, store));
   }
 
+  /** The same, counting everything as lost that only the {@code damaged} packs hold. */
+  public static LossWalk without(Store store, Set<PackId> damaged) throws IOException {
+    IndexView view = store.parts().index().refresh();
+    return new LossWalk(
+        object -> read(object, store.reader()),
+        fingerprint ->
+            view.places(fingerprint).stream()
+                .map(place -> place.frame().pack())
+                .allMatch(pack ->
+                    damaged.contains(pack) || view.condemned().state(pack) == Condemned.CONDEMNED));
+  }
+
   /** Whether something is lost at a root or below. */
   public boolean walk(Fingerprint root) throws IOException {
     ArrayDeque<Level> levels = new ArrayDeque<>();
@@ -101,6 +114,28 @@ public final class LossWalk {
   /** Whether something is lost at or below what walks have met. */
   public boolean isTouched(Fingerprint fingerprint) {
     return touched.contains(fingerprint) || lostChunks.contains(fingerprint);
+  }
+
+  /** The lost chunks and objects at or below an object that has been walked. */
+  public Set<Fingerprint> lostBelow(Fingerprint root) throws IOException {
+    Set<Fingerprint> found = new HashSet<>();
+    Set<Fingerprint> seen = new HashSet<>();
+    ArrayDeque<Fingerprint> todo = new ArrayDeque<>(List.of(root));
+    while (!todo.isEmpty()) {
+      Fingerprint next = todo.pop();
+      if (!isTouched(next) || !seen.add(next)) {
+        continue;
+      }
+      if (lostObjects.contains(next)) {
+        found.add(next);
+      }
+      StoredObject object = objects.find(next);
+      if (object != null) {
+        object.objectRefs().forEach(todo::push);
+        object.chunkRefs().stream().filter(lostChunks::contains).forEach(found::add);
+      }
+    }
+    return found;
   }
 
   /** Objects that walks have met and that cannot be read. */

@@ -116,7 +116,7 @@ final class PackCheck implements AutoCloseable {
       PackFile pack = PackFile.open(id, blob);
       VerifyState.File file = new VerifyState.File(pack.length(), stamp);
       queue.submit(() -> compareWithIndex(pack));
-      if (state.isSound(id, file)) {
+      if (state.isSound(id, file) && !choice.isSuspect(id)) {
         long length = storedLength(pack, 0, pack.frames().size());
         frameBytes += length;
         skippedBytes += length;

@@ -59,6 +59,7 @@ public final class EditImage {
               new CommitRequest(null, request.messageOrCommand(), null, request.keepDefault()),
               progress);
       if (made != null) {
+        made.notes().forEach(notes);
         said.after(made).forEach(notes);
       }
       return made;

@@ -76,15 +76,13 @@ final class PlaceReader {
 
   private static PlacePlan open(Place place, ByteSource source, FileSystemReader reader)
       throws IOException {
-    String type = Signatures.name(source);
     try {
       FileSystem fs = reader.open(source);
-      type = fs.type();
       PlacePlan.FilePlan files =
           new PlacePlan.FilePlan(fs, reader.version(), ContentOfInode.none(), 0);
-      return new PlacePlan(place, type, files, null);
+      return new PlacePlan(place, fs.type(), files, null);
     } catch (MalformedException | UnsupportedException | OutOfRangeException | RuntimeException e) {
-      return new PlacePlan(place, type, null, messageOf(e));
+      return new PlacePlan(place, Signatures.name(source), null, messageOf(e));
     }
   }
 

@@ -1,0 +1,89 @@
+package io.intarsia.library.checkin.base;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Zeros;
+import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.library.manifest.BlockMapWriter;
+import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.Inserter;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the block map of a disk whose base is damaged. Only the changed bytes are read. All other
+ * bytes are referenced as the base references them, whether they are lost or not.
+ */
+public final class PatchedBlockMap implements BlockMap.Visitor {
+  private static final long SEGMENT = BlockMap.SEGMENT_BYTES;
+
+  private final ByteSource disk;
+  private final Inserter inserter;
+  private final BlockMapWriter map;
+  private final byte[] buffer;
+
+  /**
+   * @param inserter must allow references to lost data
+   */
+  public PatchedBlockMap(ByteSource disk, Inserter inserter, int chunkSize) {
+    this.disk = disk;
+    this.inserter = inserter;
+    this.map = new BlockMapWriter(inserter::putObject, disk.size());
+    this.buffer = new byte[chunkSize];
+  }
+
+  /**
+   * Writes the map and returns its nodes.
+   *
+   * @param changed finds the next byte that may differ from the base
+   * @param same finds the next byte that does not
+   */
+  public List<@Nullable Fingerprint> write(
+      BlockMap base, ObjectSource objects, SameRanges.Search changed, SameRanges.Search same)
+      throws IOException {
+    BaseMaps maps = new BaseMaps();
+    maps.add(0, base);
+    BasePieces pieces = new BasePieces(maps, objects);
+    long end = Math.min(disk.size(), base.diskSize());
+    for (long from = 0; from < end; from = map.position()) {
+      long to = Math.min(end, changed.next(from));
+      long firstSegment = Math.min(to, Math.ceilDiv(from, SEGMENT) * SEGMENT);
+      long lastSegment = Math.max(firstSegment, to - to % SEGMENT);
+      pieces.visit(from, firstSegment, this);
+      base.visitSegments(firstSegment, lastSegment, map::segment);
+      pieces.visit(lastSegment, to, this);
+      if (to < end) {
+        store(Math.clamp(same.next(to), to + 1, end));
+      }
+    }
+    store(disk.size());
+    return map.finish();
+  }
+
+  /** Stores the disk's bytes from the current position to an offset. */
+  private void store(long to) throws IOException {
+    for (long at = map.position(); at < to; at = map.position()) {
+      int length = (int) Math.min(to - at, buffer.length - at % buffer.length);
+      disk.read(at, buffer, 0, length);
+      if (Zeros.isZero(buffer, 0, length)) {
+        map.zeros(length);
+      } else {
+        Fingerprint chunk = inserter.fingerprints().ofChunk(buffer, 0, length);
+        inserter.putBlocks(chunk, buffer, 0, length);
+        map.chunk(chunk, 0, length);
+      }
+    }
+  }
+
+  @Override
+  public void zeros(long diskOffset, long length) throws IOException {
+    map.zeros(length);
+  }
+
+  @Override
+  public void place(long diskOffset, ContentId content, long from, long length) throws IOException {
+    map.place(content, from, length);
+  }
+}

@@ -1,0 +1,105 @@
+package io.intarsia.library.damage;
+
+import io.intarsia.catalog.Root;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.PackId;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.StoreException;
+import io.intarsia.store.pack.PackLayout;
+import io.intarsia.store.read.SuspectPacks;
+import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.Verify;
+import io.intarsia.store.verify.VerifyOptions;
+import io.intarsia.store.verify.VerifyResult;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Combines the two sources of knowledge about damage: the marks of the last verification, and the
+ * packs in which reads have failed since.
+ */
+public final class KnownDamage {
+  private KnownDamage() {}
+
+  /** The current marks. If reads have found new damage, its effect is determined first. */
+  public static DamageMarks of(Workspace workspace) throws IOException {
+    DamageMarks marks = stored(workspace);
+    try {
+      return marks.packs().containsAll(suspects(workspace).list()) ? marks : assess(workspace);
+    } catch (StoreException e) {
+      return marks; // versions can be listed even if the index is damaged
+    }
+  }
+
+  /** The packs that are marked as damaged, or in which a read has failed. */
+  public static Set<PackId> packs(Workspace workspace) throws IOException {
+    // in this order, because a pack is marked before it stops being a suspect
+    Set<PackId> packs = new HashSet<>(suspects(workspace).list());
+    packs.addAll(stored(workspace).packs());
+    return packs;
+  }
+
+  /**
+   * Saves the result of a verification.
+   *
+   * @param verified packs that it has read in full
+   */
+  public static void save(Workspace workspace, DamageMarks marks, Set<PackId> verified)
+      throws IOException {
+    marks.write(workspace.location(), workspace.keys());
+    if (stored(workspace).equals(marks) && workspace.isWritable()) {
+      suspects(workspace).remove(verified);
+      suspects(workspace).remove(marks.packs());
+    }
+  }
+
+  /** Verifies the {@link #packs}, and marks the versions that need lost data. */
+  public static DamageMarks assess(Workspace workspace) throws IOException {
+    Set<PackId> suspects = packs(workspace);
+    VerifyOptions options = VerifyOptions.quick().withSuspects(suspects);
+    List<VerifyResult.Damage> found =
+        Verify.run(workspace.location(), workspace.keys(), options, (_, _) -> {}).damaged();
+    Set<Fingerprint> lost = new HashSet<>();
+    found.forEach(damage -> lost.addAll(damage.lost()));
+    try (Workspace own = new Workspace(workspace)) {
+      LossWalk walk = LossWalk.of(own.store(), lost);
+      Map<VersionId, Long> versions = losses(walk, own.catalog().roots());
+      Set<PackId> packs = new HashSet<>();
+      for (VerifyResult.Damage damage : found) {
+        PackId pack = PackLayout.id(damage.file());
+        if (pack != null
+            && (!damage.isLeftBehind() || damage.lost().stream().anyMatch(walk::isTouched))) {
+          packs.add(pack);
+        }
+      }
+      DamageMarks marks = new DamageMarks(packs, versions);
+      save(workspace, marks, suspects);
+      return marks;
+    }
+  }
+
+  /** The number of lost chunks and objects of each version that has any. */
+  static Map<VersionId, Long> losses(LossWalk walk, List<Root> roots) throws IOException {
+    Map<VersionId, Long> versions = new HashMap<>();
+    for (Root root : roots) {
+      Fingerprint manifest = Fingerprint.read(root.manifest(), 0);
+      if (walk.walk(manifest)) {
+        versions.merge(root.id(), (long) walk.lostBelow(manifest).size(), Math::max);
+      }
+    }
+    return versions;
+  }
+
+  static DamageMarks stored(Workspace workspace) throws IOException {
+    return DamageMarks.read(workspace.location(), workspace.keys());
+  }
+
+  private static SuspectPacks suspects(Workspace workspace) {
+    return new SuspectPacks(workspace.location().blobs());
+  }
+}
