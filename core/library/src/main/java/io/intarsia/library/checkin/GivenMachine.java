@@ -77,10 +77,12 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   public record Disk(ByteSource bytes, int sectorBytes, @Nullable Changes changes) {}
 
   /**
-   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read unless the stored disk is damaged.
+   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read
+   * unless the stored disk is damaged.
    *
    * @param baseDisk the number of the stored disk in the base version, starting at 0
- * @param onlyChanges whether the given disk is valid only in these ranges. If so, the check-in fails if the stored disk is damaged
+   * @param onlyChanges whether the given disk is valid only in these ranges. If so, the check-in
+   *     fails if the stored disk is damaged
    */
   public record Changes(int baseDisk, ChangedRanges ranges, boolean onlyChanges) {
     /** The changes of a disk that can be read in full. */

@@ -71,7 +71,10 @@ public interface Transfer {
 
   // The receiver
 
-  /** Returns those of the given versions that are here, readable and not known to be damaged, in order. */
+  /**
+   * Returns those of the given versions that are here, readable and not known to be damaged, in
+   * order.
+   */
   List<String> known(List<String> versions) throws IOException;
 
   /**

@@ -1,6 +1,5 @@
 package io.intarsia.library.damage;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,6 +28,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -368,7 +368,10 @@ class QuarantineTest {
     assertThat(verifies()).isFalse();
     assertThat(commit(base, write(11 * MIB)).lost()).isPositive();
     List<String> names = new ArrayList<>();
-    library.ls(PathReference.parse("vm@2:/"), false, file -> names.add(new String(file.path(), StandardCharsets.UTF_8)));
+    library.ls(
+        PathReference.parse("vm@2:/"),
+        false,
+        file -> names.add(new String(file.path(), StandardCharsets.UTF_8)));
     assertThat(names).contains("/noise", "/small");
   }
 
