@@ -4,7 +4,7 @@
   <parent><groupId>io.intarsia</groupId><artifactId>intarsia</artifactId><version>0.1.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>intarsia-cli</artifactId>
   <name>Intarsia: cli</name>
-  <description>The command line; the only place that puts everything together</description>
+  <description>The command-line program, which assembles all modules</description>
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-library</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
@@ -19,7 +19,7 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-cluster</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <!-- SQLite's driver logs through slf4j, which says so on standard error when nobody listens. -->
+    <!-- SQLite's driver logs through slf4j, which warns on standard error if it has no backend. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>3.0.9</version><scope>test</scope></dependency>
@@ -54,7 +54,7 @@
 
   <profiles>
     <profile>
-      <!-- The cluster that the tests use is in the tests of its module, which are not there when tests are left out. -->
+      <!-- The test cluster comes from the cluster module's test jar, which is not built when tests are skipped. -->
       <id>tests</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>

@@ -97,8 +97,12 @@ final class Invocation {
     }
     if (e instanceof MissingParameterException missing) {
       ArgSpec first = missing.getMissing().getFirst();
-      return first instanceof OptionSpec option
-          ? option.longestName() + " requires a value: " + option.paramLabel()
+      if (first instanceof OptionSpec option) {
+        return option.longestName() + " requires a value: " + option.paramLabel();
+      }
+      String[] synopsis = e.getCommandLine().getCommandSpec().usageMessage().customSynopsis();
+      return synopsis.length > 0
+          ? "missing argument: expected " + synopsis[0]
           : "missing argument " + first.paramLabel();
     }
     if (e instanceof OverwrittenOptionException twice

@@ -186,7 +186,7 @@ class UsageTest {
   }
 
   @Test
-  void helpSaysNothingBesides() {
+  void helpWritesNothingToStandardError() {
     PrintStream before = System.err;
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
@@ -247,6 +247,7 @@ class UsageTest {
         "config gc.atuo, unknown setting 'gc.atuo'; did you mean 'gc.auto'?",
         "list extra, unexpected argument 'extra'",
         "checkin f, missing argument NAME",
+        "mount, missing argument: expected [NAME[@V][:PART]] DIR",
         "list --label, --label requires a value",
         "verify --sample 1 --sample 2, --sample can be given only once",
         "rebuild x, invalid value 'x': expected one of index",
@@ -256,7 +257,7 @@ class UsageTest {
   }
 
   @Test
-  void numbersThatAreNoneAreRefusedInPlainWords() {
+  void invalidNumbersAreExplained() {
     assertThat(Run.at(home, "default", "debian", "x").err())
         .contains("invalid version 'x'")
         .contains("run 'intarsia versions NAME'");
@@ -265,11 +266,12 @@ class UsageTest {
   }
 
   @Test
-  void formatsThatAreNoneAreAnsweredWithThoseThatAre() {
+  void invalidFormatsListTheValidOnes() {
     assertThat(Run.at(home, "checkin", "f", "a", "--format", "foo").err())
-        .contains("'foo' cannot be read", "raw, qcow2, vmdk, vdi, vhd, vhdx, ova, ovf, gzip, xz");
+        .contains(
+            "invalid input format 'foo'", "raw, qcow2, vmdk, vdi, vhd, vhdx, ova, ovf, gzip, xz");
     assertThat(Run.at(home, "checkout", "a", "f", "--format", "foo").err())
-        .contains("'foo' cannot be written", String.join(", ", CheckOutRequest.formats()));
+        .contains("invalid output format 'foo'", String.join(", ", CheckOutRequest.formats()));
   }
 
   @ParameterizedTest

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia access}. */
 final class AccessCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<List<AccessGrant>> grants =

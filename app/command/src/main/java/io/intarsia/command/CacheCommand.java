@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia cache}. */
 final class CacheCommand extends LibraryCommand {
   private final Word<Action> action = parameter("fill", Action.class, "The action to perform.");
   private final Word<String> directory =

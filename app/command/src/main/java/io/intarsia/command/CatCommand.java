@@ -7,7 +7,6 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** {@code intarsia cat}. */
 final class CatCommand extends LibraryCommand {
   private static final int BUFFER_BYTES = 64 << 10;
 

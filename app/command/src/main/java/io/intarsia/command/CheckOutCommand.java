@@ -26,7 +26,6 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia checkout}. */
 final class CheckOutCommand extends LibraryCommand {
   /** Maps file extensions to formats. */
   private static final Map<String, String> CONTAINER_SUFFIXES =

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia compare}. */
 final class CompareCommand extends LibraryCommand {
   private final Word<Side> a =
       parameter(

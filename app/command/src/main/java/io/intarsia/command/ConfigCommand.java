@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia config}. */
 final class ConfigCommand extends LibraryCommand {
   private static final int KEY_WIDTH = 18;
   private static final int VALUE_WIDTH = 7;

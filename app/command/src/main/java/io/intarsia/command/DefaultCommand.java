@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia default}. */
 final class DefaultCommand extends LibraryCommand {
   private static final String NEWEST = "newest";
 

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 
-/** {@code intarsia demo}. */
 final class DemoCommand extends Command {
   /** System property with the path of the demo script. */
   private static final String SCRIPT = "intarsia.demo";

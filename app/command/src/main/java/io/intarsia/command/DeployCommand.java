@@ -14,7 +14,6 @@ import io.intarsia.library.reference.LocalPath;
 import java.io.IOException;
 import java.util.Locale;
 
-/** {@code intarsia deploy}. */
 final class DeployCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 

@@ -5,7 +5,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
-/** {@code intarsia describe}. */
 final class DescribeCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<String> description =

@@ -8,7 +8,6 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Objects;
 
-/** {@code intarsia digest}. */
 final class DigestCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 

@@ -7,7 +7,6 @@ import io.intarsia.library.Library;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
-/** {@code intarsia discard}. */
 final class DiscardCommand extends LibraryCommand {
   private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to delete.");
 

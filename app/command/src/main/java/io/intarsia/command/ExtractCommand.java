@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia extract}. */
 final class ExtractCommand extends LibraryCommand {
   private static final String ARCHIVE = "-";
 

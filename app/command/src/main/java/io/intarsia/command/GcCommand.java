@@ -8,7 +8,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
 
-/** {@code intarsia gc}. */
 final class GcCommand extends LibraryCommand {
   private final Word<Boolean> dryRun =
       flag("--dry-run", "Show how much space would be freed without changing anything.");

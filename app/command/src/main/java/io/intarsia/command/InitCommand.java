@@ -11,7 +11,6 @@ import io.intarsia.store.StoreOptions;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia init}. */
 final class InitCommand extends LibraryCommand {
   private final Word<Integer> chunkSize =
       option(

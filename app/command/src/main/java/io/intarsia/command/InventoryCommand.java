@@ -8,7 +8,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
-/** {@code intarsia inventory}. */
 final class InventoryCommand extends LibraryCommand {
   private final Word<String> directory =
       parameter("DIR", "The output directory. It is created if it does not exist.");

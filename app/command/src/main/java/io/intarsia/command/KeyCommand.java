@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia key}. */
 final class KeyCommand extends LibraryCommand {
   private final Word<Action> action =
       parameter("list|add|remove|rotate", Action.class, "The action to perform.");

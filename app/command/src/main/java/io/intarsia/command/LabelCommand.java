@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia label}. */
 final class LabelCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<List<String>> words =

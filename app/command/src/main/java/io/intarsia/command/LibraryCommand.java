@@ -67,8 +67,8 @@ public abstract class LibraryCommand extends Command {
         Arguments::image,
         "The image and version. V is a version number, 'latest', or a date such as"
             + " 2026-12-01, which selects the newest version as of the end of that day (UTC)."
-            + " Without @V, the default version is used. A version ID or a disk's SHA-256 also"
-            + " works, and may be abbreviated.");
+            + " Without @V, the default version is used. Instead of NAME[@V], you can give a"
+            + " version's ID or its disk's SHA-256, in full or abbreviated.");
   }
 
   /** Declares a parameter for a path in a version. */

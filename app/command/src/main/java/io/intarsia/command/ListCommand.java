@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code intarsia list}. */
 final class ListCommand extends LibraryCommand {
   private final Word<List<String>> labels =
       options(

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia live}. */
 final class LiveCommand extends LibraryCommand {
 
   LiveCommand(Intarsia program) {

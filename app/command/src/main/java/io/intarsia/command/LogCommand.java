@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia log}. */
 final class LogCommand extends LibraryCommand {
   private final Word<String> name =
       optionalParameter(

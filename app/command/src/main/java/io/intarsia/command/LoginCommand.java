@@ -8,7 +8,6 @@ import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
-/** {@code intarsia login}. */
 final class LoginCommand extends Command {
   private final Word<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);

@@ -5,7 +5,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
-/** {@code intarsia logout}. */
 final class LogoutCommand extends Command {
   private final Word<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);

@@ -9,7 +9,6 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
 import java.io.IOException;
 
-/** {@code intarsia ls}. */
 final class LsCommand extends LibraryCommand {
   private final Word<Boolean> recursive = flag("-R", "List subdirectories recursively.");
   private final Word<PathReference> path = pathParameter();

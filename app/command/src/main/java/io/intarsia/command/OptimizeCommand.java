@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code intarsia optimize}. */
 final class OptimizeCommand extends LibraryCommand {
   private final Word<List<ImageReference>> versions =
       parameters(

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia outdated}. */
 final class OutdatedCommand extends LibraryCommand {
   OutdatedCommand(Intarsia program) {
     super(

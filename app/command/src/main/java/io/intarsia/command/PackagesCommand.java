@@ -17,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code intarsia packages}. */
 final class PackagesCommand extends LibraryCommand {
   private static final List<String> MANAGERS =
       Arrays.stream(VersionOrder.values()).map(VersionOrder::manager).toList();

@@ -8,7 +8,6 @@ import java.util.List;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia picture}. */
 final class PictureCommand extends Command {
   private static final List<String> SHARES = List.of("10", "25", "50", "100");
   private static final String SAMPLES = ".samples";

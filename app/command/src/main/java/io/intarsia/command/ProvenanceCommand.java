@@ -9,7 +9,6 @@ import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 
-/** {@code intarsia provenance}. */
 final class ProvenanceCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 

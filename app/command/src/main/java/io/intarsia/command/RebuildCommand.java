@@ -5,7 +5,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
-/** {@code intarsia rebuild}. */
 final class RebuildCommand extends LibraryCommand {
   private final Word<Target> target = parameter("index|catalog", Target.class, "What to rebuild.");
 
@@ -14,7 +13,8 @@ final class RebuildCommand extends LibraryCommand {
         program,
         "rebuild",
         "Rebuild the index or the catalog.",
-        "The index is rebuilt from the packs, and the" + " catalog from the version records.");
+        "The index locates stored chunks and is rebuilt from the packs (data files). The"
+            + " catalog lists images and versions and is rebuilt from the version records.");
     examples("intarsia rebuild index", "intarsia rebuild catalog");
   }
 

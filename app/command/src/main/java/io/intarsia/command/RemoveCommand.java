@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia remove}. */
 final class RemoveCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 
@@ -31,7 +30,7 @@ final class RemoveCommand extends LibraryCommand {
         "Removes one version, or all versions with --all. The"
             + " --keep options define a retention policy: every version that none of them keeps is"
             + " removed.",
-        "Run 'gc' afterwards to free the space, or set 'config gc.auto' to have it run"
+        "Run 'gc' afterwards to free the space, or enable the gc.auto setting to run it"
             + " automatically. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",

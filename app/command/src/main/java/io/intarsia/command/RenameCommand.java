@@ -6,7 +6,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
-/** {@code intarsia rename}. */
 final class RenameCommand extends LibraryCommand {
   private final Word<String> oldName = parameter("OLD", Arguments::name, "The current name.");
   private final Word<String> newName = parameter("NEW", Arguments::name, "The new name.");

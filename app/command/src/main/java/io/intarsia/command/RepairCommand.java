@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code intarsia repair}. */
 final class RepairCommand extends LibraryCommand {
   private final Word<List<Path>> from =
       options(
@@ -40,9 +39,9 @@ final class RepairCommand extends LibraryCommand {
         program,
         "repair",
         "Find and repair damage in the store.",
-        "Reads the whole store. Damaged packs are first"
-            + " repaired from their parity data. Chunks that are still missing are recovered from"
-            + " intact data in this store, and then from the stores and image files given with --from.",
+        "Reads the whole store. Damaged packs (data files) are first repaired from their"
+            + " parity data. Chunks that are still missing are recovered from intact data in this"
+            + " store, and then from the stores and image files given with --from.",
         "The index, the catalog, the settings and the list of packs marked for repacking are"
             + " rebuilt if necessary. The store header and keys are restored from their second"
             + " copies, and version records from the catalog.",
@@ -101,9 +100,9 @@ final class RepairCommand extends LibraryCommand {
           Counts.text(result.damagedFiles(), "file was", "files were")
               + " damaged; "
               + Counts.text(result.lost(), "chunk was", "chunks were")
-              + " lost, "
+              + " lost and "
               + result.restored()
-              + " of them restored");
+              + " restored");
     }
     for (String note : result.notes()) {
       text.line(note);

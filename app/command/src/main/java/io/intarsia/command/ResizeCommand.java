@@ -10,7 +10,6 @@ import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
-/** {@code intarsia resize}. */
 final class ResizeCommand extends LibraryCommand {
   private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to resize.");
   private final Word<Long> size =

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** {@code intarsia sbom}. */
 final class SbomCommand extends LibraryCommand {
   /** The shell has these open too, if they are redirected to a file. */
   private static final Pattern STANDARD_STREAMS = Pattern.compile("/dev/(stdout|stderr|fd/\\d+)");

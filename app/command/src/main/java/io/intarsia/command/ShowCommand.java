@@ -12,7 +12,6 @@ import io.intarsia.library.view.VersionDetails;
 import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
 
-/** {@code intarsia show}. */
 final class ShowCommand extends LibraryCommand {
   private final Word<ImageReference> image = imageParameter();
 

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia similarity}. */
 final class SimilarityCommand extends LibraryCommand {
   private final Word<List<ImageReference>> images =
       parameters(

@@ -7,7 +7,6 @@ import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.LibraryStats;
 import java.io.IOException;
 
-/** {@code intarsia stats}. */
 final class StatsCommand extends LibraryCommand {
   private static final int WIDTH = 8;
 

@@ -9,7 +9,6 @@ import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
-/** {@code intarsia takeover}. */
 final class TakeOverCommand extends LibraryCommand {
   private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to move.");
 

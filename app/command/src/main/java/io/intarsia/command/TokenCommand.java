@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia token}. */
 final class TokenCommand extends LibraryCommand {
   private final Word<Action> action =
       optionalParameter(

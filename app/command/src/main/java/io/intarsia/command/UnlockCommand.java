@@ -5,7 +5,6 @@ import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
-/** {@code intarsia unlock}. */
 final class UnlockCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
 

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia user}. */
 final class UserCommand extends LibraryCommand {
   private final Word<Action> action =
       optionalParameter(

@@ -10,7 +10,6 @@ import io.intarsia.library.maintenance.VerifyResult;
 import java.io.IOException;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia verify}. */
 final class VerifyCommand extends LibraryCommand {
   private final Word<Boolean> quick =
       flag("--quick", "Check only the store's structure and metadata, without reading the data.");

@@ -9,7 +9,6 @@ import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.List;
 
-/** {@code intarsia versions}. */
 final class VersionsCommand extends LibraryCommand {
   private final Word<String> name = nameParameter();
   private final Word<Boolean> removed =

@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia edit}. */
 final class EditCommand extends LibraryCommand {
   /** Separates the image names from the command. */
   private static final String END_OF_NAMES = "--";

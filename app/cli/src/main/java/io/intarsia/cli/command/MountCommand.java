@@ -32,7 +32,6 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** {@code intarsia mount}. */
 final class MountCommand extends LibraryCommand {
   /** Set for the process that serves in the background. */
   private static final String IN_BACKGROUND = "INTARSIA_IN_BACKGROUND";

@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia nbd}. */
 final class NbdCommand extends LibraryCommand {
   private static final int MAX_SHOWN = 20;
 

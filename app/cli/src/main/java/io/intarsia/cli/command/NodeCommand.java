@@ -25,7 +25,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia node}. */
 final class NodeCommand extends Command {
   private final Word<ListenAddress> listen =
       option(

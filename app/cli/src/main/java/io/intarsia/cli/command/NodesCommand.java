@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia nodes}. */
 final class NodesCommand extends Command {
   private static final double MAX_PERCENT = 50;
 

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia notify}. */
 final class NotifyCommand extends LibraryCommand {
   private static final String OFF = "off";
 

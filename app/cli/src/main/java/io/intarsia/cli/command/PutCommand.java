@@ -12,7 +12,6 @@ import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.edit.PutFile;
 import java.io.IOException;
 
-/** {@code intarsia put}. */
 final class PutCommand extends LibraryCommand {
   private final Word<PathReference> target =
       parameter(

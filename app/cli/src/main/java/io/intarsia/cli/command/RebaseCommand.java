@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia rebase}. */
 final class RebaseCommand extends LibraryCommand {
   private final Word<ImageReference> image =
       optionalParameter(

@@ -25,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code intarsia scan}. */
 final class ScanCommand extends LibraryCommand {
   private final Word<List<ImageReference>> images =
       parameters(
@@ -79,7 +78,8 @@ final class ScanCommand extends LibraryCommand {
         "Use --advisories to check the"
             + " installed packages for known vulnerabilities, or --with to run an external scanner"
             + " such as ClamAV on the files.",
-        "The exit status is 5 if the scan was incomplete," + " unless --exit-code applies.");
+        "The exit status is 5 if the scan was incomplete. If there are findings, a nonzero"
+            + " --exit-code takes precedence.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");

@@ -37,7 +37,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia serve}. */
 final class ServeCommand extends LibraryCommand {
   private static final ListenAddress LOOPBACK =
       new ListenAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8470));

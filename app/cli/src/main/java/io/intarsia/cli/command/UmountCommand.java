@@ -9,7 +9,6 @@ import io.intarsia.maintain.mount.MountedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** {@code intarsia umount}. */
 final class UmountCommand extends Command {
   private final Word<Path> directory = parameter("DIR", Path.class, "The mount point.");
 

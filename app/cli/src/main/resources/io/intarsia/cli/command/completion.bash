@@ -1,5 +1,5 @@
-# Completes the command lines of intarsia in bash. The program reads the line and answers with
-# "files" or "words", and then with the words that fit. The shell evaluates none of them.
+# Bash completion for intarsia. The program reads the command line and prints "files" or "words",
+# followed by the candidates. The shell never evaluates them.
 _complete_intarsia() {
   local program=${1:-intarsia} line=${COMP_LINE:0:COMP_POINT} answer
   program=${program/#\~\//$HOME/}

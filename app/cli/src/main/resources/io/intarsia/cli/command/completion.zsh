@@ -1,6 +1,6 @@
 #compdef intarsia
-# Completes the command lines of intarsia in zsh. The program reads the line and answers with
-# "files" or "words", and then with the words that fit. The shell evaluates none of them.
+# Zsh completion for intarsia. The program reads the command line and prints "files" or "words",
+# followed by the candidates. The shell never evaluates them.
 _complete_intarsia() {
   local program=${${(Q)words[1]}/#\~\//$HOME/} line="${words[1,CURRENT-1]} $PREFIX"
   local -a answer

@@ -78,7 +78,10 @@ public final class DamageText {
     }
     if (!versions.isEmpty()) {
       text.line(
-          "  " + (lost == 0 ? "" : lost + " lost; ") + "affects " + String.join(", ", versions));
+          "  "
+              + (lost == 0 ? "" : Counts.text(lost, "item", "items") + " lost; ")
+              + "affects "
+              + String.join(", ", versions));
     }
   }
 

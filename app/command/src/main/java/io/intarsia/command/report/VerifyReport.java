@@ -48,7 +48,8 @@ public final class VerifyReport {
     if (damaged.isEmpty()) {
       text.line("no damage found");
     } else {
-      text.line(damaged.size() + result.damagedLeftOut() + " damaged; " + advice(damaged));
+      long count = damaged.size() + result.damagedLeftOut();
+      text.line(Counts.text(count, "item", "items") + " damaged; " + advice(damaged));
     }
     if (result.healable() > 0) {
       text.line(

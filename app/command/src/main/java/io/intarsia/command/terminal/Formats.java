@@ -19,12 +19,12 @@ public final class Formats {
 
   /** Validates an input format. */
   public static String toRead(String text) {
-    return oneOf(readable(), text, "read");
+    return oneOf(readable(), text, "input");
   }
 
   /** Validates an output format. */
   public static String toWrite(String text) {
-    return oneOf(CheckOutRequest.formats(), text, "written");
+    return oneOf(CheckOutRequest.formats(), text, "output");
   }
 
   private static List<String> readable() {
@@ -35,11 +35,16 @@ public final class Formats {
     return formats;
   }
 
-  private static String oneOf(List<String> formats, String text, String done) {
+  private static String oneOf(List<String> formats, String text, String direction) {
     if (formats.contains(text)) {
       return text;
     }
     throw new TypeConversionException(
-        "format '" + text + "' cannot be " + done + "; use one of " + String.join(", ", formats));
+        "invalid "
+            + direction
+            + " format '"
+            + text
+            + "': expected one of "
+            + String.join(", ", formats));
   }
 }
