@@ -119,17 +119,17 @@ class BackupTest {
     backUp("db", "--checkpoint");
     libvirt.virsh("start", "--paused", "db");
     libvirt.virsh("checkpoint-create-as", "db", "other");
-    libvirt.write("db", 0, 1, 0, PAGE);
+    libvirt.write("db", 0, 1, 0, CLUSTER);
     assertThat(readBytes(backUp("db", "--checkpoint"), 0)).isEqualTo(CLUSTER);
     assertThat(checkpoints("db")).hasSize(2).contains("other");
 
-    libvirt.write("db", 0, 2, MIB, PAGE);
+    libvirt.write("db", 0, 2, MIB, CLUSTER);
     assertThat(readBytes(backUp("db"), 0)).isEqualTo(CLUSTER);
     assertThat(checkpoints("db")).containsExactly("other");
 
     libvirt.write("db", 0, 3, 2 * MIB, PAGE);
     assertThat(readBytes(backUp("db", "--checkpoint"), 0)).isEqualTo(PAGE);
-    libvirt.write("db", 0, 4, 3 * MIB, PAGE);
+    libvirt.write("db", 0, 4, 3 * MIB, CLUSTER);
     libvirt.virsh("destroy", "db");
     String before = metadata(system);
     assertThat(readBytes(backUp("db"), 0)).isEqualTo(CLUSTER);
