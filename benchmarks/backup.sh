@@ -7,7 +7,7 @@ intarsia=${INTARSIA_COMMAND:-$home/intarsia}
 work=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-backup.XXXXXX")
 vm=benchmark-$$
 v() { virsh -q -c qemu:///system "$@"; }
-trap 'v destroy "$vm" 2>/dev/null || true; v undefine --checkpoints-metadata "$vm" || true; rm -rf "$work"' EXIT
+trap 'v destroy "$vm" 2>/dev/null || true; v undefine "$vm" || true; rm -rf "$work"' EXIT
 export INTARSIA_STORE="$work/store"
 
 chmod 755 "$work"
@@ -22,20 +22,21 @@ END
 
 # back_up: prints the seconds of the whole command, and the bytes that it read.
 back_up() {
-  v start --paused "$vm" >/dev/null
   sync
   start=$(date +%s.%N)
   "$intarsia" --json backup "$vm" >"$work/result"
   echo "$start $(date +%s.%N) $(sed 's/.*"readBytes":\([0-9]*\).*/\1/' "$work/result")" | awk '{ print $2 - $1, $3 }'
-  v destroy "$vm" >/dev/null
 }
 
+v start --paused "$vm" >/dev/null
 first=$(back_up)
 for at in $(seq 50 100 $((mebibytes - 1))); do
   head -c 1M /dev/urandom >"$work/piece"
-  qemu-io -f qcow2 -c "write -s $work/piece ${at}M 1M" "$work/disk.qcow2" >/dev/null
+  chmod 644 "$work/piece"
+  v qemu-monitor-command "$vm" --hmp "qemu-io -d /machine/peripheral/virtio-disk0/virtio-backend \"write -q -s $work/piece ${at}M 1M\"" >/dev/null
 done
 second=$(back_up)
+v destroy "$vm" >/dev/null
 "$intarsia" checkout "$vm@2" "$work/back.raw" >/dev/null
 qemu-img compare -q -f qcow2 -F raw "$work/disk.qcow2" "$work/back.raw"
 echo "$first $second $mebibytes" | awk '{
