@@ -16,13 +16,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The public members of the library, and of all types of ours that they name: one line for each
- * type and member, so that two releases can be compared.
+ * Lists the stable API, one fact per line: the public members of this package and of all Intarsia
+ * types that are reachable through their signatures.
  */
 final class ReleasedApi {
-  /** Begins the lines of methods that other programs implement. */
+  /** The prefix for methods that other programs must implement. */
   static final String ABSTRACT = "implement ";
 
   private final Set<String> lines = new TreeSet<>();
@@ -30,6 +31,11 @@ final class ReleasedApi {
   private final Deque<Class<?>> open = new ArrayDeque<>();
 
   private ReleasedApi() {}
+
+  /** Prints the API of the classes on the class path. */
+  static void main() {
+    lines().forEach(System.out::println);
+  }
 
   static Set<String> lines() {
     ReleasedApi api = new ReleasedApi();
@@ -43,6 +49,10 @@ final class ReleasedApi {
 
   private void describe(Class<?> type) {
     lines.add("type " + type.getName());
+    supertypes(type, type);
+    if (type.isSealed()) {
+      Arrays.stream(type.getPermittedSubclasses()).forEach(this::name);
+    }
     for (Constructor<?> constructor : type.getConstructors()) {
       member(type, "<init>", void.class, constructor);
     }
@@ -63,12 +73,32 @@ final class ReleasedApi {
     }
   }
 
+  private void supertypes(Class<?> type, Class<?> ancestor) {
+    Stream.concat(Stream.ofNullable(ancestor.getSuperclass()), Stream.of(ancestor.getInterfaces()))
+        .forEach(parent -> {
+          if (parent != Object.class && Modifier.isPublic(parent.getModifiers())) {
+            name(parent);
+            lines.add("extends " + type.getName() + " " + parent.getName());
+          }
+          if (parent.getName().startsWith("io.intarsia.")) {
+            supertypes(type, parent);
+          }
+        });
+  }
+
   private void member(Class<?> type, String name, Type result, Executable executable) {
     name(result);
     Arrays.stream(executable.getGenericParameterTypes()).forEach(this::name);
     Arrays.stream(executable.getGenericExceptionTypes()).forEach(this::name);
     Class<?> erased = executable instanceof Method method ? method.getReturnType() : void.class;
-    lines.add("call " + signature(type, name, executable) + " " + erased.getName());
+    String signature = signature(type, name, executable);
+    lines.add("call " + signature + " " + erased.getName());
+    if (Modifier.isStatic(executable.getModifiers()) && !type.isEnum()) {
+      lines.add("static " + signature);
+    }
+    Stream.concat(Stream.of(result), Stream.of(executable.getGenericParameterTypes()))
+        .filter(ParameterizedType.class::isInstance)
+        .forEach(generic -> lines.add("generic " + signature + " " + generic.getTypeName()));
   }
 
   private static String signature(Class<?> type, String name, Executable executable) {
@@ -77,7 +107,7 @@ final class ReleasedApi {
         .collect(Collectors.joining(",", type.getName() + "." + name + "(", ")"));
   }
 
-  /** Describes the types of ours in a signature later. */
+  /** Queues the Intarsia types that a signature mentions. */
   private void name(Type type) {
     switch (type) {
       case Class<?> plain when plain.isArray() -> name(plain.getComponentType());
@@ -87,7 +117,10 @@ final class ReleasedApi {
         Arrays.stream(generic.getActualTypeArguments()).forEach(this::name);
       }
       case GenericArrayType array -> name(array.getGenericComponentType());
-      case WildcardType wildcard -> Arrays.stream(wildcard.getUpperBounds()).forEach(this::name);
+      case WildcardType wildcard -> {
+        Arrays.stream(wildcard.getUpperBounds()).forEach(this::name);
+        Arrays.stream(wildcard.getLowerBounds()).forEach(this::name);
+      }
       default -> {}
     }
   }
