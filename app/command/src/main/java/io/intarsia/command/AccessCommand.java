@@ -3,9 +3,9 @@ package io.intarsia.command;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.command.report.ImageText;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
@@ -15,8 +15,8 @@ import java.util.Map;
 import picocli.CommandLine.TypeConversionException;
 
 final class AccessCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
-  private final Word<List<AccessGrant>> grants =
+  private final Argument<String> name = nameParameter();
+  private final Argument<List<AccessGrant>> grants =
       options(
           described(
                   "--grant",
@@ -24,11 +24,11 @@ final class AccessCommand extends LibraryCommand {
                   "Grant a user or group the read, write or admin permission. Repeatable.")
               .auxiliaryTypes(AccessGrant.class)
               .converters(AccessCommand::grant));
-  private final Word<List<String>> revoked =
+  private final Argument<List<String>> revoked =
       options(
           described("--revoke", "WHO", "Revoke all permissions of a user or group. Repeatable.")
               .auxiliaryTypes(String.class));
-  private final Word<String> owner =
+  private final Argument<String> owner =
       option("--owner", "USER", "Transfer ownership to USER. The owner has all permissions.");
 
   AccessCommand(Intarsia program) {

@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.BackupsReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupStatus;
 import java.io.IOException;
@@ -14,13 +14,13 @@ import java.util.List;
 
 /** {@code intarsia backups}. */
 final class BackupsCommand extends LibraryCommand {
-  private final Word<Duration> maxAge =
+  private final Argument<Duration> maxAge =
       option(
           "--max-age",
           "TIME",
           Durations::parse,
           "Maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
-  private final Word<String> forget =
+  private final Argument<String> forget =
       option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
 
   BackupsCommand(Intarsia program) {

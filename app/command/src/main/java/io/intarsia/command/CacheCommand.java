@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.cache.CacheRequest;
 import io.intarsia.library.cache.CacheResult;
@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 final class CacheCommand extends LibraryCommand {
-  private final Word<Action> action = parameter("fill", Action.class, "The action to perform.");
-  private final Word<String> directory =
+  private final Argument<Action> action = parameter("fill", Action.class, "The action to perform.");
+  private final Argument<String> directory =
       optionalParameter(
           "DIR",
           "The cache directory, for later use with 'deploy --cache'. In a cluster, omit it to"
               + " fill this host's cache, even while its node is running.");
-  private final Word<Long> size =
+  private final Argument<Long> size =
       option(
           "--size",
           "SIZE",

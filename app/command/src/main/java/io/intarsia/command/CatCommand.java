@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.PathReference;
 import java.io.BufferedOutputStream;
@@ -10,7 +10,7 @@ import java.io.OutputStream;
 final class CatCommand extends LibraryCommand {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final Word<PathReference> path = pathParameter();
+  private final Argument<PathReference> path = pathParameter();
 
   CatCommand(Intarsia program) {
     super(program, "cat", "Print a file from a version to standard output.");

@@ -2,12 +2,12 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.LayerReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Formats;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia checkin}. */
 public class CheckInCommand extends LibraryCommand {
-  protected final Word<String> file =
+  protected final Argument<String> file =
       parameter("FILE", "An image file or block device, or - for standard input.");
 
-  private final Word<String> name =
+  private final Argument<String> name =
       parameter(
           "NAME",
-          Arguments::name,
+          Converters::name,
           "The image name. It may contain letters, digits, '.', '_' and '-'.");
-  protected final Word<String> format =
+  protected final Argument<String> format =
       option(
           described(
                   "--format",
@@ -43,14 +43,14 @@ public class CheckInCommand extends LibraryCommand {
                       + " bzip2 or lzma. Default: detected from the content.")
               .converters(Formats::toRead)
               .completionCandidates(Formats::read));
-  private final Word<ImageReference> derivedFrom =
+  private final Argument<ImageReference> derivedFrom =
       option(
           "--derived-from",
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The version that this one was derived from. Default: the previous version of NAME.");
 
-  private final Word<FreeSpaceOption> freeSpace =
+  private final Argument<FreeSpaceOption> freeSpace =
       option(
           described(
                   "--free-space",
@@ -60,7 +60,7 @@ public class CheckInCommand extends LibraryCommand {
                   "Default: keep.")
               .type(FreeSpaceOption.class)
               .defaultValue("keep"));
-  private final Word<List<Junk>> drop =
+  private final Argument<List<Junk>> drop =
       options(
           described(
                   "--drop",
@@ -68,12 +68,12 @@ public class CheckInCommand extends LibraryCommand {
                   "Replace this data with zeros: a comma-separated list of swap, pagefile and hibernation.",
                   "'intarsia show' lists what was dropped.")
               .splitRegex(",")
-              .converters(Arguments::drop)
-              .completionCandidates(Arguments::drops));
-  private final Word<Boolean> noIndex =
+              .converters(Converters::drop)
+              .completionCandidates(Converters::drops));
+  private final Argument<Boolean> noIndex =
       flag("--no-index", "Do not look for file systems; store the disk as plain blocks.");
 
-  private final Word<List<Path>> allowedBacking =
+  private final Argument<List<Path>> allowedBacking =
       options(
           described(
                   "--allow-backing",
@@ -81,37 +81,37 @@ public class CheckInCommand extends LibraryCommand {
                   "Allow reading this backing file, or any backing file in this directory. Repeatable.")
               .auxiliaryTypes(Path.class));
 
-  protected final Word<ImageReference> backing =
+  protected final Argument<ImageReference> backing =
       option(
           "--backing",
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "For a qcow2 overlay: use this stored version instead of the backing file named in"
               + " FILE. Only the overlay is read.");
 
-  protected final Word<Boolean> layers =
+  protected final Argument<Boolean> layers =
       flag(
           "--layers",
           "Also store each backing file of FILE as a version, unless it is already stored. New"
               + " images are named after their files.");
 
-  private final Word<Boolean> force =
+  private final Argument<Boolean> force =
       flag(
           "--force",
           "Read FILE even if it appears to be open for writing. If it changes during the"
               + " check-in, nothing is stored.");
 
-  private final Word<Boolean> skipManifest =
+  private final Argument<Boolean> skipManifest =
       flag(
           "--skip-manifest",
           "Accept an OVA or OVF appliance even if files listed in its manifest are modified or"
               + " missing.");
 
-  private final Word<String> message =
+  private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
-  private final Word<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
 
-  protected final Word<Boolean> keepFile =
+  protected final Argument<Boolean> keepFile =
       flag(
           "--keep-file",
           "Also preserve FILE itself, so that 'checkout --original' can reproduce it byte for"

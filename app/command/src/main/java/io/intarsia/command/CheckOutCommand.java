@@ -2,14 +2,14 @@ package io.intarsia.command;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.report.LayerReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Formats;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.formats.image.qcow2.Qcow2StreamWriter;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;
@@ -33,12 +33,12 @@ final class CheckOutCommand extends LibraryCommand {
           "qcow2", "qcow2", "qcow", "qcow2", "vmdk", "vmdk", "vdi", "vdi", "vhd", "vhd", "vhdx",
           "vhdx");
 
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
-  private final Word<String> file =
+  private final Argument<String> file =
       parameter("FILE", "The file or block device to write, or - for standard output (raw only).");
 
-  private final Word<String> format =
+  private final Argument<String> format =
       option(
           described(
                   "--format",
@@ -47,26 +47,26 @@ final class CheckOutCommand extends LibraryCommand {
                       + " vhdx. Default: raw, regardless of the file extension.")
               .converters(Formats::toWrite)
               .completionCandidates(CheckOutRequest.formats()));
-  private final Word<String> disk =
+  private final Argument<String> disk =
       option(
           "--disk",
           "DISK",
           ChosenDisk::parse,
           "The disk to write: " + ChosenDisk.FORMS + ".",
           "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
-  private final Word<CompressOption> compress =
+  private final Argument<CompressOption> compress =
       option(
           "--compress",
           "zlib|zstd",
           CompressOption.class,
           "Compress the clusters of a qcow2 image.");
-  private final Word<ImageReference> backing =
+  private final Argument<ImageReference> backing =
       option(
           "--backing",
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "Write a qcow2 overlay that contains only the differences from this version.");
-  private final Word<String> backingFile =
+  private final Argument<String> backingFile =
       option(
           "--backing-file",
           "PATH",
@@ -74,17 +74,17 @@ final class CheckOutCommand extends LibraryCommand {
               + " Its format is recorded as qcow2 if the name ends in .qcow2, and as raw otherwise."
               + " Default: NAME.raw or NAME@V.raw.");
 
-  private final Word<Boolean> layers =
+  private final Argument<Boolean> layers =
       flag(
           "--layers",
           "Write the version and its ancestors into the directory FILE as a qcow2 backing"
               + " chain, one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
 
-  private final Word<Boolean> original =
+  private final Argument<Boolean> original =
       flag(
           "--original", "Reproduce, byte for byte, the file that was checked in with --keep-file.");
 
-  private final Word<Boolean> noSync =
+  private final Argument<Boolean> noSync =
       flag(
           "--no-sync",
           "Do not wait for FILE to be flushed to disk. After a power failure it may be"

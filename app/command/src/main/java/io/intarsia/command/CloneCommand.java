@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -13,19 +13,20 @@ import java.io.IOException;
 
 /** {@code intarsia clone}. */
 public class CloneCommand extends LibraryCommand {
-  protected final Word<String> image =
+  protected final Argument<String> image =
       parameter("NAME[@V]", "The version to clone. Omit it with --empty.");
-  protected final Word<String> live = optionalParameter("LIVE", "The name of the new live image.");
-  private final Word<Boolean> empty =
+  protected final Argument<String> live =
+      optionalParameter("LIVE", "The name of the new live image.");
+  private final Argument<Boolean> empty =
       flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
-  protected final Word<Long> size =
+  protected final Argument<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
           "The disk size, such as 20GiB. A clone can be larger than the version, but not"
               + " smaller. Default: the size of the version.");
-  protected final Word<String> disk =
+  protected final Argument<String> disk =
       option(
           "--disk",
           "DISK",

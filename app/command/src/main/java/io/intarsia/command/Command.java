@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -62,41 +62,41 @@ public abstract class Command implements Callable<Integer> {
   }
 
   /** Declares a required parameter. */
-  protected final Word<String> parameter(String label, String... description) {
+  protected final Argument<String> parameter(String label, String... description) {
     return parameter(label, String.class, description);
   }
 
   /** Declares a required parameter of a type that picocli converts. */
-  protected final <T> Word<T> parameter(String label, Class<T> type, String... description) {
+  protected final <T> Argument<T> parameter(String label, Class<T> type, String... description) {
     return word(nextParameter(ONE, label, description).type(type));
   }
 
   /** Declares a required parameter with a custom converter. */
-  protected final <T> Word<T> parameter(
+  protected final <T> Argument<T> parameter(
       String label, ITypeConverter<T> reader, String... description) {
     return word(nextParameter(ONE, label, description).converters(reader));
   }
 
   /** Declares a required parameter with candidates for shell completion. */
-  protected final <T> Word<T> parameter(
+  protected final <T> Argument<T> parameter(
       String label, ITypeConverter<T> reader, List<String> candidates, String... description) {
     return word(
         nextParameter(ONE, label, description).converters(reader).completionCandidates(candidates));
   }
 
   /** Declares an optional parameter. */
-  protected final Word<String> optionalParameter(String label, String... description) {
+  protected final Argument<String> optionalParameter(String label, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).type(String.class));
   }
 
   /** Declares an optional parameter of a type that picocli converts. */
-  protected final <T> Word<T> optionalParameter(
+  protected final <T> Argument<T> optionalParameter(
       String label, Class<T> type, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).type(type));
   }
 
   /** Declares an optional parameter with candidates for shell completion. */
-  protected final Word<String> optionalParameter(
+  protected final Argument<String> optionalParameter(
       String label, List<String> candidates, String... description) {
     return word(
         nextParameter(AT_MOST_ONE, label, description)
@@ -105,23 +105,23 @@ public abstract class Command implements Callable<Integer> {
   }
 
   /** Declares an optional parameter with a custom converter. */
-  protected final <T> Word<T> optionalParameter(
+  protected final <T> Argument<T> optionalParameter(
       String label, ITypeConverter<T> reader, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).converters(reader));
   }
 
   /** Declares a list of zero or more parameters. */
-  protected final <T> Word<List<T>> parameters(
+  protected final <T> Argument<List<T>> parameters(
       String label, ITypeConverter<T> reader, String... description) {
     PositionalParamSpec.Builder builder =
         nextParameter("0..*", label, description).index("0..*").type(List.class).converters(reader);
-    return new Word<>(add(builder), List.of());
+    return new Argument<>(add(builder), List.of());
   }
 
   /** Declares a list of all remaining parameters; at least one is required. */
-  protected final Word<List<String>> furtherParameters(String label, String... description) {
+  protected final Argument<List<String>> furtherParameters(String label, String... description) {
     PositionalParamSpec.Builder builder = nextParameter("1..*", label, description);
-    return new Word<>(
+    return new Argument<>(
         add(
             builder
                 .index(parameters - 1 + "..*")
@@ -141,45 +141,45 @@ public abstract class Command implements Callable<Integer> {
         .description(description);
   }
 
-  private <T> Word<T> word(PositionalParamSpec.Builder parameter) {
-    return new Word<>(add(parameter), null);
+  private <T> Argument<T> word(PositionalParamSpec.Builder parameter) {
+    return new Argument<>(add(parameter), null);
   }
 
   /** Declares an option without a value. */
-  protected final Word<Boolean> flag(String name, String... description) {
+  protected final Argument<Boolean> flag(String name, String... description) {
     return flag(OptionSpec.builder(name).description(description));
   }
 
   /** Declares a flag from a custom specification. */
-  protected final Word<Boolean> flag(OptionSpec.Builder option) {
-    return new Word<>(add(option.type(boolean.class)), false);
+  protected final Argument<Boolean> flag(OptionSpec.Builder option) {
+    return new Argument<>(add(option.type(boolean.class)), false);
   }
 
   /** Declares an option with a string value. */
-  protected final Word<String> option(String name, String label, String... description) {
+  protected final Argument<String> option(String name, String label, String... description) {
     return option(name, label, String.class, description);
   }
 
   /** Declares an option of a type that picocli converts. */
-  protected final <T> Word<T> option(
+  protected final <T> Argument<T> option(
       String name, String label, Class<T> type, String... description) {
     return option(described(name, label, description).type(type));
   }
 
   /** Declares an option with a custom converter. */
-  protected final <T> Word<T> option(
+  protected final <T> Argument<T> option(
       String name, String label, ITypeConverter<T> reader, String... description) {
     return option(described(name, label, description).converters(reader));
   }
 
   /** Declares an option from a custom specification. */
-  protected final <T> Word<T> option(OptionSpec.Builder option) {
-    return new Word<>(add(option), null);
+  protected final <T> Argument<T> option(OptionSpec.Builder option) {
+    return new Argument<>(add(option), null);
   }
 
   /** Declares a repeatable option. */
-  protected final <T> Word<List<T>> options(OptionSpec.Builder option) {
-    return new Word<>(add(option.type(List.class)), List.of());
+  protected final <T> Argument<List<T>> options(OptionSpec.Builder option) {
+    return new Argument<>(add(option.type(List.class)), List.of());
   }
 
   /** Starts the specification of an option that takes one value. */

@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.CheckInReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia commit}. */
 public class CommitCommand extends LibraryCommand {
-  protected final Word<String> live = parameter("LIVE", "The live image to commit.");
-  protected final Word<String> name =
+  protected final Argument<String> live = parameter("LIVE", "The live image to commit.");
+  protected final Argument<String> name =
       optionalParameter(
           "NAME",
-          Arguments::name,
+          Converters::name,
           "The image to add the version to. Default: the image that LIVE is backed by.");
-  protected final Word<String> message =
+  protected final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
-  protected final Word<Boolean> keepDefault = keepDefaultFlag();
+  protected final Argument<Boolean> keepDefault = keepDefaultFlag();
 
   protected CommitCommand(Intarsia program) {
     super(

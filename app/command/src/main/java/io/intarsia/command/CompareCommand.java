@@ -3,10 +3,10 @@ package io.intarsia.command;
 import io.intarsia.command.report.ChangedLinesReport;
 import io.intarsia.command.report.ComparisonReport;
 import io.intarsia.command.report.PackageChangesReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.compare.Comparison;
 import io.intarsia.library.compare.PackageComparison;
@@ -21,24 +21,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 final class CompareCommand extends LibraryCommand {
-  private final Word<Side> a =
+  private final Argument<Side> a =
       parameter(
           "A[@V][:/path]",
           CompareCommand::side,
           "The first version, or a file or directory in it.");
-  private final Word<Side> b =
+  private final Argument<Side> b =
       parameter(
           "B[@V][:/path]",
           CompareCommand::side,
           "The second version, or a file or directory in it.");
 
-  private final Word<Boolean> packages =
+  private final Argument<Boolean> packages =
       flag("--packages", "Compare installed packages instead of files.");
-  private final Word<Boolean> patch =
+  private final Argument<Boolean> patch =
       flag(
           "--patch",
           "Print a unified diff of text files, suitable for 'patch -p1' and 'git apply'.");
-  private final Word<Boolean> stat =
+  private final Argument<Boolean> stat =
       flag("--stat", "Show the number of lines added and removed in each text file.");
 
   /** A whole version, or a file or directory in one. */
@@ -59,8 +59,8 @@ final class CompareCommand extends LibraryCommand {
   }
 
   private static Side side(String text) {
-    PathReference path = text.contains(":") ? Arguments.imagePath(text) : null;
-    return new Side(path == null ? Arguments.image(text) : path.image(), path);
+    PathReference path = text.contains(":") ? Converters.imagePath(text) : null;
+    return new Side(path == null ? Converters.image(text) : path.image(), path);
   }
 
   @Override
@@ -69,7 +69,7 @@ final class CompareCommand extends LibraryCommand {
       throw program.wrongUsage(
           "specify a path for both versions, as in A:/etc B:/etc, or for neither");
     }
-    if (Stream.of(packages, patch, stat).filter(Word::get).count() > 1) {
+    if (Stream.of(packages, patch, stat).filter(Argument::get).count() > 1) {
       throw program.wrongUsage("--packages, --patch and --stat are mutually exclusive");
     }
     if (patch.get() && program.json()) {

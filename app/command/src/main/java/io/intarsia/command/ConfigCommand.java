@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.Setting;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.NearestName;
 import io.intarsia.store.StoreSettings;
@@ -16,10 +16,10 @@ final class ConfigCommand extends LibraryCommand {
   private static final int KEY_WIDTH = 18;
   private static final int VALUE_WIDTH = 7;
 
-  private final Word<String> key =
+  private final Argument<String> key =
       optionalParameter(
           "KEY", Setting.keys(), "The setting to show or change. Default: show all settings.");
-  private final Word<String> value =
+  private final Argument<String> value =
       optionalParameter("VALUE", "The new value, such as 6, 2MiB, 20%, off or read.");
 
   private @Nullable Setting setting;

@@ -1,8 +1,8 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class DefaultCommand extends LibraryCommand {
   private static final String NEWEST = "newest";
 
-  private final Word<ImageReference> image =
-      parameter("NAME[@V]", Arguments::image, "The image and its new default version.");
-  private final Word<String> version =
+  private final Argument<ImageReference> image =
+      parameter("NAME[@V]", Converters::image, "The image and its new default version.");
+  private final Argument<String> version =
       optionalParameter(
           "VERSION",
           List.of(NEWEST),

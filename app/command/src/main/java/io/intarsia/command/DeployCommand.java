@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
@@ -15,19 +15,19 @@ import java.io.IOException;
 import java.util.Locale;
 
 final class DeployCommand extends LibraryCommand {
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
-  private final Word<String> file =
+  private final Argument<String> file =
       parameter("FILE", "The raw disk file or block device to update.");
 
-  private final Word<String> cache =
+  private final Argument<String> cache =
       option(
           "--cache",
           "DIR",
           "A directory that contains previously deployed disks or data from 'cache fill'. Data"
               + " is copied from the most similar disk and from the cache before it is read from the"
               + " store.");
-  private final Word<String> disk =
+  private final Argument<String> disk =
       option(
           "--disk",
           "DISK",

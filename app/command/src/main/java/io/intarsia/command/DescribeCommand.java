@@ -1,13 +1,13 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class DescribeCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
-  private final Word<String> description =
+  private final Argument<String> name = nameParameter();
+  private final Argument<String> description =
       parameter("TEXT", "The description. An empty string removes it.");
 
   DescribeCommand(Intarsia program) {

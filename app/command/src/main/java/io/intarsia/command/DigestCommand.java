@@ -1,17 +1,17 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Objects;
 
 final class DigestCommand extends LibraryCommand {
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
-  private final Word<String> disk =
+  private final Argument<String> disk =
       option(
           "--disk",
           "DISK",

@@ -1,14 +1,15 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
 final class DiscardCommand extends LibraryCommand {
-  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to delete.");
+  private final Argument<String> live =
+      parameter("LIVE", Converters::name, "The live image to delete.");
 
   DiscardCommand(Intarsia program) {
     super(

@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
@@ -19,9 +19,9 @@ import picocli.CommandLine.TypeConversionException;
 final class ExtractCommand extends LibraryCommand {
   private static final String ARCHIVE = "-";
 
-  private final Word<PathReference> path = pathParameter();
+  private final Argument<PathReference> path = pathParameter();
 
-  private final Word<List<String>> others =
+  private final Argument<List<String>> others =
       furtherParameters(
           "DIR", "The destination directory, or - to write a tar archive to standard output.");
 
@@ -65,7 +65,7 @@ final class ExtractCommand extends LibraryCommand {
     List<PathReference> paths = new ArrayList<>(List.of(path.get()));
     for (String other : others.get().subList(0, others.get().size() - 1)) {
       try {
-        paths.add(Arguments.imagePath(other));
+        paths.add(Converters.imagePath(other));
       } catch (TypeConversionException e) {
         throw program.wrongUsage(String.valueOf(e.getMessage()));
       }

@@ -1,15 +1,15 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
 
 final class GcCommand extends LibraryCommand {
-  private final Word<Boolean> dryRun =
+  private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show how much space would be freed without changing anything.");
 
   GcCommand(Intarsia program) {

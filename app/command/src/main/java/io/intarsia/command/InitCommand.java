@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.store.StoreOptions;
@@ -12,7 +12,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 final class InitCommand extends LibraryCommand {
-  private final Word<Integer> chunkSize =
+  private final Argument<Integer> chunkSize =
       option(
           described(
                   "--chunk-size",
@@ -21,7 +21,7 @@ final class InitCommand extends LibraryCommand {
                       + " Default: ${DEFAULT-VALUE}.")
               .converters(Sizes::parse)
               .defaultValue("64KiB"));
-  private final Word<Boolean> encrypt =
+  private final Argument<Boolean> encrypt =
       flag(
           "--encrypt",
           "Encrypt the store. The key is read from --key-file or $INTARSIA_KEY_COMMAND, or you"
@@ -32,18 +32,18 @@ final class InitCommand extends LibraryCommand {
 
   private @Nullable String recoveryKey;
 
-  private final Word<Integer> frameSize =
+  private final Argument<Integer> frameSize =
       option(
           "--frame-size",
           "SIZE",
           Sizes::parse,
           "The amount of data compressed as one unit, from the chunk size to 8MiB. Default:"
               + " 2MiB, or 1MiB in a cluster.");
-  private final Word<Integer> compressionLevel =
+  private final Argument<Integer> compressionLevel =
       option(
           "--compression-level",
           "LEVEL",
-          Arguments.number(1, "a compression level from 1 to 19"),
+          Converters.number(1, "a compression level from 1 to 19"),
           "The zstd compression level, from 1 to 19. It can be changed later with 'intarsia"
               + " config'. Default: 2.");
 

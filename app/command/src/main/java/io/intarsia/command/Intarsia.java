@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Messages;
@@ -7,7 +8,6 @@ import io.intarsia.command.terminal.ProgressBar;
 import io.intarsia.command.terminal.ProgressLines;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckIn;
@@ -45,7 +45,7 @@ public final class Intarsia extends Command {
 
   private static final String STORE_VARIABLE = "INTARSIA_STORE";
 
-  private final Word<Path> store =
+  private final Argument<Path> store =
       option(
           described(
                   "--store",
@@ -54,7 +54,7 @@ public final class Intarsia extends Command {
                       + " Default: $INTARSIA_STORE if set, otherwise ~/.intarsia.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
-  private final Word<Path> keyFile =
+  private final Argument<Path> keyFile =
       option(
           described(
                   "--key-file",
@@ -63,17 +63,17 @@ public final class Intarsia extends Command {
                       + " set, otherwise prompt.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
-  private final Word<Boolean> json =
+  private final Argument<Boolean> json =
       flag(
           OptionSpec.builder(JSON)
               .description("Print the result as JSON.")
               .scopeType(ScopeType.INHERIT));
-  private final Word<Boolean> quiet =
+  private final Argument<Boolean> quiet =
       flag(
           OptionSpec.builder("-q", "--quiet")
               .description("Suppress progress and success messages.")
               .scopeType(ScopeType.INHERIT));
-  private final Word<Boolean> verbose =
+  private final Argument<Boolean> verbose =
       flag(
           OptionSpec.builder("-v", "--verbose")
               .description("Log the store location and each long-running step to standard error.")

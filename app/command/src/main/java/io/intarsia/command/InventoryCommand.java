@@ -1,27 +1,27 @@
 package io.intarsia.command;
 
 import io.intarsia.command.inventory.Inventory;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class InventoryCommand extends LibraryCommand {
-  private final Word<String> directory =
+  private final Argument<String> directory =
       parameter("DIR", "The output directory. It is created if it does not exist.");
 
-  private final Word<Boolean> defaultOnly =
+  private final Argument<Boolean> defaultOnly =
       flag("--default-only", "Include only the default version of each image.");
 
-  private final Word<Boolean> partsOnly =
+  private final Argument<Boolean> partsOnly =
       flag(
           "--parts-only",
           "Write only the per-version files, not the combined packages.csv and files.csv."
               + " Useful for large libraries.");
 
-  private final Word<Boolean> spreadsheet =
+  private final Argument<Boolean> spreadsheet =
       flag(
           "--spreadsheet",
           "Format for Excel and LibreOffice: prefix text that looks like a formula with an"

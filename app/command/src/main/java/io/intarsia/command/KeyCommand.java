@@ -1,12 +1,12 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.store.crypt.KeyInfo;
 import io.intarsia.store.crypt.ReencryptResult;
@@ -16,24 +16,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 final class KeyCommand extends LibraryCommand {
-  private final Word<Action> action =
+  private final Argument<Action> action =
       parameter("list|add|remove|rotate", Action.class, "The action to perform.");
-  private final Word<Integer> id =
+  private final Argument<Integer> id =
       optionalParameter(
           "ID",
-          Arguments.number(0, "a key ID, as shown by 'intarsia key list'"),
+          Converters.number(0, "a key ID, as shown by 'intarsia key list'"),
           "With 'remove': the key ID, as shown by 'key list'.");
-  private final Word<Path> newKeyFile =
+  private final Argument<Path> newKeyFile =
       option(
           "--new-key-file",
           "FILE",
           Path.class,
           "With 'add': read the new key from FILE, which contains a passphrase or at least 32"
               + " random bytes. Default: prompt for a passphrase.");
-  private final Word<Boolean> reencrypt =
+  private final Argument<Boolean> reencrypt =
       flag(
           "--reencrypt", "With 'rotate': also re-encrypt all existing data with the new data key.");
-  private final Word<Boolean> resume =
+  private final Argument<Boolean> resume =
       flag(
           "--resume",
           "With --reencrypt: resume an interrupted re-encryption instead of creating another"

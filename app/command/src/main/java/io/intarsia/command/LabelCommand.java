@@ -2,8 +2,8 @@ package io.intarsia.command;
 
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.command.report.ImageText;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 final class LabelCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
-  private final Word<List<String>> words =
+  private final Argument<String> name = nameParameter();
+  private final Argument<List<String>> words =
       furtherParameters("KEY=VALUE", "A label to set. KEY= without a value removes the label.");
 
   private final List<ImageLabel> labels = new ArrayList<>();

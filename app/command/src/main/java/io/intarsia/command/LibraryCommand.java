@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.DirectoryOwner;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.Retention;
@@ -61,10 +61,10 @@ public abstract class LibraryCommand extends Command {
   }
 
   /** Declares a required version parameter. */
-  protected final Word<ImageReference> imageParameter() {
+  protected final Argument<ImageReference> imageParameter() {
     return parameter(
         "NAME[@V]",
-        Arguments::image,
+        Converters::image,
         "The image and version. V is a version number, 'latest', or a date such as"
             + " 2026-12-01, which selects the newest version as of the end of that day (UTC)."
             + " Without @V, the default version is used. Instead of NAME[@V], you can give a"
@@ -72,21 +72,21 @@ public abstract class LibraryCommand extends Command {
   }
 
   /** Declares a parameter for a path in a version. */
-  protected final Word<PathReference> pathParameter() {
+  protected final Argument<PathReference> pathParameter() {
     return parameter(
         "NAME[@V]:[PART:]/path",
-        Arguments::imagePath,
+        Converters::imagePath,
         "A path in a version. PART is a partition as listed by 'show'; the default is the"
             + " root file system.");
   }
 
   /** Declares an image name parameter. */
-  protected final Word<String> nameParameter() {
-    return parameter("NAME", Arguments::name, "The image name.");
+  protected final Argument<String> nameParameter() {
+    return parameter("NAME", Converters::name, "The image name.");
   }
 
   /** Declares {@code --keep-default}. */
-  protected final Word<Boolean> keepDefaultFlag() {
+  protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
         "Keep the current default version. Use 'intarsia default' to switch to the new one later.");
@@ -94,18 +94,18 @@ public abstract class LibraryCommand extends Command {
 
   /** Declares the retention options, which yield {@link Retention#NOTHING} if none is given. */
   protected final Supplier<Retention> retentionOptions() {
-    Word<Integer> last =
+    Argument<Integer> last =
         keep("--keep-last", "Keep the newest N versions. The default version is always kept.");
-    Word<Integer> daily =
+    Argument<Integer> daily =
         keep(
             "--keep-daily",
             "Keep one version per day (the newest) for the last N days that have versions. Days"
                 + " are in UTC.");
-    Word<Integer> weekly =
+    Argument<Integer> weekly =
         keep(
             "--keep-weekly",
             "Keep one version per week (the newest) for the last N weeks that have versions.");
-    Word<Integer> monthly =
+    Argument<Integer> monthly =
         keep(
             "--keep-monthly",
             "Keep one version per month (the newest) for the last N months that have versions.");
@@ -113,9 +113,9 @@ public abstract class LibraryCommand extends Command {
         new Retention(last.orElse(0), daily.orElse(0), weekly.orElse(0), monthly.orElse(0));
   }
 
-  private Word<Integer> keep(String name, String description) {
+  private Argument<Integer> keep(String name, String description) {
     return option(
-        name, "N", Arguments.number(1, "a number of versions to keep, at least 1"), description);
+        name, "N", Converters.number(1, "a number of versions to keep, at least 1"), description);
   }
 
   /** Runs automatic gc. A failure is only reported, because the removal has already succeeded. */

@@ -2,13 +2,13 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.report.VersionsReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
 import io.intarsia.command.terminal.VersionNumbers;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Map;
 
 final class ListCommand extends LibraryCommand {
-  private final Word<List<String>> labels =
+  private final Argument<List<String>> labels =
       options(
           described(
                   "--label",
                   "KEY[=VALUE]",
                   "List only images that have this label, with this value if one is given. Repeatable.")
               .auxiliaryTypes(String.class));
-  private final Word<Boolean> removed =
+  private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions of all images, with the time of removal.");
 
   ListCommand(Intarsia program) {

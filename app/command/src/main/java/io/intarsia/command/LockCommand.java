@@ -1,15 +1,15 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class LockCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
-  private final Word<String> reason =
+  private final Argument<String> name = nameParameter();
+  private final Argument<String> reason =
       option("--reason", "TEXT", "The reason for the lock, shown to anyone it blocks.");
-  private final Word<Boolean> mine =
+  private final Argument<Boolean> mine =
       flag("--mine", "Lock out only other users; you can still add versions.");
 
   LockCommand(Intarsia program) {

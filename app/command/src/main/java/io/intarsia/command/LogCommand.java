@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.LogEntry;
 import java.io.IOException;
@@ -19,10 +19,12 @@ import java.util.Objects;
 import picocli.CommandLine.TypeConversionException;
 
 final class LogCommand extends LibraryCommand {
-  private final Word<String> name =
+  private final Argument<String> name =
       optionalParameter(
-          "NAME", Arguments::name, "Show only changes to this image, even if it has been removed.");
-  private final Word<LocalDate> since =
+          "NAME",
+          Converters::name,
+          "Show only changes to this image, even if it has been removed.");
+  private final Argument<LocalDate> since =
       option(
           "--since",
           "DATE",

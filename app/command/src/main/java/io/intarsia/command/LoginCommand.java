@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TypedSecret;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.RemoteLibrary;
@@ -9,7 +9,7 @@ import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
 final class LoginCommand extends Command {
-  private final Word<ServerAddress> server =
+  private final Argument<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);
   private final Intarsia program;
 

@@ -1,12 +1,12 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
 final class LogoutCommand extends Command {
-  private final Word<ServerAddress> server =
+  private final Argument<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);
   private final Intarsia program;
 

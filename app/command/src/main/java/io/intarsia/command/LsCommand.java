@@ -1,17 +1,17 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.FileReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
 import java.io.IOException;
 
 final class LsCommand extends LibraryCommand {
-  private final Word<Boolean> recursive = flag("-R", "List subdirectories recursively.");
-  private final Word<PathReference> path = pathParameter();
+  private final Argument<Boolean> recursive = flag("-R", "List subdirectories recursively.");
+  private final Argument<PathReference> path = pathParameter();
 
   LsCommand(Intarsia program) {
     super(program, "ls", "List files in a version.");

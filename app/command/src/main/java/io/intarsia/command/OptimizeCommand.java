@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.OptimizeResult;
 import io.intarsia.library.reference.ImageReference;
@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Locale;
 
 final class OptimizeCommand extends LibraryCommand {
-  private final Word<List<ImageReference>> versions =
+  private final Argument<List<ImageReference>> versions =
       parameters(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The versions to optimize. A name alone means the default version. Default: the"
               + " newest version of each image.");
 
-  private final Word<Boolean> dryRun =
+  private final Argument<Boolean> dryRun =
       flag(
           "--dry-run",
           "Show the current fragmentation and the expected gain without changing anything.");

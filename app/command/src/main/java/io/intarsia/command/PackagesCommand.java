@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.PackagesReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -21,25 +21,25 @@ final class PackagesCommand extends LibraryCommand {
   private static final List<String> MANAGERS =
       Arrays.stream(VersionOrder.values()).map(VersionOrder::manager).toList();
 
-  private final Word<ImageReference> image =
+  private final Argument<ImageReference> image =
       optionalParameter(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The image and version. Without @V, the default version is used.");
 
-  private final Word<Boolean> all =
+  private final Argument<Boolean> all =
       flag("--all", "List the packages of all images, with the versions that contain them.");
 
-  private final Word<Boolean> defaultOnly =
+  private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: include only the default version of each image.");
 
-  private final Word<String> manager =
+  private final Argument<String> manager =
       option(
           "--manager",
           "MANAGER",
           "List only packages from this package manager: " + String.join(", ", MANAGERS) + ".");
 
-  private final Word<String> section =
+  private final Argument<String> section =
       option(
           "--section",
           "TEXT",

@@ -1,7 +1,7 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.HostFiles;
-import io.intarsia.command.terminal.Word;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,22 +13,22 @@ final class PictureCommand extends Command {
   private static final String SAMPLES = ".samples";
   private static final String ANSWER = ".answer";
 
-  private final Word<Step> what =
+  private final Argument<Step> what =
       parameter("keygen|sense|solve|recover", Step.class, "The step to perform.");
-  private final Word<Path> file =
+  private final Argument<Path> file =
       parameter(
           "FILE",
           Path.class,
           "For 'keygen', the key file to create. For 'sense', the picture (PNG or JPEG). For"
               + " 'solve' and 'recover', the samples file.");
-  private final Word<Path> answer =
+  private final Argument<Path> answer =
       optionalParameter(
           "ANSWER",
           HostFiles::path,
           "For 'recover': the output of 'solve'. Without it, 'recover' does the solving itself.");
-  private final Word<Path> key =
+  private final Argument<Path> key =
       option("--key", "KEY", Path.class, "For 'sense' and 'recover': the owner's key file.");
-  private final Word<Integer> samples =
+  private final Argument<Integer> samples =
       option(
           described(
                   "--samples",
@@ -36,7 +36,7 @@ final class PictureCommand extends Command {
                   "For 'sense': the percentage of samples to keep (10, 25, 50 or 100).")
               .converters(PictureCommand::share)
               .completionCandidates(SHARES));
-  private final Word<Path> output =
+  private final Argument<Path> output =
       option(
           OptionSpec.builder("-o", "--output")
               .arity("1")
@@ -115,7 +115,7 @@ final class PictureCommand extends Command {
     require("an ANSWER", answer, false, step == Step.recover);
   }
 
-  private void require(String words, Word<?> word, boolean needed, boolean allowed) {
+  private void require(String words, Argument<?> word, boolean needed, boolean allowed) {
     if (word.isAbsent() ? needed : !allowed) {
       String verb = needed ? " requires " : " does not accept ";
       String noun = needed ? words : words.replaceFirst("^an ", "").replaceFirst(" .*", "");

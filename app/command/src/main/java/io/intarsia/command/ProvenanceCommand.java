@@ -1,16 +1,16 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.ProvenanceReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 
 final class ProvenanceCommand extends LibraryCommand {
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
   ProvenanceCommand(Intarsia program) {
     super(program, "provenance", "Show the ancestors and descendants of a version as a tree.");

@@ -1,12 +1,13 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class RebuildCommand extends LibraryCommand {
-  private final Word<Target> target = parameter("index|catalog", Target.class, "What to rebuild.");
+  private final Argument<Target> target =
+      parameter("index|catalog", Target.class, "What to rebuild.");
 
   RebuildCommand(Intarsia program) {
     super(

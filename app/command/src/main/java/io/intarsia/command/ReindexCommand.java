@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.CheckInReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -22,15 +22,15 @@ public final class ReindexCommand extends LibraryCommand {
   /** The index is committed after each batch of this many bytes. */
   private static final long STEP_BYTES = 1L << 30;
 
-  private final Word<ImageReference> image =
+  private final Argument<ImageReference> image =
       optionalParameter(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The image and version. Without @V, the default version is used.");
 
-  private final Word<Boolean> all = flag("--all", "Reindex all versions of all images.");
+  private final Argument<Boolean> all = flag("--all", "Reindex all versions of all images.");
 
-  private final Word<Boolean> text =
+  private final Argument<Boolean> text =
       flag("--text", "Add new text files to the full-text index used by 'search --text'.");
 
   public ReindexCommand(Intarsia program) {

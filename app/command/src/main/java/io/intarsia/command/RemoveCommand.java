@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 final class RemoveCommand extends LibraryCommand {
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
-  private final Word<Boolean> all =
+  private final Argument<Boolean> all =
       flag("--all", "Remove all versions of NAME, including the default version.");
   private final Supplier<Retention> retention = retentionOptions();
-  private final Word<Boolean> dryRun =
+  private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
   RemoveCommand(Intarsia program) {

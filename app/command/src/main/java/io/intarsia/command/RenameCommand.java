@@ -1,14 +1,14 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class RenameCommand extends LibraryCommand {
-  private final Word<String> oldName = parameter("OLD", Arguments::name, "The current name.");
-  private final Word<String> newName = parameter("NEW", Arguments::name, "The new name.");
+  private final Argument<String> oldName = parameter("OLD", Converters::name, "The current name.");
+  private final Argument<String> newName = parameter("NEW", Converters::name, "The new name.");
 
   RenameCommand(Intarsia program) {
     super(program, "rename", "Rename an image.", "Its versions keep their numbers.");

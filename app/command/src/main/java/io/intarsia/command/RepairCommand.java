@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.DamageText;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.repair.RepairResult;
@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 final class RepairCommand extends LibraryCommand {
-  private final Word<List<Path>> from =
+  private final Argument<List<Path>> from =
       options(
           described(
                   "--from",
@@ -26,7 +26,7 @@ final class RepairCommand extends LibraryCommand {
                       + " found by content, which may mean reading every image in the other store.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
-  private final Word<Path> fromKeyFile =
+  private final Argument<Path> fromKeyFile =
       option(
           "--from-key-file",
           "FILE",

@@ -1,18 +1,19 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
 final class ResizeCommand extends LibraryCommand {
-  private final Word<String> live = parameter("LIVE", Arguments::name, "The live image to resize.");
-  private final Word<Long> size =
+  private final Argument<String> live =
+      parameter("LIVE", Converters::name, "The live image to resize.");
+  private final Argument<Long> size =
       parameter(
           "SIZE",
           Sizes::parseLong,

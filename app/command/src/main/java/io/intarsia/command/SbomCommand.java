@@ -1,6 +1,6 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkout.OutputGuard;
 import io.intarsia.library.reference.ImageReference;
@@ -23,14 +23,14 @@ final class SbomCommand extends LibraryCommand {
   /** The shell has these open too, if they are redirected to a file. */
   private static final Pattern STANDARD_STREAMS = Pattern.compile("/dev/(stdout|stderr|fd/\\d+)");
 
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
   private enum Format {
     cyclonedx,
     spdx
   }
 
-  private final Word<Format> format =
+  private final Argument<Format> format =
       option(
           described(
                   "--format",
@@ -40,7 +40,7 @@ final class SbomCommand extends LibraryCommand {
               .type(Format.class)
               .defaultValue(Format.cyclonedx.name()));
 
-  private final Word<Path> output =
+  private final Argument<Path> output =
       option("--output", "FILE", Path.class, "The file to write. Default: standard output.");
 
   SbomCommand(Intarsia program) {

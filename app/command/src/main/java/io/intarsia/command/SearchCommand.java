@@ -3,11 +3,11 @@ package io.intarsia.command;
 import io.intarsia.command.report.FileReport;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.report.SearchReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.FileRanges;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -30,53 +30,54 @@ public final class SearchCommand extends LibraryCommand {
   private static final FileConditions.Mode SETUID =
       new FileConditions.Mode(FileConditions.Mode.Match.ALL, 04000);
 
-  private final Word<String> glob =
+  private final Argument<String> glob =
       optionalParameter(
           "GLOB",
           "A file name pattern with the wildcards *, ? and [...]. A pattern that contains a"
               + " slash is matched against the whole path.");
 
-  private final Word<String> sha256 =
-      option("--sha256", "HEX", Arguments::sha256, "Find files whose content has this SHA-256.");
-  private final Word<ImageReference> image =
-      option("--image", "NAME[@V]", Arguments::image, "Search only this image or version.");
-  private final Word<Boolean> defaultOnly =
+  private final Argument<String> sha256 =
+      option("--sha256", "HEX", Converters::sha256, "Find files whose content has this SHA-256.");
+  private final Argument<ImageReference> image =
+      option("--image", "NAME[@V]", Converters::image, "Search only this image or version.");
+  private final Argument<Boolean> defaultOnly =
       flag("--default-only", "Search only the default version of each image.");
 
-  private final Word<Boolean> ignoreCase = flag("-i", "Ignore case when matching GLOB.");
+  private final Argument<Boolean> ignoreCase = flag("-i", "Ignore case when matching GLOB.");
 
-  private final Word<String> text =
+  private final Argument<String> text =
       option(
           "--text",
           "WORDS",
           "Find text files that contain all of these words, in any order and ignoring case.");
-  private final Word<FileConditions.Range> size =
+  private final Argument<FileConditions.Range> size =
       option(
           "--size",
           "SIZE",
           FileRanges::size,
           "Find files by size, such as '>10MB', '<4KiB' or 1MB..2MB.");
-  private final Word<FileConditions.Range> changed =
+  private final Argument<FileConditions.Range> changed =
       option(
           "--changed",
           "DATE",
           FileRanges::time,
           "Find files by modification time (UTC), such as '>2026-12-01' or 2026-12-01..2026-12-24.");
-  private final Word<String> owner =
+  private final Argument<String> owner =
       option(
           "--owner",
           "USER",
           "Find files owned by this numeric user ID, or by this user name in the image.");
-  private final Word<FileConditions.Mode> mode =
+  private final Argument<FileConditions.Mode> mode =
       option(
           "--mode",
           "MODE",
           FileRanges::mode,
           "Find files by permission bits: 0644 matches exactly, /6000 matches any of these"
               + " bits, and --mode=-022 matches all of them.");
-  private final Word<Boolean> setuid = flag("--setuid", "Find files that have the setuid bit set.");
+  private final Argument<Boolean> setuid =
+      flag("--setuid", "Find files that have the setuid bit set.");
 
-  private final Word<List<PackageCondition>> packages =
+  private final Argument<List<PackageCondition>> packages =
       options(
           described(
                   "--package",
@@ -221,7 +222,7 @@ public final class SearchCommand extends LibraryCommand {
   @Override
   protected void check() {
     boolean hasNoFileCondition =
-        Stream.of(glob, sha256, text, size, changed, owner, mode).allMatch(Word::isAbsent)
+        Stream.of(glob, sha256, text, size, changed, owner, mode).allMatch(Argument::isAbsent)
             && !setuid.get();
     if (!packages.get().isEmpty()) {
       if (!hasNoFileCondition) {

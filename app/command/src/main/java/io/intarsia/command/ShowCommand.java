@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.ShowReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -13,7 +13,7 @@ import io.intarsia.packages.InstalledSoftware;
 import java.io.IOException;
 
 final class ShowCommand extends LibraryCommand {
-  private final Word<ImageReference> image = imageParameter();
+  private final Argument<ImageReference> image = imageParameter();
 
   ShowCommand(Intarsia program) {
     super(

@@ -1,10 +1,10 @@
 package io.intarsia.command;
 
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.similarity.SharedBytes;
@@ -16,14 +16,14 @@ import java.util.Set;
 import picocli.CommandLine.TypeConversionException;
 
 final class SimilarityCommand extends LibraryCommand {
-  private final Word<List<ImageReference>> images =
+  private final Argument<List<ImageReference>> images =
       parameters(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "Several versions to compare with each other, or one version to compare with all"
               + " images. Default: compare all images.");
 
-  private final Word<String> by =
+  private final Argument<String> by =
       option("--by", "system", SimilarityCommand::system, "Group images by operating system.");
 
   SimilarityCommand(Intarsia program) {

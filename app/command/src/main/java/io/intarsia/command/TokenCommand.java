@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.remote.account.AccessToken;
 import io.intarsia.remote.account.AccountService;
@@ -25,34 +25,35 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 final class TokenCommand extends LibraryCommand {
-  private final Word<Action> action =
+  private final Argument<Action> action =
       optionalParameter(
           "create|revoke", Action.class, "The action to perform. Default: list the tokens.");
-  private final Word<String> word =
+  private final Argument<String> word =
       optionalParameter(
           "ID|PURPOSE",
           "For 'revoke', the token's ID. For 'create', a note on what the token is for.");
-  private final Word<Boolean> readOnly = flag("--read-only", "Allow only reading.");
-  private final Word<Boolean> writing = flag("--write", "Allow only reading and adding versions.");
-  private final Word<Boolean> feed =
+  private final Argument<Boolean> readOnly = flag("--read-only", "Allow only reading.");
+  private final Argument<Boolean> writing =
+      flag("--write", "Allow only reading and adding versions.");
+  private final Argument<Boolean> feed =
       flag(
           "--feed",
           "Allow only reading the feed of outdated images. Such a token can be included in the"
               + " feed's URL.");
-  private final Word<Duration> expires =
+  private final Argument<Duration> expires =
       option(
           "--expires",
           "TIME",
           Durations::parse,
           "Expire the token after this time, such as 12h, 30d or 8w.");
-  private final Word<List<String>> images =
+  private final Argument<List<String>> images =
       options(
           described(
                   "--image",
                   "NAME",
                   "Restrict the token to this image. Repeatable. Default: all images.")
               .auxiliaryTypes(String.class));
-  private final Word<String> user =
+  private final Argument<String> user =
       option(
           "--user",
           "USER",

@@ -1,12 +1,12 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
 final class UnlockCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
+  private final Argument<String> name = nameParameter();
 
   UnlockCommand(Intarsia program) {
     super(program, "unlock", "Unlock an image.");

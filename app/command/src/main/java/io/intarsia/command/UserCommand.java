@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
@@ -20,13 +20,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 final class UserCommand extends LibraryCommand {
-  private final Word<Action> action =
+  private final Argument<Action> action =
       optionalParameter(
           "add|change|password|disable|enable|remove",
           Action.class,
           "The action to perform. Default: list the accounts.");
-  private final Word<String> name = optionalParameter("NAME", "The user name.");
-  private final Word<List<String>> groups =
+  private final Argument<String> name = optionalParameter("NAME", "The user name.");
+  private final Argument<List<String>> groups =
       options(
           described(
                   "--group",
@@ -34,22 +34,22 @@ final class UserCommand extends LibraryCommand {
                   "With 'add' or 'change': a group that the user belongs to. Repeatable. With"
                       + " 'change', the given groups replace the current ones.")
               .auxiliaryTypes(String.class));
-  private final Word<Boolean> administrator =
+  private final Argument<Boolean> administrator =
       flag("--administrator", "With 'add' or 'change': make the user an administrator.");
-  private final Word<Boolean> noAdministrator =
+  private final Argument<Boolean> noAdministrator =
       flag("--no-administrator", "With 'change': revoke administrator status.");
-  private final Word<String> sameAs =
+  private final Argument<String> sameAs =
       option(
           "--same-as",
           "USER",
           "With 'change': merge the OpenID Connect account USER into this account. USER is"
               + " removed, and its login then opens this account.");
-  private final Word<Boolean> takeOver =
+  private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
           "With 'add' or 'change': give the user the images and permissions of a removed user"
               + " with the same name.");
-  private final Word<Path> passwordFile =
+  private final Argument<Path> passwordFile =
       option(
           "--password-file",
           "FILE",

@@ -1,9 +1,9 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.VerifyReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -11,9 +11,9 @@ import java.io.IOException;
 import picocli.CommandLine.TypeConversionException;
 
 final class VerifyCommand extends LibraryCommand {
-  private final Word<Boolean> quick =
+  private final Argument<Boolean> quick =
       flag("--quick", "Check only the store's structure and metadata, without reading the data.");
-  private final Word<Double> sample =
+  private final Argument<Double> sample =
       option(
           described(
                   "--sample",
@@ -22,7 +22,7 @@ final class VerifyCommand extends LibraryCommand {
                   "Each run reads a different sample, so twenty runs at 5% cover everything.")
               .converters(VerifyCommand::percentage)
               .defaultValue("100%"));
-  private final Word<Boolean> resume =
+  private final Argument<Boolean> resume =
       flag("--resume", "Resume an interrupted run, or start from the beginning if there is none.");
 
   VerifyCommand(Intarsia program) {

@@ -1,17 +1,17 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.VersionsReport;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.List;
 
 final class VersionsCommand extends LibraryCommand {
-  private final Word<String> name = nameParameter();
-  private final Word<Boolean> removed =
+  private final Argument<String> name = nameParameter();
+  private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions, with the time of removal.");
 
   VersionsCommand(Intarsia program) {

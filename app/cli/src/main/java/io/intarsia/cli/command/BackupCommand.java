@@ -11,10 +11,10 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.GcReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.history.Retention;
@@ -33,36 +33,37 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code intarsia backup}. */
 final class BackupCommand extends LibraryCommand {
-  private final Word<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
-  private final Word<String> name =
+  private final Argument<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
+  private final Argument<String> name =
       optionalParameter(
-          "NAME", Arguments::name, "The image to store the backup in. Default: the VM's name.");
-  private final Word<Boolean> all = flag("--all", "Back up all VMs of this host, running or not.");
-  private final Word<List<String>> exclude =
+          "NAME", Converters::name, "The image to store the backup in. Default: the VM's name.");
+  private final Argument<Boolean> all =
+      flag("--all", "Back up all VMs of this host, running or not.");
+  private final Argument<List<String>> exclude =
       options(
           described("--exclude", "VM[:DISK]", "Skip a VM, or one disk, as in db:vdb. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Supplier<Retention> retention = retentionOptions();
-  private final Word<Path> scratch =
+  private final Argument<Path> scratch =
       option(
           "--scratch",
           "DIR",
           Path.class,
           "Where QEMU saves the blocks that the guest overwrites during the backup. Default: next"
               + " to each disk, or in one of libvirt's directories if that has more space.");
-  private final Word<Boolean> checkpoint =
+  private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
           "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after the"
               + " VM restarts. This gets in the way of snapshots and 'virsh undefine'.");
-  private final Word<Boolean> noCheckpoint =
+  private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",
           "Read every disk in full, and leave neither a checkpoint nor a dirty bitmap behind.");
-  private final Word<Boolean> noFreeze =
+  private final Argument<Boolean> noFreeze =
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
-  private final Word<String> connect =
+  private final Argument<String> connect =
       option(
           "--connect",
           "URI",

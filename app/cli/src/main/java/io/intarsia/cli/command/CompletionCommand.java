@@ -3,8 +3,8 @@ package io.intarsia.cli.command;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -23,7 +23,7 @@ final class CompletionCommand extends Command {
   /** Words without shell metacharacters. Names come from a server and cannot be trusted. */
   private static final Pattern PLAIN = Pattern.compile("[\\w.@:/-]+");
 
-  private final Word<Shell> shell =
+  private final Argument<Shell> shell =
       parameter("bash|zsh", Shell.class, "The shell to generate the script for.");
   private final Intarsia program;
 

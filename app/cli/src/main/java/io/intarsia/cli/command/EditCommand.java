@@ -5,12 +5,12 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.CheckInReport;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
@@ -29,30 +29,30 @@ final class EditCommand extends LibraryCommand {
   /** Separates the image names from the command. */
   private static final String END_OF_NAMES = "--";
 
-  private final Word<List<String>> words =
+  private final Argument<List<String>> words =
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
           "The images to edit, then '--', then the command to run in the root directory of"
               + " each. With --all or --derived-from, give only the command.");
-  private final Word<Boolean> inside =
+  private final Argument<Boolean> inside =
       flag(
           "--chroot",
           "Run the command in a chroot, using the image's own programs, with /proc, /dev and"
               + " the host's network. Services are not started. Requires root.");
-  private final Word<String> part =
+  private final Argument<String> part =
       option("--part", "PART", "Mount only this partition, as listed by 'show'.");
-  private final Word<String> message =
+  private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version. Default: the command.");
-  private final Word<Boolean> keepDefault = keepDefaultFlag();
-  private final Word<Boolean> all = flag("--all", "Edit all images.");
-  private final Word<ImageReference> derivedFrom =
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> all = flag("--all", "Edit all images.");
+  private final Argument<ImageReference> derivedFrom =
       option(
           "--derived-from",
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "Edit all images derived from this one, directly or indirectly.");
-  private final Word<Boolean> retry =
+  private final Argument<Boolean> retry =
       flag(
           "--retry",
           "When editing several images, skip those whose newest version was already created by"

@@ -4,9 +4,9 @@ import io.intarsia.cli.terminal.TerminalWidth;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 /** {@code intarsia help}. */
 public final class HelpCommand extends Command {
-  private final Word<String> command =
+  private final Argument<String> command =
       optionalParameter(
           "COMMAND",
           ProgramCommands.ALL.names(),

@@ -4,10 +4,10 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.directory.LiveDirectory;
 import io.intarsia.directory.storing.Storing;
 import io.intarsia.fuse.kernel.Mount;
@@ -40,20 +40,20 @@ final class MountCommand extends LibraryCommand {
   private static final Set<MountFlag> UNTRUSTED =
       EnumSet.of(MountFlag.NO_SETUID, MountFlag.NO_DEVICES);
 
-  private final Word<String> first =
+  private final Argument<String> first =
       parameter(
           "[NAME[@V][:PART]]",
           "The version whose files to mount. PART is a partition as listed by 'show'; the"
               + " default is the root file system. Omit this argument to mount the whole library.");
-  private final Word<String> second =
+  private final Argument<String> second =
       optionalParameter("DIR", "The mount point, an empty directory.");
-  private final Word<Boolean> allowOther =
+  private final Argument<Boolean> allowOther =
       flag(
           "--allow-other",
           "Allow access by other users, subject to file modes and image permissions. Without"
               + " this option, only you can access the mount, and you can read every file.");
 
-  private final Word<Boolean> writable =
+  private final Argument<Boolean> writable =
       flag(
           "--rw",
           "Mount the version read-write. Changes go to a new live image, which 'commit' turns"
@@ -61,28 +61,28 @@ final class MountCommand extends LibraryCommand {
           "When run as root, all file systems of the guest are mounted. Other users can mount"
               + " a single file system, using fuse2fs or ntfs-3g.");
 
-  private final Word<Boolean> live =
+  private final Argument<Boolean> live =
       flag(
           "--live",
           "Mount the store's live directory: files written to it are deduplicated in the"
               + " background, even while they are in use. Each store has one live directory.");
 
-  private final Word<Integer> storeAfter =
+  private final Argument<Integer> storeAfter =
       option(
           "--store-after",
           "SECONDS",
-          Arguments.number(1, "a number of seconds, at least 1"),
+          Converters.number(1, "a number of seconds, at least 1"),
           "With --live: the maximum time before written data is moved into the store. Idle"
               + " files are stored after a few seconds. Default: 300.");
 
-  private final Word<Long> storeOver =
+  private final Argument<Long> storeOver =
       option(
           "--store-over",
           "SIZE",
           Sizes::parseLong,
           "With --live: store a file early once it exceeds this size. Default: 8GiB.");
 
-  private final Word<MountOptions> options =
+  private final Argument<MountOptions> options =
       option(
           "-o",
           "OPTIONS",
@@ -90,7 +90,7 @@ final class MountCommand extends LibraryCommand {
           "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and"
               + " device files work only with --live, and only if root mounts a store that root owns.");
 
-  private final Word<Boolean> background =
+  private final Argument<Boolean> background =
       flag(
           "--background",
           "Return once the directory is mounted and keep serving it in the background. Later"

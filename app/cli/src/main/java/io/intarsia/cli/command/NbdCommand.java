@@ -4,9 +4,9 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -30,46 +30,46 @@ import picocli.CommandLine.TypeConversionException;
 final class NbdCommand extends LibraryCommand {
   private static final int MAX_SHOWN = 20;
 
-  private final Word<List<String>> exports =
+  private final Argument<List<String>> exports =
       parameters(
           "EXPORT",
           text -> text,
           "A disk to export: NAME or NAME@V for a read-only version, or live/NAME for a"
               + " writable live image.",
           "Default: everything in the library.");
-  private final Word<ListenAddress> listen =
+  private final Argument<ListenAddress> listen =
       option(
           "--listen",
           "unix:PATH|HOST:PORT",
           NbdCommand::address,
           "The address to listen on. Default: the socket passed by systemd, if any; otherwise"
               + " a Unix socket that only you can access.");
-  private final Word<String> socketUser =
+  private final Argument<String> socketUser =
       option(
           "--socket-user",
           "USER",
           "Make this user the owner of the --listen socket, for example the user that libvirt"
               + " runs QEMU as. Requires root.");
-  private final Word<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
-  private final Word<Boolean> single =
+  private final Argument<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
+  private final Argument<Boolean> single =
       flag("--single", "Allow only one client at a time for each live image.");
-  private final Word<Boolean> commitOnClose =
+  private final Argument<Boolean> commitOnClose =
       flag("--commit-on-close", "On shutdown, commit each live image that was modified.");
-  private final Word<Path> certificate =
+  private final Argument<Path> certificate =
       option(
           "--tls-cert",
           "FILE",
           Path.class,
           "Require TLS, using this certificate (PEM, followed by any intermediate certificates).");
-  private final Word<Path> key =
+  private final Argument<Path> key =
       option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
-  private final Word<Path> authority =
+  private final Argument<Path> authority =
       option(
           "--tls-ca",
           "FILE",
           Path.class,
           "Accept only clients with a certificate signed by this CA (PEM).");
-  private final Word<Boolean> insecure =
+  private final Argument<Boolean> insecure =
       flag("--insecure", "Allow connections from other hosts without TLS.");
 
   NbdCommand(Intarsia program) {

@@ -7,10 +7,10 @@ import io.intarsia.cluster.node.Node;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
@@ -26,21 +26,21 @@ import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
 final class NodeCommand extends Command {
-  private final Word<ListenAddress> listen =
+  private final Argument<ListenAddress> listen =
       option(
           "--listen",
           "HOST:PORT",
           NodeCommand::reachable,
           "The address at which other nodes can reach this host. Without it, this node fetches"
               + " data from other nodes but does not serve them.");
-  private final Word<ListenAddress> nbd =
+  private final Argument<ListenAddress> nbd =
       option(
           "--nbd",
           "unix:PATH|HOST:PORT",
           NodeCommand::local,
           "The address on which to serve disks to local VMs. Default: a Unix socket that only"
               + " you can access.");
-  private final Word<Long> cacheSize =
+  private final Argument<Long> cacheSize =
       option(
           "--cache-size",
           "SIZE",

@@ -5,10 +5,10 @@ import io.intarsia.cluster.node.Node;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +17,13 @@ import picocli.CommandLine.TypeConversionException;
 final class NodesCommand extends Command {
   private static final double MAX_PERCENT = 50;
 
-  private final Word<Long> filterCacheSize =
+  private final Argument<Long> filterCacheSize =
       option(
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
           "Size the filters for caches of this size. Applies to all nodes. Initial value: 100GiB.");
-  private final Word<Double> falsePositives =
+  private final Argument<Double> falsePositives =
       option(
           "--filter-errors",
           "PERCENT",

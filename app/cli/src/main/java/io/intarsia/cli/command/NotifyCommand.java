@@ -3,12 +3,12 @@ package io.intarsia.cli.command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.OutwardConnections;
@@ -29,29 +29,29 @@ import org.jspecify.annotations.Nullable;
 final class NotifyCommand extends LibraryCommand {
   private static final String OFF = "off";
 
-  private final Word<String> webhook =
+  private final Argument<String> webhook =
       option("--webhook", "URL|off", "POST each notification to this URL as JSON.");
-  private final Word<List<String>> to =
+  private final Argument<List<String>> to =
       options(
           described(
                   "--mail",
                   "ADDRESS|off",
                   "Send each notification to this e-mail address. Repeatable.")
               .auxiliaryTypes(String.class));
-  private final Word<String> smtp =
+  private final Argument<String> smtp =
       option(
           "--smtp",
           "URL",
           "The mail server: smtp://HOST, smtp://USER@HOST:587 or smtps://USER@HOST.");
-  private final Word<Path> passwordFile =
+  private final Argument<Path> passwordFile =
       option(
           "--smtp-password-file", "FILE", Path.class, "Read the SMTP user's password from FILE.");
-  private final Word<String> from =
+  private final Argument<String> from =
       option("--from", "ADDRESS", "The sender address. Default: the first recipient.");
-  private final Word<String> link =
+  private final Argument<String> link =
       option("--link", "URL|off", "The URL of the web UI, used for links in notifications.");
-  private final Word<Boolean> test = flag("--test", "Send a test message to each recipient.");
-  private final Word<Boolean> send =
+  private final Argument<Boolean> test = flag("--test", "Send a test message to each recipient.");
+  private final Argument<Boolean> send =
       flag(
           "--send",
           "Check the library once and send any new notifications. Use this when no server is"

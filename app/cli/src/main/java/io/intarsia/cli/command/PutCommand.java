@@ -4,8 +4,8 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.terminal.Arguments;
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.LiveImages;
@@ -13,15 +13,15 @@ import io.intarsia.maintain.edit.PutFile;
 import java.io.IOException;
 
 final class PutCommand extends LibraryCommand {
-  private final Word<PathReference> target =
+  private final Argument<PathReference> target =
       parameter(
           "LIVE:[PART:]/path",
-          Arguments::imagePath,
+          Converters::imagePath,
           "The file to write in a live image. It is created if it does not exist.");
-  private final Word<String> sha256 =
+  private final Argument<String> sha256 =
       parameter(
           "SHA256",
-          Arguments::sha256,
+          Converters::sha256,
           "The SHA-256 of a file in any stored version, as printed by 'sha256sum'.");
 
   PutCommand(Intarsia program) {

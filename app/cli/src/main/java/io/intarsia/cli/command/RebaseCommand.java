@@ -4,10 +4,10 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -23,43 +23,43 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 final class RebaseCommand extends LibraryCommand {
-  private final Word<ImageReference> image =
+  private final Argument<ImageReference> image =
       optionalParameter(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The image to rebase. It must be derived from an older version of BASE.");
-  private final Word<ImageReference> onto =
+  private final Argument<ImageReference> onto =
       option(
-          "--onto", "BASE[@V]", Arguments::image, "The version of the base image to rebase onto.");
-  private final Word<String> derivedFrom =
+          "--onto", "BASE[@V]", Converters::image, "The version of the base image to rebase onto.");
+  private final Argument<String> derivedFrom =
       option(
           "--derived-from",
           "BASE",
-          Arguments::name,
+          Converters::name,
           "Rebase all images derived from an older version of BASE, one at a time.");
-  private final Word<Boolean> ours =
+  private final Argument<Boolean> ours =
       flag("--ours", "Resolve conflicts by keeping the image's file.");
-  private final Word<Boolean> theirs =
+  private final Argument<Boolean> theirs =
       flag("--theirs", "Resolve conflicts by taking the base's file.");
-  private final Word<String> command =
+  private final Argument<String> command =
       option(
           "--resolve",
           "COMMAND",
           "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three"
               + " files: the image's, the common ancestor and the base's. It must write the result"
               + " to the first.");
-  private final Word<Boolean> dryRun =
+  private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
-  private final Word<Boolean> online =
+  private final Argument<Boolean> online =
       flag(
           "--online",
           "Let apt download from the image's own package sources when the base has no suitable"
               + " package.");
-  private final Word<Boolean> allowRemovals =
+  private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
-  private final Word<String> message =
+  private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
-  private final Word<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
 
   RebaseCommand(Intarsia program) {
     super(

@@ -8,9 +8,9 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
@@ -35,44 +35,45 @@ final class RestoreCommand extends LibraryCommand {
           "PGUSER",
           "PGPASSWORD");
 
-  private final Word<String> backup =
+  private final Argument<String> backup =
       parameter(
           "NAME[@V]",
           "The name or UUID of the VM, or the name of its image. V is a version number, 'latest',"
               + " or a date (UTC) for the last backup up to that day.");
-  private final Word<Path> copy =
+  private final Argument<Path> copy =
       option(
           "--copy",
           "DIR",
           Path.class,
           "Write the disks to this directory as qcow2 files, so that the VM does not depend on the"
               + " store.");
-  private final Word<String> name =
+  private final Argument<String> name =
       option(
           "--name",
           "VM",
           "Name of the restored VM. Default: the old name, or NAME-restored if the original exists.");
-  private final Word<List<String>> network =
+  private final Argument<List<String>> network =
       options(
           described(
                   "--network",
                   "OLD=NEW",
                   "Attach the NICs on the network or bridge OLD to NEW instead. Repeatable.")
               .auxiliaryTypes(String.class));
-  private final Word<Path> definition =
+  private final Argument<Path> definition =
       option(
           "--definition",
           "FILE",
           Path.class,
           "Use this libvirt XML instead of the stored definition, which 'intarsia cat"
               + " IMAGE:attachments:/domain.xml' prints.");
-  private final Word<Boolean> noStart = flag("--no-start", "Define the VM, but do not start it.");
-  private final Word<Boolean> trust =
+  private final Argument<Boolean> noStart =
+      flag("--no-start", "Define the VM, but do not start it.");
+  private final Argument<Boolean> trust =
       flag(
           "--trust",
           "Let the VM use all host files, devices and programs that its definition names. Anyone"
               + " who could add the version then has libvirt's privileges.");
-  private final Word<String> connect =
+  private final Argument<String> connect =
       option(
           "--connect",
           "URI",

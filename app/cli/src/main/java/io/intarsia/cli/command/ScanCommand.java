@@ -3,11 +3,11 @@ package io.intarsia.cli.command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
@@ -26,18 +26,18 @@ import java.util.List;
 import java.util.Map;
 
 final class ScanCommand extends LibraryCommand {
-  private final Word<List<ImageReference>> images =
+  private final Argument<List<ImageReference>> images =
       parameters(
           "NAME[@V]",
-          Arguments::image,
+          Converters::image,
           "The versions to scan. A name alone means the default version.");
 
-  private final Word<Boolean> all = flag("--all", "Scan all versions of all images.");
+  private final Argument<Boolean> all = flag("--all", "Scan all versions of all images.");
 
-  private final Word<Boolean> defaultOnly =
+  private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: scan only the default version of each image.");
 
-  private final Word<Path> advisories =
+  private final Argument<Path> advisories =
       option(
           "--advisories",
           "DIR",
@@ -45,14 +45,14 @@ final class ScanCommand extends LibraryCommand {
           "Check installed packages against the advisories in DIR, downloaded from osv.dev or"
               + " the Debian security tracker.");
 
-  private final Word<String> scanner =
+  private final Argument<String> scanner =
       option(
           "--with",
           "COMMAND",
           "Scan files with COMMAND. It receives file names as arguments, and must print a line"
               + " with the file name and the finding for each match.");
 
-  private final Word<String> rules =
+  private final Argument<String> rules =
       option(
           described(
                   "--with-version",
@@ -61,13 +61,13 @@ final class ScanCommand extends LibraryCommand {
                       + " already scanned with the same version are skipped.")
               .defaultValue(""));
 
-  private final Word<Integer> exitCode =
+  private final Argument<Integer> exitCode =
       option(
           described(
                   "--exit-code",
                   "N",
                   "The exit status to return if anything is found. Default: ${DEFAULT-VALUE}.")
-              .converters(Arguments.number(0, "an exit status, such as 4"))
+              .converters(Converters.number(0, "an exit status, such as 4"))
               .defaultValue("0"));
 
   ScanCommand(Intarsia program) {

@@ -5,10 +5,10 @@ import io.intarsia.cluster.node.ServerHeartbeat;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.nbd.ListenAddress;
@@ -41,9 +41,9 @@ final class ServeCommand extends LibraryCommand {
   private static final ListenAddress LOOPBACK =
       new ListenAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 8470));
 
-  private final Word<Path> socket =
+  private final Argument<Path> socket =
       option("--socket", "PATH", Path.class, "Listen on this Unix socket for local users.");
-  private final Word<ListenAddress> listen =
+  private final Argument<ListenAddress> listen =
       option(
           "--listen",
           "HOST:PORT",
@@ -51,20 +51,20 @@ final class ServeCommand extends LibraryCommand {
           "Listen on this address for browsers and remote clients. Default: "
               + LOOPBACK
               + ", unless --socket is given.");
-  private final Word<Path> certificate =
+  private final Argument<Path> certificate =
       option(
           "--tls-cert",
           "FILE",
           Path.class,
           "Enable TLS, using this certificate (PEM, followed by any intermediate certificates).");
-  private final Word<Path> key =
+  private final Argument<Path> key =
       option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
-  private final Word<Boolean> insecure =
+  private final Argument<Boolean> insecure =
       flag(
           "--insecure",
           "Allow connections from other hosts without TLS, for example behind a proxy that"
               + " terminates TLS.");
-  private final Word<List<String>> administrators =
+  private final Argument<List<String>> administrators =
       options(
           described(
                   "--administrator",
@@ -73,28 +73,28 @@ final class ServeCommand extends LibraryCommand {
                       + " always administrators. Repeatable.")
               .auxiliaryTypes(String.class));
 
-  private final Word<URI> keystone =
+  private final Argument<URI> keystone =
       option(
           "--keystone",
           "URL",
           ServeCommand::keystone,
           "Accept tokens from the OpenStack identity service (Keystone) at URL, and serve the"
               + " OpenStack image API at /image.");
-  private final Word<String> issuer =
+  private final Argument<String> issuer =
       option(
           "--oidc-issuer",
           "URL",
           "Also allow login through this OpenID Connect identity provider.");
-  private final Word<String> client =
+  private final Argument<String> client =
       option("--oidc-client", "ID", "The client ID of this server at the identity provider.");
-  private final Word<Path> secretFile =
+  private final Argument<Path> secretFile =
       option(
           "--oidc-secret-file",
           "FILE",
           Path.class,
           "Read the OpenID Connect client secret from FILE.");
 
-  private final Word<List<Schedule>> schedules =
+  private final Argument<List<Schedule>> schedules =
       options(
           described(
                   "--schedule",

@@ -4,13 +4,13 @@ import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.terminal.Arguments;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
-import io.intarsia.command.terminal.Word;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -36,20 +36,20 @@ import java.util.List;
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
   private final boolean isPush;
-  private final Word<List<String>> words =
+  private final Argument<List<String>> words =
       furtherParameters(
           "[NAME[@V]] STORE",
           "The version to copy (omit it with --all), and the other store, in any form that"
               + " --store accepts.");
-  private final Word<Boolean> all =
+  private final Argument<Boolean> all =
       flag(
           "--all",
           "Copy all images with their versions, names, default versions, locks, labels,"
               + " descriptions, owners and permissions. This metadata is overwritten at the"
               + " destination. Images and versions that exist only there are kept.");
-  private final Word<String> as =
-      option("--as", "NAME", Arguments::name, "The name of the image in the destination store.");
-  private final Word<Path> otherKeyFile =
+  private final Argument<String> as =
+      option("--as", "NAME", Converters::name, "The name of the image in the destination store.");
+  private final Argument<Path> otherKeyFile =
       option(
           "--from-key-file",
           "FILE",
@@ -128,7 +128,7 @@ final class TransferCommand extends LibraryCommand {
           mirrorService(isPush ? library : other, isPush ? other : library);
         }
       } else {
-        ImageReference version = Arguments.image(words.get().getFirst());
+        ImageReference version = Converters.image(words.get().getFirst());
         PushVersion transfer = new PushVersion(from, to, progress);
         results.add(Retries.whileBroken(() -> transfer.run(version, as.orNull())));
       }

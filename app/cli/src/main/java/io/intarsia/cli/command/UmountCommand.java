@@ -3,14 +3,14 @@ package io.intarsia.cli.command;
 import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
-import io.intarsia.command.terminal.Word;
+import io.intarsia.command.terminal.Argument;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.maintain.mount.MountedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 
 final class UmountCommand extends Command {
-  private final Word<Path> directory = parameter("DIR", Path.class, "The mount point.");
+  private final Argument<Path> directory = parameter("DIR", Path.class, "The mount point.");
 
   private final Intarsia program;
 

@@ -12,8 +12,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converters for command-line arguments. A syntactically invalid value is a usage error. */
-public final class Arguments {
-  private Arguments() {}
+public final class Converters {
+  private Converters() {}
 
   /** {@code NAME[@V]}. */
   public static ImageReference image(String text) {
