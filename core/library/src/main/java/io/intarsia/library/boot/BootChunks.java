@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the chunks that starts of versions read. */
+/** Finds the chunks that versions read while booting. */
 public final class BootChunks {
   /** 16 GiB of data with chunks of the usual size, and about 30 MB of memory. */
   private static final int MAX_CHUNKS = 1 << 18;
@@ -21,9 +21,9 @@ public final class BootChunks {
   private BootChunks() {}
 
   /**
-   * The chunks in the order in which they are read, version by version, each once.
+   * Returns the distinct chunks in read order, version by version.
    *
-   * @param versions those without a trace add nothing
+   * @param versions those without a trace are ignored
    */
   public static List<Fingerprint> of(Workspace workspace, List<Version> versions)
       throws IOException {

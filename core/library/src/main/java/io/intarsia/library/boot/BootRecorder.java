@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Records what is read of a disk in the first two minutes after it was opened. Thread-safe. */
+/** Records the reads from a disk during the first two minutes after it was opened. Thread-safe. */
 public final class BootRecorder {
   private static final long BOOT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -12,7 +12,7 @@ public final class BootRecorder {
   private final long mostBlocks;
   private final Set<Long> blocks = new LinkedHashSet<>();
 
-  /** Whether so much is read that the disk is being copied. */
+  /** Whether so much was read that this is a copy of the disk, not a boot. */
   private boolean isCopy;
 
   private volatile boolean isOpen = true;
@@ -26,19 +26,17 @@ public final class BootRecorder {
     this.mostBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
-  /** A part of the disk was read. */
+  /** Records a read. */
   public void read(long offset, long length, long now) {
     if (length > 0 && now - beganNanos <= BOOT_NANOS) {
       add(offset / BootTrace.BLOCK_BYTES, (offset + length - 1) / BootTrace.BLOCK_BYTES);
     }
   }
 
-  /** The disk was closed. */
   void close() {
     isOpen = false;
   }
 
-  /** Whether the disk is still open. */
   public boolean isOpen() {
     return isOpen;
   }
@@ -53,7 +51,7 @@ public final class BootRecorder {
     }
   }
 
-  /** What was read so far; empty if that was more than half of the disk, or than 1 GiB. */
+  /** The trace so far; empty if more than half of the disk or more than 1 GiB was read. */
   public synchronized BootTrace trace() {
     return BootTrace.of(blocks);
   }

@@ -11,39 +11,39 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which parts of its disk a version reads when it starts, in order. It names places of the disk and
- * none of the store, so it stays true wherever the store moves their bytes.
+ * The disk ranges that a version reads while booting, in order. It uses disk offsets, not store
+ * locations, so repacking does not invalidate it.
  *
- * @param runs no block is in two of them; at most {@link #MAX_BLOCKS} blocks
+ * @param runs disjoint runs with at most {@link #MAX_BLOCKS} blocks in total
  */
 public record BootTrace(List<Run> runs) {
-  /** Blocks are as large as those of most file systems. */
+  /** The block size of most file systems. */
   public static final int BLOCK_BYTES = 4096;
 
   /** 1 GiB. */
   static final int MAX_BLOCKS = 1 << 18;
 
-  /** Of a version that was never started, and whose parent was not either. */
+  /** The trace of a version that has never been booted, nor has its parent. */
   public static final BootTrace EMPTY = new BootTrace(List.of());
 
   private static final int FORMAT = 2;
   private static final long MAX_DISK_BLOCKS = 1L << 38;
 
-  /** So much of what a start reads must be new before its trace takes the place of another. */
+  /** The fraction of a boot's reads that must be new for its trace to replace the stored one. */
   private static final double MIN_NEW_FRACTION = 0.1;
 
   /**
-   * Blocks that were read one after the other.
+   * Consecutive blocks.
    *
-   * @param first number of the first one on the disk
+   * @param first the number of the first block on the disk
    */
   public record Run(long first, int count) {
-    /** Where it begins on the disk. */
+    /** The byte offset on the disk. */
     public long offset() {
       return first * BLOCK_BYTES;
     }
 
-    /** Bytes. */
+    /** The length in bytes. */
     public long length() {
       return (long) count * BLOCK_BYTES;
     }
@@ -82,8 +82,8 @@ public record BootTrace(List<Run> runs) {
   }
 
   /**
-   * Whether this trace says more than the known one. Programs that only look at a disk read little
-   * of it, and do not count as starts.
+   * Whether this trace should replace the stored one. Programs that only inspect a disk read little
+   * of it and do not count as boots.
    */
   boolean replaces(BootTrace known) {
     Set<Long> read = blocks();
@@ -92,7 +92,7 @@ public record BootTrace(List<Run> runs) {
     return news > MIN_NEW_FRACTION * read.size() && read.size() > before.size() / 2;
   }
 
-  /** A few bytes for each run. */
+  /** Encodes the trace, using a few bytes per run. */
   public byte[] toBytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -106,15 +106,15 @@ public record BootTrace(List<Run> runs) {
         end = run.first + run.count;
       }
     } catch (IOException e) {
-      throw new IllegalStateException(e); // an array takes all
+      throw new IllegalStateException(e); // writing to an array cannot fail
     }
     return bytes.toByteArray();
   }
 
   /**
-   * Reads {@link #toBytes}. A trace of another format is empty.
+   * Decodes {@link #toBytes}. A trace in another format decodes as empty.
    *
-   * @throws IOException if the bytes are no trace
+   * @throws IOException if the data is not a trace
    */
   public static BootTrace of(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));

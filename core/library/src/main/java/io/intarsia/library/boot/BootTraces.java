@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The traces in a store. Specified in docs/internals/formats/service.md. */
+/** The boot traces in a store. Specified in docs/internals/formats/service.md. */
 public final class BootTraces {
   private static final String FOLDER = "boot/";
 
   private BootTraces() {}
 
   /**
-   * The trace of a version, or else of the one that it was made from. It is empty if there is none,
-   * or it is damaged: the next start makes another.
+   * The trace of a version, or else of its parent. It is empty if missing or damaged; the next boot
+   * records a new one.
    */
   public static BootTrace find(Workspace workspace, Catalog catalog, Version version)
       throws IOException {
@@ -49,7 +49,7 @@ public final class BootTraces {
         known == null ? new VersionId(version.id().imageId(), number - 1) : known);
   }
 
-  /** Deletes the traces that no start of a version can use any more. */
+  /** Deletes the traces that no existing version can use. */
   public static void forgetRemoved(Workspace workspace) throws IOException {
     List<String> traces = ServiceFiles.list(workspace, FOLDER);
     Catalog catalog = workspace.soundCatalog();
@@ -74,7 +74,7 @@ public final class BootTraces {
     }
   }
 
-  /** Of the version's manifest, which other versions may have, too. */
+  /** Traces are named after the manifest, which several versions may share. */
   static String name(Version version) {
     return name(Fingerprint.read(version.manifest(), 0));
   }

@@ -48,7 +48,7 @@ public final class Boots {
                 workspace, catalog, VersionFinder.version(workspace, catalog, version).version())));
   }
 
-  /** Stores a boot trace if it has changed. */
+  /** Stores a boot trace if it differs enough from the stored one. */
   public void keep(ImageReference version, BootTrace read) throws IOException {
     if (read.replaces(trace(version))) {
       String name =

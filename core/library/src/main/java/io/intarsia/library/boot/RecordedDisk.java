@@ -4,7 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 
-/** A disk whose reads a recorder learns. */
+/** A disk that reports its reads to a recorder. */
 public class RecordedDisk implements ByteSource {
   private final ByteSource disk;
   private final BootRecorder recorder;
@@ -14,7 +14,7 @@ public class RecordedDisk implements ByteSource {
     this.recorder = recorder;
   }
 
-  /** The same disk, writable if it is. */
+  /** Wraps a disk. The result is writable if the disk is. */
   public static ByteSource of(ByteSource disk, BootRecorder recorder) {
     return disk instanceof WritableDisk writable
         ? new Writable(writable, recorder)

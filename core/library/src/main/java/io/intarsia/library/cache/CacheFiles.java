@@ -27,8 +27,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filled contents in a cache of {@code deploy}: a parcel in each file. Specified in
- * docs/internals/formats/cache.md. Used by one thread; other processes may read and fill meanwhile.
+ * The cached contents in a {@code deploy} cache, one parcel per file. Specified in
+ * docs/internals/formats/cache.md. Not thread-safe, but other processes may read and fill the cache
+ * concurrently.
  */
 public final class CacheFiles {
   private static final String FOLDER = "intarsia-contents";
@@ -41,7 +42,7 @@ public final class CacheFiles {
   private final BlobStore blobs;
 
   /**
-   * @param keys of the store, which encrypt these files, too
+   * @param keys the store's keys, which also encrypt these files
    */
   public CacheFiles(Path cache, StoreKeys keys) {
     this.root = cache.resolve(FOLDER);
@@ -50,9 +51,9 @@ public final class CacheFiles {
   }
 
   /**
-   * Makes the folder, for this user alone, and keeps other processes from filling it.
+   * Creates the directory, private to this user, and locks it against other filling processes.
    *
-   * @return ends that
+   * @return releases the lock
    */
   Closeable lock() throws IOException {
     Files.createDirectories(Objects.requireNonNull(root.toAbsolutePath().getParent()));
@@ -81,7 +82,7 @@ public final class CacheFiles {
     return raw.size(key);
   }
 
-  /** The chunks that a file names; none if it is gone, damaged, or under other keys. */
+  /** The chunks in a file; empty if it is missing, damaged or encrypted with other keys. */
   public List<Group.Item> chunks(String key) {
     try (Blob blob = blobs.open(key)) {
       byte[] head = new byte[Integer.BYTES + 1 + 2 * Integer.BYTES];
@@ -116,7 +117,7 @@ public final class CacheFiles {
     }
   }
 
-  /** What the file of a parcel holds. */
+  /** Encodes a parcel as the content of a file. */
   static byte[] encode(Parcel parcel) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
@@ -126,7 +127,7 @@ public final class CacheFiles {
     return bytes.toByteArray();
   }
 
-  /** At most what a file of so many bytes takes when it is encrypted. */
+  /** An upper bound for the encrypted size of a file. */
   static long withSeal(long bytes) {
     return bytes + bytes / 1000 + 128;
   }

@@ -26,14 +26,13 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The default versions that a user may read, and walks through the block maps of their disks. A
- * walk remembers the segments and contents that it met last, so that shared ones are read once.
- * Used by one thread.
+ * Walks the block maps of the default versions that a user may read. A walk caches recent segments
+ * and contents, so that shared ones are read only once. Not thread-safe.
  */
 final class DefaultVersions {
   private static final long KEPT_BYTES = 24 << 20;
 
-  /** About what a remembered value, and each name in it, takes of the heap. */
+  /** The approximate heap size of a cached value, and of each name in it. */
   private static final int VALUE_BYTES = 256;
 
   private static final int NAME_BYTES = 64;
@@ -78,7 +77,6 @@ final class DefaultVersions {
     return Fingerprint.read(versions.get(version).version().manifest(), 0);
   }
 
-  /** Where a chunk lies. */
   Place locate(Fingerprint chunk) throws IOException {
     Place place = reader.locate(chunk);
     if (place == null) {
@@ -90,7 +88,7 @@ final class DefaultVersions {
   /** A part of a disk that lies in a chunk. */
   record Piece(Fingerprint chunk, int length) {}
 
-  /** Says what matters of a segment. */
+  /** Summarizes a segment. */
   @FunctionalInterface
   interface Summary<T> {
     List<T> of(List<Piece> pieces) throws IOException;
@@ -103,9 +101,9 @@ final class DefaultVersions {
   }
 
   /**
-   * Walks through all disks. A version is left where it is damaged.
+   * Walks all disks. The walk of a version stops at the first damage.
    *
-   * @param what for people
+   * @param what the description for progress reports
    */
   <T> void walk(String what, Summary<T> summary, Visitor<T> visitor) throws IOException {
     RecentlyUsed<Fingerprint, List<T>> known =

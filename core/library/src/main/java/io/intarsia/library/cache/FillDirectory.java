@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fills a cache of {@code deploy} with chunks, rank by rank, until it is full. */
+/** Fills a {@code deploy} cache with chunks in order of rank until it is full. */
 public final class FillDirectory {
   private final Contents contents;
   private final boolean hasKeys;
@@ -33,11 +33,11 @@ public final class FillDirectory {
   /** The chunks of the next call, which are of one version and rank. */
   private final List<PopularList.Entry> call = new ArrayList<>();
 
-  /** What they take if nothing compresses. */
+  /** Their uncompressed size. */
   private long callBytes;
 
   /**
-   * @param keys of the store; none where it is on another machine
+   * @param keys the store's keys; none if the store is remote
    */
   public FillDirectory(
       Contents contents, StoreKeys keys, Path directory, long sizeBytes, Progress progress) {
@@ -50,7 +50,7 @@ public final class FillDirectory {
     this.ranked = new RankedFiles(files, sizeBytes);
   }
 
-  /** Says that a store has no cache of its own. */
+  /** The error for a store that has no built-in cache. */
   public static LibraryException needsDirectory() {
     return new LibraryException(
         "only cluster hosts have a built-in cache; specify the directory that you will pass"
@@ -105,7 +105,7 @@ public final class FillDirectory {
     fetch();
   }
 
-  /** Asks only for what is sure to fit, so that nothing is fetched in vain. */
+  /** Requests only chunks that are certain to fit, so that no transfer is wasted. */
   private void want(PopularList.Entry entry) throws IOException {
     long bytes = CacheFiles.withSeal(entry.length() + 128L);
     if (!call.isEmpty()

@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 
-/** Fills the cache that this host has of a cluster's store. That cache keeps whole frames. */
+/** Fills this host's cluster cache, which holds whole frames. */
 public final class FillHost {
-  /** Requests to the bucket at a time. */
+  /** The number of concurrent requests to the bucket. */
   private static final int THREADS = 6;
 
   /** An encrypted frame is read in units of 16 KiB, also at its two ends. */
@@ -48,7 +48,7 @@ public final class FillHost {
 
   private record Chosen(FrameId frame, long endBytes) {}
 
-  /** A frame that was compressed after other chunks needs their frames, too. */
+  /** A delta-compressed frame also needs the frames of its delta bases. */
   private static final class Frames implements Popularity.Units<FrameId> {
     private final DefaultVersions versions;
     private final StoreParts parts;
@@ -116,7 +116,7 @@ public final class FillHost {
     }
   }
 
-  /** The most needed first; of equal ones, those that starts read. */
+  /** Most widely shared first; ties go to frames that are read during boot. */
   private List<Chosen> choose(DefaultVersions versions, Frames frames, long sizeBytes)
       throws IOException {
     Popularity<FrameId> popularity = new Popularity<>(versions, frames);
@@ -133,7 +133,9 @@ public final class FillHost {
     return chosen;
   }
 
-  /** Reads as open disks do, so that the cache has the ranges which they ask for. */
+  /**
+   * Reads the same way as open disks, so that the cache holds the ranges that they will request.
+   */
   private void fetch(List<Chosen> chosen, BlobStore filled) throws IOException {
     StoreParts parts = workspace.store().parts();
     progress.begin(

@@ -8,7 +8,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Lets one process at a time fill a cache. */
+/** Ensures that only one process fills a cache at a time. */
 final class FillLock {
   private FillLock() {}
 

@@ -34,12 +34,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The contents of a store that this process has open. */
+/** The contents of a store that this process accesses directly. */
 public final class LocalContents implements Contents {
   /** More than {@link Tally} keeps. */
   static final int MAX_NEAR = 4_000_000;
 
-  /** Walks through all images take much of the heap, so a server does one at a time. */
+  /** A walk of all images needs a lot of heap, so a server runs only one at a time. */
   private static final ReentrantLock WALKING = new ReentrantLock(true);
 
   private final Workspaces workspaces;
@@ -57,7 +57,7 @@ public final class LocalContents implements Contents {
     }
   }
 
-  /** The list waits in a file, so that a slow client holds nobody up. */
+  /** Spools the list to a file, so that a slow client does not block others. */
   @Override
   public void popular(long sizeBytes, OutputStream list, Progress progress) throws IOException {
     try (ListedGroups made =

@@ -1,10 +1,10 @@
 package io.intarsia.library.cache;
 
 /**
- * How much of a version the filled contents of a cache have.
+ * How much of a version a cache covers.
  *
  * @param version {@code NAME@V}
- * @param dataBytes of its disks that are not zeros
- * @param nearBytes of these that are in the cache
+ * @param dataBytes the non-zero bytes of its disks
+ * @param nearBytes how many of them are in the cache
  */
 public record NearShare(String version, long dataBytes, long nearBytes) {}

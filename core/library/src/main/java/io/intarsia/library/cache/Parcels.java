@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Receives what {@link Contents} sends. */
 public final class Parcels {
-  /** Plain bytes that one call asks for, about. */
+  /** The approximate number of uncompressed bytes requested per call. */
   public static final long CALL_BYTES = 64L << 20;
 
   private Parcels() {}

@@ -10,9 +10,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 
-/** The list of {@link Contents#popular}: chunks in ranks, the most needed in rank 0. */
+/**
+ * The list that {@link Contents#popular} writes: chunks grouped by rank, with the most widely
+ * shared in rank 0.
+ */
 final class PopularList {
-  /** Each is an eighth of the cache's size, by estimate. */
+  /** Each rank covers about an eighth of the cache size. */
   static final int RANKS = 16;
 
   private static final int END = 0;
@@ -22,10 +25,10 @@ final class PopularList {
   private PopularList() {}
 
   /**
-   * A chunk of the list.
+   * A chunk in the list.
    *
-   * @param version id of one that has it
-   * @param length of its plain bytes
+   * @param version the id of a version that contains it
+   * @param length its uncompressed length
    */
   record Entry(String version, int rank, Fingerprint chunk, int length) {}
 

@@ -6,37 +6,36 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Chooses what most default versions need. Used by one thread. */
+/** Selects the contents that the most default versions share. Not thread-safe. */
 final class Popularity<U> {
   private final DefaultVersions versions;
   private final Units<U> units;
   private final Tally tally = new Tally(Tally.USUAL_SLOTS);
 
-  /** What a cache keeps as a whole: chunks, or frames. */
+  /** The unit of caching: chunks or frames. */
   interface Units<U> {
-    /** Those that are needed to read a chunk. */
+    /** The units needed to read a chunk. */
     List<U> of(Fingerprint chunk) throws IOException;
 
-    /** Tells units apart; evenly spread. */
+    /** A uniformly distributed key that identifies a unit. */
     long key(U unit);
 
-    /** What a unit takes in the cache, above 0. */
+    /** The size of a unit in the cache; always positive. */
     int bytes(U unit) throws IOException;
   }
 
-  /** Takes what was chosen, in the order of the versions and their disks. */
+  /** Receives the selected units, in version and disk order. */
   @FunctionalInterface
   interface Choice<U> {
     /**
-     * A unit.
+     * Receives a unit.
      *
-     * @param version the first that needs it
-     * @param endBytes what it takes together with all that are needed more
+     * @param version the first version that needs it
+     * @param endBytes the cumulative size of this unit and all more popular ones
      */
     void take(U unit, int version, long endBytes) throws IOException;
   }
 
-  /** Counts. */
   Popularity(DefaultVersions versions, Units<U> units) throws IOException {
     this.versions = versions;
     this.units = units;
@@ -60,7 +59,7 @@ final class Popularity<U> {
     return List.copyOf(needed);
   }
 
-  /** Puts what a chunk needs before other units that as many versions need. */
+  /** Ranks a chunk's units ahead of equally popular ones. */
   void prefer(Fingerprint chunk) throws IOException {
     units.of(chunk).forEach(unit -> tally.prefer(units.key(unit)));
   }

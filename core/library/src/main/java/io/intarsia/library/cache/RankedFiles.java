@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 
 /**
- * The files of a cache by how much their chunks are needed, kept within a size. Used by one thread.
+ * The files of a cache, ranked by the popularity of their chunks and limited in total size. Not
+ * thread-safe.
  */
 final class RankedFiles {
   /** Marks a listed chunk that a file has. */
@@ -29,7 +30,7 @@ final class RankedFiles {
   private final long[] bytesOfRank = new long[PopularList.RANKS + 1];
 
   /**
-   * @param rank the mean of its chunks
+   * @param rank the mean rank of its chunks
    */
   private record File(String key, int rank, long bytes) {}
 
@@ -52,7 +53,9 @@ final class RankedFiles {
     chunks.put(key(entry.chunk()), entry.rank());
   }
 
-  /** Looks at the files that are there. Deletes those without a listed chunk, and the excess. */
+  /**
+   * Scans the existing files, deleting those without a listed chunk and those over the size limit.
+   */
   void takeStock() throws IOException {
     for (String key : files.list()) {
       List<Group.Item> items = files.chunks(key);
@@ -105,12 +108,12 @@ final class RankedFiles {
     return (chunks.get(key(chunk)) & HELD) != 0;
   }
 
-  /** What all files take. */
+  /** The total size of all files. */
   long bytes() {
     return Arrays.stream(bytesOfRank).sum();
   }
 
-  /** Bytes that chunks of a rank may take: those of worse ranks give way. */
+  /** The space available to a rank, including the space of lower ranks that can be evicted. */
   long room(int rank) {
     return sizeBytes - Arrays.stream(bytesOfRank, 0, rank + 1).sum();
   }
@@ -124,7 +127,7 @@ final class RankedFiles {
     byte[] encoded = CacheFiles.encode(parcel);
     long bytes = CacheFiles.withSeal(encoded.length);
     if (bytes > room(rank)) {
-      throw Group.malformed(); // more came than was asked for
+      throw Group.malformed(); // received more than was requested
     }
     makeRoom(bytes);
     note(files.add(encoded), rank, parcel.group().items());

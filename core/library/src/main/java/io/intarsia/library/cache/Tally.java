@@ -8,14 +8,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Counts how many versions need each of many things, in bounded memory: 20 bytes a slot. When it is
- * full, it forgets the half that fewest versions needed. Used by one thread.
+ * Counts how many versions need each item, in bounded memory (20 bytes per slot). When full, it
+ * evicts the least needed half. Not thread-safe.
  */
 final class Tally {
-  /** Tables grow and forget one at a time, so that this takes little memory of its own. */
+  /** Tables grow and evict one at a time, which keeps the temporary memory small. */
   private static final int TABLES = 64;
 
-  /** For 3.1 million things, in 80 MiB. */
+  /** Enough for 3.1 million items in 80 MiB. */
   static final int USUAL_SLOTS = 1 << 16;
 
   private final Table[] tables = new Table[TABLES];
@@ -61,7 +61,7 @@ final class Tally {
       size++;
     }
 
-    /** A copy with those that are needed most, and of equal ones those that were needed last. */
+    /** A copy with the most popular items; ties go to the most recently needed. */
     Table best(int count, int slots) {
       Table copy = new Table(slots);
       IntStream.range(0, keys.length)
@@ -80,10 +80,10 @@ final class Tally {
   }
 
   /**
-   * Counts a version for a thing, once. Versions come one after another.
+   * Counts a version for an item, at most once. Versions must be counted one after another.
    *
-   * @param key evenly spread
-   * @return false if the thing is not known
+   * @param key uniformly distributed
+   * @return false if the item is unknown
    */
   boolean count(long key, int version) {
     Table table = tables[number(key)];
@@ -96,9 +96,9 @@ final class Tally {
   }
 
   /**
-   * Adds a thing that is not known.
+   * Adds a new item.
    *
-   * @param bytes that it takes in a cache, above 0
+   * @param bytes its size in a cache; must be positive
    */
   void add(long key, int version, int bytes) {
     Table table = tables[number(key)];
@@ -111,7 +111,7 @@ final class Tally {
     table.put(key, 2, version, bytes);
   }
 
-  /** Puts a thing before the others that as many versions need. */
+  /** Ranks an item ahead of equally popular ones. */
   void prefer(long key) {
     Table table = tables[number(key)];
     int slot = table.slot(key);
@@ -120,9 +120,9 @@ final class Tally {
     }
   }
 
-  /** All things in a row, the most needed first. */
+  /** All items in order of decreasing popularity. */
   final class Row {
-    /** Where the next thing of each score ends up. */
+    /** The position of the next item of each score. */
     private final NavigableMap<Integer, Long> next = new TreeMap<>();
 
     private Row() {
@@ -138,9 +138,10 @@ final class Tally {
     }
 
     /**
-     * Gives a thing its place. Equal ones stand in the order of these calls.
+     * Assigns an item its position. Ties are ordered by the sequence of calls.
      *
-     * @return bytes of the row up to the thing's end; -1 if it has a place, or was forgotten
+     * @return the cumulative size up to the end of the item; -1 if it was already placed or was
+     *     evicted
      */
     long place(long key) {
       Table table = tables[number(key)];

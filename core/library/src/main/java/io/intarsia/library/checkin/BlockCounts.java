@@ -1,10 +1,10 @@
 package io.intarsia.library.checkin;
 
 /**
- * What looking for known blocks among stored chunks brought and cost.
+ * The benefit and cost of searching stored chunks for known blocks.
  *
- * @param matched blocks of 4 KiB that are stored as parts of chunks stored before
- * @param loadedFrames frames read for that
+ * @param matched the number of 4 KiB blocks stored as references into existing chunks
+ * @param loadedFrames the number of frames read for the search
  */
 public record BlockCounts(long matched, long loadedFrames) {
   static final BlockCounts NONE = new BlockCounts(0, 0);

@@ -32,9 +32,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The stored version from which disks differ only in some ranges. */
+/** The base version of an incremental check-in. */
 final class ChangedBase {
-  /** Ranges of changed bytes that are kept in memory. */
+  /** The maximum number of changed ranges kept in memory. */
   private static final int MAX_RANGES = 1 << 20;
 
   private final Workspace workspace;
@@ -44,10 +44,10 @@ final class ChangedBase {
   private final @Nullable VersionId version;
 
   /**
-   * @param manifest of the version's image
-   * @param disks of the new version; at least one has changes. Only a single disk may have another
-   *     size than its stored one
-   * @param version null where only the manifest is known
+   * @param manifest the base version's image manifest
+   * @param disks the disks of the new version, at least one of them incremental. A disk's size may
+   *     differ from its base only if it is the only disk
+   * @param version null if only the manifest is known
    */
   ChangedBase(
       Workspace workspace,
@@ -61,12 +61,12 @@ final class ChangedBase {
     this.version = version;
   }
 
-  /** One disk with the sectors of the stored disk of that number. */
+  /** A single disk with the sector size of the given stored disk. */
   static List<GivenMachine.Disk> oneDisk(ByteSource disk, int number, ChangedRanges changes) {
     return List.of(new GivenMachine.Disk(disk, 0, new GivenMachine.Changes(number, changes)));
   }
 
-  /** Bytes that may differ; of disks without changes those that are no holes. */
+  /** The bytes that may differ. For disks without a change list, all bytes except holes. */
   long changedBytes() throws IOException {
     long bytes = 0;
     for (GivenMachine.Disk disk : disks) {
@@ -91,7 +91,7 @@ final class ChangedBase {
   }
 
   /**
-   * Bytes of the stored disk that are not zeros, beside those in some ranges.
+   * The non-zero bytes of the stored disk outside the given ranges.
    *
    * @param renewed whole segments of its map
    */
@@ -106,13 +106,13 @@ final class ChangedBase {
     return Math.max(0, all - inside[0]);
   }
 
-  /** See {@link DiskManifest#sectorBytes}, of the stored disk below one; 0 where there is none. */
+  /** The {@link DiskManifest#sectorBytes} of a disk's base; 0 if it has no base. */
   int sectorBytes(int disk) throws IOException {
     GivenMachine.Changes known = disks.get(disk).changes();
     return known == null ? 0 : stored(image(), known).manifest().sectorBytes();
   }
 
-  /** The version, or one with the same disks; null where none is known any more. */
+  /** The base version or one with the same disks; null if none exists any more. */
   @Nullable VersionId version(Catalog catalog) throws IOException {
     if (version != null) {
       return version;
@@ -161,7 +161,7 @@ final class ChangedBase {
         maps, ranges, plan, guides.files(), reader, known, workspace.store().header().chunkSize());
   }
 
-  /** Finds what of a single disk still holds, so that it need not be planned. */
+  /** Finds the parts of a single disk that are unchanged and need not be planned. */
   Keeping keeping() throws IOException {
     if (disks.size() > 1) {
       return _ -> null;
@@ -182,7 +182,7 @@ final class ChangedBase {
         reader::readObject, disk.manifest(), disk.open("stored disk", reader), changed);
   }
 
-  /** Null when they are too many. */
+  /** Returns null if there are too many ranges. */
   private @Nullable RangeList changedRanges(long diskSize) throws IOException {
     RangeList ranges = new RangeList();
     for (long pos = changes.nextChanged(0); pos < diskSize; ) {

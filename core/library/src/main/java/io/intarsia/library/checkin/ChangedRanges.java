@@ -4,8 +4,8 @@ import io.intarsia.bytes.RangeList;
 import java.io.IOException;
 
 /**
- * The byte ranges of a disk that may differ from those of a stored version. Bytes outside of them
- * are known to be the same, and need not be read.
+ * The byte ranges in which a disk may differ from a stored version. All other bytes are known to be
+ * unchanged and need not be read.
  */
 public interface ChangedRanges {
 
@@ -16,9 +16,9 @@ public interface ChangedRanges {
   long nextSame(long offset) throws IOException;
 
   /**
-   * The ranges of a list.
+   * Wraps a list of ranges.
    *
-   * @param changed not changed afterwards
+   * @param changed must not be modified afterwards
    */
   static ChangedRanges of(RangeList changed, long diskBytes) {
     return new ChangedRanges() {

@@ -24,7 +24,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a disk image in: opens what the request names, and has it stored. */
+/** Checks in a disk image: opens the source of a request and stores it. */
 public final class CheckIn {
   private final Workspace workspace;
   private final CheckInRequest request;
@@ -36,7 +36,7 @@ public final class CheckIn {
   }
 
   /**
-   * @param given the image, for a request that names no file; null for standard input
+   * @param given the image if the request specifies no file; null for standard input
    */
   public CheckIn(
       Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
@@ -47,9 +47,9 @@ public final class CheckIn {
   }
 
   /**
-   * Checks in.
+   * Runs the check-in.
    *
-   * @throws LibraryException when the source or the names are refused; nothing was changed then
+   * @throws LibraryException if the source or a name is rejected; nothing has been changed
    */
   public CheckInResult run() throws IOException {
     workspace.rights().requireName(request.name());
@@ -86,9 +86,9 @@ public final class CheckIn {
   }
 
   /**
-   * Checks in a disk that the caller has opened; the request names no file.
+   * Checks in a disk that the caller has opened; the request specifies no file.
    *
-   * @throws LibraryException when the disk or the names are refused; nothing was changed then
+   * @throws LibraryException if the disk or a name is rejected; nothing has been changed
    */
   public CheckInResult run(ChangedDisk changed) throws IOException {
     workspace.rights().requireName(request.name());
@@ -115,9 +115,9 @@ public final class CheckIn {
   }
 
   /**
-   * Checks in the disks of a machine; the request names no file.
+   * Checks in the disks of a VM; the request specifies no file.
    *
-   * @throws LibraryException when the machine or the names are refused; nothing was changed then
+   * @throws LibraryException if the VM or a name is rejected; nothing has been changed
    */
   public CheckInResult run(GivenMachine machine) throws IOException {
     workspace.rights().requireName(request.name());
@@ -204,7 +204,7 @@ public final class CheckIn {
     }
   }
 
-  /** Opens the image; a refusal names all files that it needs. */
+  /** Opens the image. If it is rejected, the error lists all files that it needs. */
   private static DiskImage open(CheckInRequest request, ByteSource source, ImageOptions options)
       throws IOException {
     AllowedBackingFiles allowed = backing(request);

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * What {@link Spool} wrote to an encrypted store. A step that it left out reads as zeros, which an
- * encrypted block is once in 2^128.
+ * Reads what {@link Spool} wrote for an encrypted store. A skipped step reads as zeros; the chance
+ * that an encrypted block is all zeros is 1 in 2^128.
  */
 final class EncryptedSpool implements ByteSource {
   private final ByteSource file;
@@ -59,7 +59,7 @@ final class EncryptedSpool implements ByteSource {
     }
   }
 
-  /** Never the last step if it is shorter, of which a read may be less than a block. */
+  /** A short last step is never skipped, since a read of it may be smaller than a block. */
   private boolean isLeftOut(long from, byte[] blocks) {
     long stepEnd = (from / Spool.STEP_BYTES + 1) * Spool.STEP_BYTES;
     return stepEnd <= size() && Zeros.isZero(blocks, 0, ScratchCipher.BLOCK);

@@ -27,12 +27,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the stored version by which an image is cut, disk by disk, and of which its files may be
- * new versions: the one it was derived from, else the newest of its name, else the newest that has
- * a file system with the same UUID.
+ * Chooses the stored version that guides the chunking of an image and supplies earlier versions of
+ * its files. It prefers the parent version, then the newest version of the same image, then the
+ * newest version with the same file system UUID.
  */
 final class GuideChoice {
-  /** Among which versions with the same file system one is looked for that the user may read. */
+  /** How many versions with the same file system are searched for one that the user may read. */
   private static final int MAX_LISTED = 64;
 
   private GuideChoice() {}
@@ -50,7 +50,7 @@ final class GuideChoice {
     return version == null ? Guides.none() : of(objects, version, plan, chunkSize);
   }
 
-  /** A version as a guide; damage in it only makes it none. */
+  /** Uses a version as a guide. A damaged version yields an empty guide. */
   static Guides of(ObjectSource objects, Version version, ImagePlan plan, int chunkSize)
       throws IOException {
     try {
@@ -61,7 +61,7 @@ final class GuideChoice {
     }
   }
 
-  /** An image as a guide, each of its disks for the one with the same number. */
+  /** Uses an image as a guide, matching disks by number. */
   static Guides of(ObjectSource objects, StoredImage image, ImagePlan plan, int chunkSize) {
     return new Guides(
         blocks(objects, image, plan, chunkSize), files(objects, image, "", plan, chunkSize));

@@ -38,15 +38,18 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Plans and stores an opened image: one new version, visible only once all of it is durable. */
+/**
+ * Plans and stores an opened image. The new version becomes visible only when all its data is
+ * durable.
+ */
 final class ImageCheckIn {
-  /** Asked before anything of the image is relied on. */
+  /** Checked before any data read from the image is trusted. */
   @FunctionalInterface
   interface Still {
     /**
-     * Does nothing where the image is what it was when it was opened.
+     * Checks that the image has not changed since it was opened.
      *
-     * @throws LibraryException when somebody changed it meanwhile
+     * @throws LibraryException if it has
      */
     void requireUnchanged() throws IOException;
   }
@@ -74,8 +77,8 @@ final class ImageCheckIn {
   }
 
   /**
-   * @param file that the image is in
-   * @param base from which the image's disks differ only in parts; null for all others
+   * @param file the file that contains the image
+   * @param base the base version of an incremental check-in, otherwise null
    */
   ImageCheckIn(
       Workspace workspace,
@@ -169,7 +172,7 @@ final class ImageCheckIn {
         : new Planning(image.disks(), options, known.keeping(), known::changedBytes);
   }
 
-  /** Takes what is stored of the same bytes, if anything is. */
+  /** Reuses a stored version with identical disks, if there is one. */
   private @Nullable CheckInResult takeSame(Planning planning, @Nullable VersionId derivedFrom)
       throws IOException {
     SameVersion same =
@@ -197,7 +200,7 @@ final class ImageCheckIn {
       try {
         return store(first.withSectorBytes(unusualSectors()), derivedFrom, planning.dataBytes());
       } catch (StoreException e) {
-        // Something that the stored version had is gone or damaged: all is planned and read.
+        // Part of the stored version is missing or damaged, so plan and read everything.
         first = planning.planAll();
       }
     }
@@ -206,7 +209,7 @@ final class ImageCheckIn {
     return workspace.storing(_ -> store(plan, derivedFrom, dataBytes));
   }
 
-  /** What the manifests of the disks are to say of their sectors. */
+  /** The sector sizes to record in the disk manifests. */
   private List<Integer> unusualSectors() throws IOException {
     List<Integer> unusual = new ArrayList<>();
     for (int stated : image.sectorBytes()) {
@@ -261,7 +264,7 @@ final class ImageCheckIn {
     }
   }
 
-  /** Commits disks that are stored with the file that they came in, or with none. */
+  /** Commits disks that are already stored, but with a different image file or none. */
   private CheckInResult commitOtherFile(
       @Nullable VersionId derivedFrom,
       VersionCommit.Stored stored,
@@ -347,7 +350,7 @@ final class ImageCheckIn {
         plan.dropped());
   }
 
-  /** The file systems that the catalog knows: those in files have no disk of their own. */
+  /** The file systems to record in the catalog. Those inside files have no disk of their own. */
   static List<VersionFileSystem> fileSystems(ImageImport.Result imported) {
     List<VersionFileSystem> found = new ArrayList<>();
     for (PlacePlan plan : imported.places()) {

@@ -23,12 +23,12 @@ final class ImageImport {
   private ImageImport() {}
 
   /**
-   * What came of it.
+   * The result of an import.
    *
-   * @param manifest fingerprint of the image's manifest
-   * @param places with all problems that were met
-   * @param blocks what was found in other chunks
-   * @param mappedBytes bytes of the disks that are not zeros
+   * @param manifest the fingerprint of the image manifest
+   * @param places the places, with all problems found
+   * @param blocks the blocks found inside other chunks
+   * @param mappedBytes the non-zero bytes of the disks
    */
   record Result(
       Fingerprint manifest,
@@ -39,8 +39,8 @@ final class ImageImport {
       long mappedBytes) {}
 
   /**
-   * @param file recipe of the image file, or null
-   * @param base from which what did not change is taken, or null
+   * @param file the recipe of the image file, or null
+   * @param base the source of unchanged data, or null
    */
   static Result run(
       ImagePlan plan,

@@ -3,7 +3,10 @@ package io.intarsia.library.checkin;
 import java.io.IOException;
 import java.util.List;
 
-/** The changes of disks that stand one after the other. A disk without any may differ anywhere. */
+/**
+ * The changed ranges of concatenated disks. A disk without a change list counts as changed
+ * everywhere.
+ */
 record JoinedChanges(List<GivenMachine.Disk> disks) implements ChangedRanges {
 
   @Override

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A machine as an image with whole disks: those with changes are completed from the store. */
+/** Presents a VM as an image with complete disks, filling in incremental disks from the store. */
 final class MachineImage implements DiskImage {
   private static final int MAX_NAME_BYTES = 255;
   private static final Set<Integer> SECTORS =

@@ -5,14 +5,17 @@ import io.intarsia.bytes.HoleCache;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 
-/** A stored disk with the changed ranges of a given one. No other byte of that one is read. */
+/**
+ * A stored disk overlaid with the changed ranges of another disk. Only those ranges of the other
+ * disk are read.
+ */
 final class PatchedDisk implements ByteSource {
   private final ByteSource stored;
   private final ByteSource given;
   private final ChangedRanges changes;
   private final HoleCache holes;
 
-  /** Up to where the bytes are those of one source. */
+  /** The source of a range, and the end of that range. */
   private record Part(ByteSource source, long end) {}
 
   /**

@@ -10,8 +10,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Reads and cuts batches on several threads and hands them to the assembler in order. At most a few
- * batches are under way, each with a buffer that is used again.
+ * Reads and chunks batches on several threads and passes them to the assembler in order. Only a few
+ * batches are in flight, and their buffers are reused.
  */
 final class Pipeline implements AutoCloseable {
   private final Cutter cutter;
@@ -31,14 +31,14 @@ final class Pipeline implements AutoCloseable {
             this::take);
   }
 
-  /** Submits a batch, and first takes finished ones as far as needed to stay within bounds. */
+  /** Submits a batch, first consuming finished batches as needed to stay within the limit. */
   void submit(Batch batch) throws IOException {
     ahead.makeRoom();
     byte[] buffer = freeBuffers.isEmpty() ? new byte[batchBytes] : freeBuffers.pop();
     ahead.submit(() -> cutter.cut(batch, buffer));
   }
 
-  /** Takes all that is under way. */
+  /** Consumes all pending batches. */
   void drain() throws IOException {
     ahead.drain();
   }

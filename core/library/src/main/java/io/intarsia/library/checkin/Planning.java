@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
-/** A plan that is made on threads of its own, while catalog and store are opened. */
+/** Builds a plan in background threads while the catalog and the store are opened. */
 final class Planning implements AutoCloseable {
   private final List<ByteSource> disks;
   private final PlanOptions options;
@@ -57,7 +57,7 @@ final class Planning implements AutoCloseable {
     return first.plan(keeping);
   }
 
-  /** What the disks hold; no file is listed. */
+  /** Identifies the disks' partitions and file systems, without listing files. */
   List<PlacePlan> survey() throws IOException {
     return Threads.await(survey);
   }
@@ -72,16 +72,16 @@ final class Planning implements AutoCloseable {
     return new Truncation(disks, tables, places);
   }
 
-  /** The plan; made anew, by this thread, where it was stopped. */
+  /** Returns the plan. If planning was stopped, it is redone in this thread. */
   ImagePlan plan() throws IOException {
     try {
       return Threads.await(plan);
     } catch (PlanStoppedException e) {
-      return planAll(); // what the first one had is given up
+      return planAll(); // discard the first planner's state
     }
   }
 
-  /** Plans anew, by this thread, all that the disks have. */
+  /** Plans the whole disks again in this thread. */
   ImagePlan planAll() throws IOException {
     planner = new Planner(disks, options);
     planner.survey();
@@ -93,12 +93,12 @@ final class Planning implements AutoCloseable {
     return Threads.await(dataBytes);
   }
 
-  /** The plan will hardly be needed. */
+  /** Stops planning, because the plan is unlikely to be needed. */
   void stop() {
     planner.stop();
   }
 
-  /** Waits until nobody reads the disks any more. */
+  /** Waits until no thread is reading the disks. */
   @Override
   public void close() {
     planner.stop();

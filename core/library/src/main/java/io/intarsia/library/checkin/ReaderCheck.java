@@ -6,7 +6,7 @@ import io.intarsia.library.view.StoredPlace;
 import java.util.List;
 import java.util.Objects;
 
-/** Whether a stored image was read by the readers that would read it now. */
+/** Checks whether a stored image was indexed by the current file system readers. */
 final class ReaderCheck {
   private ReaderCheck() {}
 
@@ -28,7 +28,9 @@ final class ReaderCheck {
     return true;
   }
 
-  /** Problems are compared only where nothing was read: others are met while trees are written. */
+  /**
+   * Problems are compared only for unread places; the others arise later, while trees are written.
+   */
   private static boolean isSame(StoredPlace before, PlacePlan now) {
     PlacePlan.FilePlan files = now.files();
     String reader = before.fileSystem() == null ? null : before.fileSystem().reader();

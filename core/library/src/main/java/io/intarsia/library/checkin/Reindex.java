@@ -34,9 +34,9 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks again at a stored version with today's readers. Its disks stay what they were; its manifest
- * becomes what a check-in of the same disks would write now. A version that today's readers
- * understand no better is left as it is.
+ * Indexes a stored version again with the current readers. The disks are unchanged, and the
+ * manifest becomes what a new check-in of them would write. If the current readers recognize
+ * nothing more, the version is left as it is.
  */
 public final class Reindex {
   private final Workspace workspace;
@@ -51,11 +51,12 @@ public final class Reindex {
   }
 
   /**
-   * Looks again, unless today's readers see what was seen before.
+   * Reindexes, unless the current readers would produce the same result.
    *
-   * @throws io.intarsia.library.error.NoSuchVersionException when the version was removed meanwhile
-   * @throws io.intarsia.store.error.CondemnedException when gc condemned something of it meanwhile,
-   *     again and again
+   * @throws io.intarsia.library.error.NoSuchVersionException if the version was removed in the
+   *     meantime
+   * @throws io.intarsia.store.error.CondemnedException if gc repeatedly marked its data for
+   *     deletion
    */
   public CheckInResult run() throws IOException {
     return workspace.storing(attempt -> {
@@ -83,7 +84,7 @@ public final class Reindex {
   }
 
   /**
-   * Looks again in any case, and stores what is not stored: trees that were lost come back.
+   * Reindexes unconditionally and stores anything missing, which restores lost trees.
    *
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
@@ -94,10 +95,10 @@ public final class Reindex {
   }
 
   /**
-   * Stores what a check-in of disks would store, which are perhaps those of the version; keeps that
-   * only if it gives back something that was lost.
+   * Imports disks that may be identical to the version's, and keeps the result only if it restores
+   * lost objects.
    *
-   * @param lost objects that the version needs
+   * @param lost the lost objects that the version needs
    */
   public boolean rebuildFrom(List<ByteSource> disks, Set<Fingerprint> lost) throws IOException {
     ImagePlan plan = Planner.plan(disks, PlanOptions.exact());
@@ -105,7 +106,7 @@ public final class Reindex {
       List<Integer> sectors = sectorBytes();
       plan = sectors.size() == plan.disks().size() ? plan.withSectorBytes(sectors) : plan;
     } catch (StoreException e) {
-      // The manifest that says it is lost; hardly any disk has other sectors than usual.
+      // The manifest with the sector size is lost. Assume the default, which almost all disks use.
     }
     ReadProgress reads = begin(plan);
     ExecutorService threads = Threads.start("reindex");
@@ -151,7 +152,7 @@ public final class Reindex {
         : AttachmentBytes.of(workspace, StoredImage.of(workspace.objects(), before()));
   }
 
-  /** The recipe of the image file, which needs of the disk only its bytes; null once it is lost. */
+  /** The recipe of the image file, which depends only on the disk's content; null if it is lost. */
   private @Nullable Fingerprint keptFile() throws IOException {
     Fingerprint file = ImageManifest.get(workspace.objects(), before()).file();
     return file == null || workspace.store().reader().locate(file) == null ? null : file;
@@ -206,7 +207,10 @@ public final class Reindex {
         reads);
   }
 
-  /** The guide that the check-in had; not the version itself, whose old cuts are to go. */
+  /**
+   * Uses the original check-in's guide, not the version itself, whose old chunking is being
+   * replaced.
+   */
   private Guides guides(ImagePlan plan) throws IOException {
     Version parent =
         found.version().derivedFrom() == null

@@ -30,25 +30,24 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored version whose disks have the bytes of an image that is checked in, and that a check-in
- * would understand no better today. The new version takes its manifest: the files need not be
- * listed, and nothing is put.
+ * A stored version whose disks are identical to the image being checked in and whose index is
+ * current. The new version reuses its manifest, so no files are listed and no data is stored.
  *
- * @param version present when it was found
- * @param image what it holds
+ * @param version a version that existed when it was found
+ * @param image its stored image
  */
 record SameVersion(Version version, StoredImage image) {
   private static final int MAX_CANDIDATES = 8;
 
-  /** Among which candidates of the right size are looked for. */
+  /** How many versions are searched for candidates of the right size. */
   private static final int MAX_LISTED = 64;
 
-  /** Places of a disk that are compared before all of it is. */
+  /** The number of spot checks before a whole disk is compared. */
   private static final int PROBES = 16;
 
   /**
-   * Where the superblocks of ext4, XFS, btrfs and ReiserFS are, which change when anything does,
-   * from the start of a partition.
+   * The offsets of the ext4, XFS, btrfs and ReiserFS superblocks in a partition. They change
+   * whenever the file system does.
    */
   private static final List<Long> SUPERBLOCKS = List.of(0L, 64L << 10);
 
@@ -62,8 +61,8 @@ record SameVersion(Version version, StoredImage image) {
   }
 
   /**
-   * Checks that the version is what it was when it was found. So gc has kept all of it: under the
-   * commit lock the new version has it then.
+   * Checks that the version is unchanged since it was found. If so, gc has kept all its data, and
+   * the new version takes it over under the commit lock.
    */
   void requireStill(Catalog catalog) throws IOException {
     Version now = catalog.version(version.id());
@@ -72,7 +71,7 @@ record SameVersion(Version version, StoredImage image) {
     }
   }
 
-  /** What the new version has: all of this one, and nothing new. */
+  /** The data of the new version, all of which is shared with this one. */
   VersionCommit.Stored stored(Catalog catalog, long dataBytes) throws IOException {
     List<VersionFileSystem> fileSystems = catalog.fileSystems(version.id());
     return new VersionCommit.Stored(
@@ -114,12 +113,13 @@ record SameVersion(Version version, StoredImage image) {
     }
 
     /**
-     * Looks among the versions that are likely: the one that the image was made from, and the
-     * newest ones with the same file systems. One that differs only where nobody looked at first is
-     * the last that is compared: the others are hardly nearer, and the disk was read for it.
+     * Searches the likely candidates: the parent version and the newest versions with the same file
+     * systems. The search ends at the first candidate that passes the spot checks but fails the
+     * full comparison, since that has already cost a read of the disk and the others are unlikely
+     * to be closer.
      *
-     * @param name of the image, for people
-     * @return null when there is none
+     * @param name the image name, for progress reports
+     * @return null if there is no identical version
      */
     @Nullable SameVersion find(String name, @Nullable VersionId derivedFrom) throws IOException {
       for (Version candidate : candidates(derivedFrom)) {
@@ -130,13 +130,13 @@ record SameVersion(Version version, StoredImage image) {
             return hasSameBytes(image, name) ? new SameVersion(candidate, image) : null;
           }
         } catch (StoreException e) {
-          // What cannot be read is not taken; perhaps another one is the same.
+          // Skip an unreadable candidate; another one may match.
         }
       }
       return null;
     }
 
-    /** Versions that are there and whole, of the disks' size, one for each manifest. */
+    /** Existing, undamaged versions of the right size, one for each manifest. */
     private List<Version> candidates(@Nullable VersionId derivedFrom) throws IOException {
       Catalog catalog = workspace.catalog();
       List<Version> likely = new ArrayList<>();

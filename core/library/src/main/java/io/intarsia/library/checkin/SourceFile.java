@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that is checked in, watched for changes while it is read; standard input comes by way of
- * a temporary file.
+ * The source file of a check-in, monitored for changes while it is read. Standard input is first
+ * copied to a temporary file.
  */
 final class SourceFile implements AutoCloseable {
   private static final Duration WRITER_MAY_CLOSE = Duration.ofSeconds(2);
@@ -95,17 +95,17 @@ final class SourceFile implements AutoCloseable {
   }
 
   /**
-   * Copies a stream to a temporary file, zeros as holes, and opens that.
+   * Copies a stream to a sparse temporary file and opens it.
    *
-   * @param file does not exist yet; closed with this, or when this fails
-   * @throws LibraryException when nothing comes
+   * @param file must not exist yet; closed with this object or on failure
+   * @throws LibraryException if the stream is empty
    */
   static SourceFile spool(InputStream in, TemporaryFile file) throws IOException {
     ByteSource disk = SpooledDisk.write(in, file, "standard input", Progress.none());
     return new SourceFile(disk, null, false);
   }
 
-  /** A file that somebody else watches. */
+  /** A file that the caller monitors for changes. */
   static SourceFile given(ByteSource file, GivenImage.Check unchanged) throws IOException {
     return new SourceFile(file, null, false, unchanged);
   }

@@ -17,15 +17,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a disk that comes as a stream to a temporary file, zeros as holes. */
+/** Copies a streamed disk to a sparse temporary file. */
 final class Spool {
-  /** Bytes that are written, or left out, together. */
+  /** The unit in which data is written or skipped. */
   static final int STEP_BYTES = 1 << 16;
 
-  /** Bytes written between two looks at the room that is left. */
+  /** The number of bytes written between checks of the free space. */
   private static final long WATCH_BYTES = 32L << 20;
 
-  /** Room that is left to others. */
+  /** The free space to leave for others. */
   private static final long RESERVE_BYTES = 64L << 20;
 
   private final Path path;
@@ -40,10 +40,11 @@ final class Spool {
   }
 
   /**
-   * Copies a stream to its end.
+   * Copies a whole stream.
    *
-   * @param file does not exist yet; stays when this fails
-   * @throws LibraryException when there is no room for it, or it is longer than a disk may be
+   * @param file must not exist yet; it is not deleted on failure
+   * @throws LibraryException if there is not enough space, or the stream exceeds the maximum disk
+   *     size
    */
   static void write(InputStream in, TemporaryFile file, Progress progress) throws IOException {
     try (FileChannel out =
@@ -88,7 +89,7 @@ final class Spool {
     }
   }
 
-  /** Asks by the file, since in a chroot the JDK finds no mount point for it. */
+  /** Queries through the file, because the JDK finds no mount point inside a chroot. */
   private void requireRoom() throws LibraryException {
     if (path.toFile().getUsableSpace() < WATCH_BYTES + RESERVE_BYTES) {
       throw new LibraryException(
@@ -98,7 +99,7 @@ final class Spool {
     }
   }
 
-  /** Zeros take no room, but time. */
+  /** Zeros take no space, but an endless stream of them would take forever. */
   private static void requireDisk(long size) throws LibraryException {
     if (size > BlockMap.MAX_DISK_BYTES) {
       throw new LibraryException("the disk is too large; the maximum disk size is 1 PiB");

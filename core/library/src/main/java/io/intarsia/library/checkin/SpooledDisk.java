@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 
-/** What came as a stream, in a temporary file that closing this deletes. */
+/** A streamed disk in a temporary file, which is deleted on close. */
 final class SpooledDisk implements ByteSource {
   private final ByteSource file;
   private final TemporaryFile temporary;
@@ -21,10 +21,10 @@ final class SpooledDisk implements ByteSource {
   }
 
   /**
-   * Copies a stream to its end, zeros as holes.
+   * Copies a whole stream to a sparse file.
    *
-   * @param temporary does not exist yet; closed with this, or when this fails
-   * @throws LibraryException when nothing comes, or there is no room for it
+   * @param temporary must not exist yet; closed with this object or on failure
+   * @throws LibraryException if the stream is empty or there is not enough space
    */
   static SpooledDisk write(
       InputStream in, TemporaryFile temporary, String description, Progress progress)

@@ -17,8 +17,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored version as the disk below an image that holds only differences, so that the image's
- * backing file need not be here.
+ * Uses a stored version as the backing disk of an overlay, so that the backing file itself is not
+ * needed.
  */
 final class StoredBacking implements BackingFiles, AutoCloseable {
   private final Workspace workspace;
@@ -91,7 +91,7 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     DiskImage open(BackingFiles backing) throws IOException;
   }
 
-  /** What is known of an image that was opened on this disk. */
+  /** The incremental base for an image that was opened on this disk. */
   ChangedBase base(DiskImage image) {
     MappedDisk overlay = (MappedDisk) image.disk();
     return new ChangedBase(

@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was made of one place.
+ * What a check-in recognized in one partition or volume.
  *
- * @param disk name of the disk on which it begins: {@code d0}
- * @param partition name of the partition on its disk: {@code p1}; {@code p0} is a whole disk
- *     without a table; of other places the name by which paths call it: {@code vg/lv}
- * @param place name by which paths call it: {@code d1/p1}
- * @param filesystem type by its signature, or null when nothing is known
- * @param files regular files whose contents are stored as such
- * @param problem why it was not, or not wholly, understood; null when it was
+ * @param disk the name of the disk on which it begins, such as {@code d0}
+ * @param partition its name on that disk, such as {@code p1}, or {@code p0} for a disk without a
+ *     partition table; for volumes and files, the name used in paths, such as {@code vg/lv}
+ * @param place the name used in paths, such as {@code d1/p1}
+ * @param filesystem the type according to its signature, or null if unknown
+ * @param files the number of regular files that are stored as files
+ * @param problem why it could not be read completely, or null
  */
 public record Understood(
     String disk,
@@ -46,9 +46,9 @@ public record Understood(
   }
 
   /**
-   * What a stored image says of itself.
+   * Describes the places of a stored image.
    *
-   * @param fileSystems those that the catalog knows of its version
+   * @param fileSystems the catalog's entries for its version
    */
   static List<Understood> of(StoredImage image, List<VersionFileSystem> fileSystems) {
     List<Understood> understood = new ArrayList<>();

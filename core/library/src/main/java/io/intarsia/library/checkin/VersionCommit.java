@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a version whose bytes are stored.
+ * Adds a version after its data has been stored.
  *
- * @param derivedFrom the version that the new one was made from, or null
- * @param startNanos when the check-in began, by {@link System#nanoTime}
+ * @param derivedFrom the parent version, or null
+ * @param startNanos the {@link System#nanoTime} at which the check-in began
  */
 record VersionCommit(
     Workspace workspace,
@@ -40,12 +40,12 @@ record VersionCommit(
     long startNanos) {
 
   /**
-   * What is stored.
+   * The stored data of a new version.
    *
-   * @param fileSystems those that the catalog is told of
-   * @param droppedBytes bytes that were stored as zeros
-   * @param dropped which they were
-   * @param notes what people should know beside the notes of the image
+   * @param fileSystems the file systems to record in the catalog
+   * @param droppedBytes bytes stored as zeros
+   * @param dropped what was stored as zeros
+   * @param notes warnings in addition to those of the image
    */
   record Stored(
       Fingerprint manifest,
@@ -68,7 +68,7 @@ record VersionCommit(
       this(manifest, sizes, blocks, fileSystems, understood, droppedBytes, dropped, List.of());
     }
 
-    /** The same disks in another manifest, for which more was stored. */
+    /** Returns a copy with another manifest for the same disks, and the data stored for it. */
     Stored with(Fingerprint other, InsertCounts more, List<String> moreNotes) {
       VersionSizes larger =
           new VersionSizes(
@@ -83,16 +83,17 @@ record VersionCommit(
     }
   }
 
-  /** What has to be true of the catalog, under the commit lock. */
+  /** A precondition on the catalog, checked under the commit lock. */
   @FunctionalInterface
   interface Condition {
     void require(Catalog catalog) throws IOException;
   }
 
   /**
-   * Commits.
+   * Commits the version.
    *
-   * @param inserter sealed; null when nothing was put, and the condition says that all is there
+   * @param inserter must be sealed; null if nothing was inserted and the condition guarantees that
+   *     all data exists
    */
   CheckInResult commit(@Nullable Inserter inserter, Stored stored, Condition condition)
       throws IOException {
@@ -129,7 +130,7 @@ record VersionCommit(
     return result(request.name(), number, stored).withLost(lost);
   }
 
-  /** A version that is there and has a manifest; null if none has. */
+  /** An existing version with the given manifest, or null. */
   private VersionFinder.@Nullable Found find(Fingerprint manifest) throws IOException {
     Catalog catalog = workspace.catalog();
     for (Root root : catalog.roots()) {
@@ -168,7 +169,7 @@ record VersionCommit(
         notes(stored));
   }
 
-  /** Nothing is, where the file itself is kept. */
+  /** Nothing is omitted if the image file itself is kept. */
   private List<String> leftOut() {
     return request.keepFile() ? List.of() : image.leftOut();
   }
@@ -178,8 +179,8 @@ record VersionCommit(
   }
 
   /**
-   * Chooses what the bare name means, just before the new version is there. An image without a
-   * version has nothing to choose.
+   * Pins the current default version just before the new version is added. Does nothing for an
+   * image without versions.
    */
   private void keepDefault() throws IOException {
     Image image = workspace.catalog().image(request.name());

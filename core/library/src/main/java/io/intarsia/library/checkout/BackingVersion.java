@@ -9,7 +9,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
-/** A version of this store on whose disks images are to stand, each on the disk of its number. */
+/** A stored version whose disks back the output images, matched by disk number. */
 record BackingVersion(Workspace workspace, String name, StoredImage image) implements VersionDisks {
 
   /** Finds the version. */

@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A block device, which is overwritten in place; all of the disk is written, zeros too. One that
- * somebody uses is refused, and nobody else begins to use it meanwhile.
+ * A block device that is overwritten completely, including zeros. A device in use is rejected, and
+ * the device is held exclusively while it is written.
  */
 public final class BlockDeviceSink implements DiskSink {
   private final Path device;
@@ -72,7 +72,7 @@ public final class BlockDeviceSink implements DiskSink {
     } catch (ClosedChannelException e) {
       throw e;
     } catch (IOException e) {
-      // The kernel's words alone do not say of which of the files they are.
+      // The kernel's message does not say which file is affected.
       FileSystemException named =
           new FileSystemException(device.toString(), null, String.valueOf(e.getMessage()));
       named.initCause(e);

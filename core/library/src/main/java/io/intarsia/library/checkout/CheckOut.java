@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a version's disk out. */
+/** Checks out a version's disk. */
 public final class CheckOut {
   private static final int STEP_BYTES = 1 << 20;
 
@@ -37,7 +37,7 @@ public final class CheckOut {
     this(workspace, request, progress, ReadingSession.MINUTE);
   }
 
-  /** The same, which renews its session after another time than a minute. */
+  /** Creates a check-out with a custom session renewal interval. */
   CheckOut(Workspace workspace, CheckOutRequest request, Progress progress, Duration renewal) {
     this.workspace = workspace;
     this.request = request;
@@ -88,9 +88,9 @@ public final class CheckOut {
   }
 
   /**
-   * Refuses what does not go together.
+   * Rejects incompatible options.
    *
-   * @throws LibraryException then
+   * @throws LibraryException if they are incompatible
    */
   static void requireFormat(CheckOutRequest request) throws LibraryException {
     String format = ContainerFormat.of(request.format()).formatName();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a version out that another library has, of which this one can read the disks. */
+/** Checks out a version from a remote library by reading its disks. */
 public final class CheckOutElsewhere {
   private final CheckOutRequest request;
   private final Progress progress;

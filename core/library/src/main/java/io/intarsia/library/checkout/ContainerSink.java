@@ -5,7 +5,7 @@ import io.intarsia.formats.image.mapped.DataBlocks;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** An image file of a format that has a place for each block with data. */
+/** An image file in a format that allocates space for each data block. */
 final class ContainerSink implements DiskSink {
   private final NewFile file;
   private final BlockWriter writer;
@@ -33,7 +33,7 @@ final class ContainerSink implements DiskSink {
     }
   }
 
-  /** The name of the file, or a plain one where a descriptor could not hold it. */
+  /** The file name, or a simple substitute if a descriptor cannot represent it. */
   static String nameForDescriptor(Path file) {
     String name = file.getFileName() + "";
     boolean plain = name.length() <= 255 && name.chars().allMatch(c -> c >= ' ' && c != '"');

@@ -3,7 +3,7 @@ package io.intarsia.library.checkout;
 import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 
-/** What is left of a piece of a disk without the disk's blocks of 4 KiB that hold only zeros. */
+/** The parts of a disk range that remain after skipping all-zero 4 KiB blocks. */
 final class DataRuns {
   private static final int BLOCK = GatheredBlocks.BLOCK;
 

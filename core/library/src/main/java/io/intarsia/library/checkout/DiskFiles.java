@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes disks to the files that a request names on this machine, in its format. */
+/** Writes disks to the local files of a request, in the requested format. */
 final class DiskFiles {
   private final CheckOutRequest request;
   private final Progress progress;
@@ -120,8 +120,8 @@ final class DiskFiles {
   }
 
   /**
-   * The name that an image stores for its disk's file: of several disks, the one that a check-out
-   * of all gives it.
+   * The backing file name to record. For a multi-disk version, it is the name that a check-out of
+   * all disks would use.
    */
   private Qcow2StreamWriter.Backing backingFile(
       Qcow2StreamWriter.Backing named, VersionDisks backing, int number) {
@@ -130,7 +130,7 @@ final class DiskFiles {
         : new Qcow2StreamWriter.Backing(named.name() + "." + number, named.format());
   }
 
-  /** Writes a file, and names it where the system's words do not. */
+  /** Writes a file, adding its name to errors that lack it. */
   private long writeNamed(
       OutgoingDisk disk,
       Path file,

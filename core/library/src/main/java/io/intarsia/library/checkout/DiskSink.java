@@ -3,15 +3,15 @@ package io.intarsia.library.checkout;
 import java.io.IOException;
 
 /**
- * Where a disk is written to, in any order and by several threads at once. What is never written
- * reads as zeros.
+ * The destination of a disk. It accepts concurrent writes in any order; unwritten ranges read as
+ * zeros.
  */
 public interface DiskSink extends AutoCloseable {
 
   /**
    * Called once, before anything is written.
    *
-   * @param bytes that are known to come; there may be more
+   * @param bytes a lower bound for the amount of data
    */
   default void expect(long bytes) {}
 
@@ -26,10 +26,10 @@ public interface DiskSink extends AutoCloseable {
   /** Whether zeros must be written too, because the target holds other bytes. */
   boolean wantsZeros();
 
-  /** Completes the target; until then nothing stands under its name. */
+  /** Completes the target. It does not appear under its name before that. */
   void finish() throws IOException;
 
-  /** Gives up what was not finished. */
+  /** Discards unfinished output. */
   @Override
   void close() throws IOException;
 }

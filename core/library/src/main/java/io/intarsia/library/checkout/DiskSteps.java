@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Goes through a disk in steps on as many threads as there are processors, a bounded way ahead of
- * the one that takes what they made, in the order of the disk.
+ * Processes a disk in steps, one thread per CPU, and delivers the results in disk order with
+ * bounded look-ahead.
  */
 final class DiskSteps<T> {
   /** Bytes of a step, and what each is a multiple of. */
@@ -18,13 +18,13 @@ final class DiskSteps<T> {
   private final Maker<T> maker;
   private final OrderedWork.Taker<T> taker;
 
-  /** Makes something of a step; for several threads. */
+  /** Processes one step; called from several threads. */
   @FunctionalInterface
   interface Maker<T> {
     T make(long start, int length) throws IOException;
   }
 
-  /** Says where data may begin, at or after a place; the disk's size for nowhere. */
+  /** Returns the next offset at which data may begin, or the disk size if there is none. */
   @FunctionalInterface
   interface Data {
     long next(long from) throws IOException;

@@ -14,8 +14,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a stored disk to a sink frame by frame: the block map is taken in windows, and each frame
- * is read and decompressed once a window.
+ * Writes a stored disk to a sink. The block map is processed in windows, and each frame is read and
+ * decompressed once per window.
  */
 final class DiskWriter {
   private static final int ZEROS_BYTES = 1 << 20;
@@ -54,9 +54,9 @@ final class DiskWriter {
   }
 
   /**
-   * Writes all of the disk and returns the bytes of data written.
+   * Writes the whole disk and returns the number of data bytes written.
    *
-   * @param begin takes the bytes that progress will count, before it counts the first
+   * @param begin receives the total for progress reports, before the first report
    */
   long write(LongConsumer begin) throws IOException {
     if (sink.wantsZeros()) {
@@ -126,7 +126,7 @@ final class DiskWriter {
     }
   }
 
-  /** Says how much is to come, once. Most disks fit into one window, so their map is read once. */
+  /** Reports the total once. Most disks fit into one window, so their map is read only once. */
   private void expect(LongConsumer begin, long unread) throws IOException {
     if (begun) {
       return;

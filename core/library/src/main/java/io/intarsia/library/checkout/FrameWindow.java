@@ -14,8 +14,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
 /**
- * Pieces of a disk that are to be written, grouped by frame, so that each frame is read and
- * decompressed once, by as many threads as there are processors.
+ * Disk pieces to be written, grouped by frame so that each frame is read and decompressed once.
+ * Uses one thread per CPU.
  */
 public final class FrameWindow {
   /** About 40 MB of places. */

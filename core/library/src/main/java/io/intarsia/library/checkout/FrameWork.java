@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** All that a window of the disk needs from one frame. */
+/** The pieces that one window needs from one frame. */
 public final class FrameWork {
   /**
    * A piece of the disk and where it stands in the plain frame.
@@ -27,7 +27,7 @@ public final class FrameWork {
       return chunkOffset + from;
     }
 
-    /** The same before so many zeros. */
+    /** Returns a copy that is followed by the given number of zeros. */
     Piece before(int count) {
       return new Piece(disk, chunk, chunkOffset, chunkLength, from, length, count);
     }

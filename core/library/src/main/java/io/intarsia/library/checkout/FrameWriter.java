@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Reads one frame, verifies the chunks that are wanted of it, and writes them to their places. One
- * per thread.
+ * Reads a frame, verifies the needed chunks and writes them to their disk offsets. Each thread has
+ * its own instance.
  */
 final class FrameWriter {
   private final ChunkReader reader;

@@ -10,15 +10,15 @@ import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes blocks of a disk past the page cache, gathered to runs: pieces come nearly in the order of
- * the disk, and most are too short to wait for the disk for each. Thread-safe.
+ * Coalesces blocks into runs for direct I/O. Pieces arrive almost in disk order, and most are too
+ * short for an efficient write of their own. Thread-safe.
  */
 final class GatheredBlocks implements Closeable {
   static final int BLOCK = DirectFile.ALIGNMENT;
 
   private static final int REGION_BYTES = 1 << 20;
 
-  /** Regions that are open; more hardly make runs longer. */
+  /** The limit for open regions; more would hardly make the runs longer. */
   private static final int MAX_OPEN = 16;
 
   private static final byte[] ZEROS = new byte[BLOCK];
@@ -26,7 +26,7 @@ final class GatheredBlocks implements Closeable {
   private final DirectFile file;
   private final ArrayDeque<Region> idle = new ArrayDeque<>();
 
-  /** By number, the one used last at the end. */
+  /** Keyed by number, least recently used first. */
   private final LinkedHashMap<Long, Region> open = new LinkedHashMap<>(2 * MAX_OPEN, 0.75f, true);
 
   /** An aligned part of the disk, of which some blocks are here. */
@@ -99,7 +99,7 @@ final class GatheredBlocks implements Closeable {
     }
   }
 
-  /** Takes away the region that was left alone longest, if there is no room for another one. */
+  /** Evicts the least recently used region if there is no space for another. */
   private @Nullable Region makeRoom(long start) {
     if (open.size() < MAX_OPEN || open.containsKey(start)) {
       return null;
@@ -120,7 +120,7 @@ final class GatheredBlocks implements Closeable {
     }
   }
 
-  /** Writes what is still here. Nobody else is at work. */
+  /** Writes the remaining blocks. No other thread may be writing. */
   void finish() throws IOException {
     for (Region region : open.values()) {
       region.writeTo(file);
@@ -128,7 +128,7 @@ final class GatheredBlocks implements Closeable {
     open.clear();
   }
 
-  /** Gives up what was not finished. */
+  /** Discards unfinished output. */
   @Override
   public void close() throws IOException {
     file.close();

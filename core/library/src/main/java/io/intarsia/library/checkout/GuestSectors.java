@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sectors that the guest of a stored disk counts in. A partition table is found only on a disk
- * whose sectors have the size that it was made for.
+ * The sector size that the guest of a stored disk uses. A partition table is recognized only on a
+ * disk with the sector size that it was created for.
  *
- * @param stated their size as the disk's image or else its partition table states it; 0 when
- *     neither does
+ * @param stated the size according to the disk's image or, failing that, its partition table; 0 if
+ *     unknown
  */
 public record GuestSectors(int stated) {
   private static final int USUAL = 512;
@@ -33,15 +33,15 @@ public record GuestSectors(int stated) {
   }
 
   /**
-   * What to say when a raw disk cannot keep their size; else null.
+   * A warning if a raw disk cannot preserve the sector size, otherwise null.
    *
-   * @param file that it is in, or a device
+   * @param file the raw file or device
    */
   public @Nullable String lostInRaw(Path file) throws IOException {
     return Files.isRegularFile(file) ? lostIn(ContainerFormat.RAW) : lostOn(file);
   }
 
-  /** What to say when the format cannot keep their size; else null. */
+  /** A warning if the format cannot preserve the sector size, otherwise null. */
   @Nullable String lostIn(ContainerFormat format) {
     return bytes() == USUAL || format.statesSectors()
         ? null
@@ -56,7 +56,7 @@ public record GuestSectors(int stated) {
             + "), or use vhdx or vmdk";
   }
 
-  /** What to say when the sectors of a device have another size; else null. */
+  /** A warning if a device has a different sector size, otherwise null. */
   @Nullable String lostOn(Path device) throws IOException {
     int there = ofDevice(device);
     return stated == 0 || there == 0 || stated == there
@@ -70,7 +70,7 @@ public record GuestSectors(int stated) {
             + "-byte sectors: the partitions will not be found on that device";
   }
 
-  /** The kernel's word; 0 when there is none. */
+  /** The sector size that the kernel reports; 0 if unknown. */
   private static int ofDevice(Path device) throws IOException {
     long number = (Long) Files.getAttribute(device, "unix:rdev");
     long major = (number >>> 8 & 0xFFF) | (number >>> 32 & ~0xFFFL);

@@ -15,9 +15,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * A file that gets its name only when it is complete and on the disk: written beside it, synced,
- * then renamed. Without the sync a power failure soon afterwards would leave an empty file, on some
- * file systems in the place of the older one.
+ * A file that appears atomically: it is written under a temporary name, synced and then renamed.
+ * Without the sync, a power failure could leave an empty file, on some file systems in place of the
+ * old one.
  */
 public final class NewFile implements AutoCloseable {
   private final Path target;
@@ -27,9 +27,9 @@ public final class NewFile implements AutoCloseable {
   private boolean kept;
 
   /**
-   * Where a file goes.
+   * The destination of a file.
    *
-   * @param syncs false for one that the user can make again after a power failure
+   * @param syncs false if the user can recreate the file after a power failure
    */
   record Target(Path path, boolean syncs) {}
 
@@ -70,7 +70,10 @@ public final class NewFile implements AutoCloseable {
     }
   }
 
-  /** Who could not read the file that is replaced cannot read the new one, from the start. */
+  /**
+   * The new file starts with the replaced file's permissions, so it is never readable by more
+   * users.
+   */
   private static FileAttribute<?>[] permissions(Path replaced) throws IOException {
     return Files.isRegularFile(replaced)
         ? new FileAttribute<?>[] {
@@ -93,7 +96,10 @@ public final class NewFile implements AutoCloseable {
     return DirectFile.open(temporary, channel);
   }
 
-  /** Gives the file its name, replacing what had it; both are durable then, if it syncs. */
+  /**
+   * Renames the file into place, replacing any existing file. If it syncs, data and name are then
+   * durable.
+   */
   public void keep() throws IOException {
     if (syncs) {
       channel.force(true);

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that is written to a file of this machine, wherever it is stored. */
+/** A local or remote disk that is being written to a local file. */
 interface OutgoingDisk {
   /** From 0. */
   int number();
@@ -20,7 +20,7 @@ interface OutgoingDisk {
   /** Its bytes; closed by the caller. */
   ByteSource open() throws IOException;
 
-  /** The same to read scattered parts. */
+  /** Opens it for random access. */
   default ByteSource openForParts() throws IOException {
     return open();
   }
@@ -34,9 +34,9 @@ interface OutgoingDisk {
   void addTo(DataBlocks data) throws IOException;
 
   /**
-   * Writes all of it, in any order; returns the bytes of data written.
+   * Writes the whole disk in any order, and returns the number of data bytes written.
    *
-   * @param begin takes the bytes that progress will count, before it counts the first
+   * @param begin receives the total for progress reports, before the first report
    */
   long copy(DiskSink sink, LongConsumer begin) throws IOException;
 

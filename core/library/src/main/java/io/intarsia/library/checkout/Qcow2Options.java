@@ -5,12 +5,13 @@ import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a qcow2 image is to be written beside the plain way.
+ * Options for qcow2 output.
  *
- * @param backing the version whose disk the image is to stand on, or null for an image of its own
- * @param backingFile the name that the image stores for that disk; null unless there is one
- * @param fine whether an image that stands on another one has clusters of 4 KiB, where it is not
- *     compressed: it then holds little more than what differs, but guests write to it slowly
+ * @param backing the version whose disk backs the image, or null for a standalone image
+ * @param backingFile the backing file name to record in the image; null if there is no backing
+ *     version
+ * @param fine whether an uncompressed overlay uses 4 KiB clusters, which makes it smaller but slows
+ *     down guest writes
  */
 public record Qcow2Options(
     Qcow2StreamWriter.Compression compression,

@@ -15,8 +15,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a qcow2 image in the order of the disk: compressed, or what differs from another disk.
- * Clusters are read, compared and compressed by several threads.
+ * Writes a compressed qcow2 image or an overlay sequentially. Several threads read, compare and
+ * compress clusters.
  */
 final class Qcow2Stream {
   /** Bytes of the disk whose differences are in memory. */
@@ -55,10 +55,10 @@ final class Qcow2Stream {
   /**
    * Writes an image file.
    *
-   * @param below the disk of the backing file, or null
-   * @param difference of the disk to that one, where it is known; then nothing else is read
-   * @param begin takes the bytes that progress will count
-   * @return bytes of the disk that it holds
+   * @param below the backing disk, or null
+   * @param difference the ranges that differ from the backing disk, if known; only these are read
+   * @param begin receives the total for progress reports
+   * @return the number of disk bytes in the image
    */
   static long write(
       ByteSource disk,
@@ -113,7 +113,7 @@ final class Qcow2Stream {
     }
   }
 
-  /** How much differs is not known ahead, so progress goes by the place in the disk. */
+  /** The size of the difference is not known in advance, so progress follows the disk offset. */
   private void reach(long offset) {
     progress.advance(offset - reached);
     reached = offset;

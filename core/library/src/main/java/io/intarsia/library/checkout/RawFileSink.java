@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A raw image file; what is not written, and blocks of zeros, stay holes. A large one goes past the
- * page cache: the disk has to be waited for in any case, and what others have in the cache stays.
+ * A sparse raw image file. Large files are written with direct I/O: the data has to be synced
+ * anyway, and this avoids evicting other data from the page cache.
  */
 final class RawFileSink implements DiskSink {
   private final NewFile file;

@@ -10,9 +10,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session in which a check-out reads a version. A check-out may take hours; so it renews the
- * session when gc waits for it and each minute, at moments in which it keeps no places of chunks.
- * Used by one thread.
+ * The store session of a check-out. A check-out may take hours, so it renews the session every
+ * minute and whenever gc is waiting, at points where it holds no chunk locations. Not thread-safe.
  */
 public final class ReadingSession {
   public static final Duration MINUTE = Duration.ofMinutes(1);
@@ -27,8 +26,8 @@ public final class ReadingSession {
   private @Nullable ChunkReader reader;
 
   /**
-   * @param manifest of the version
-   * @param renewal time between two looks at what gc has done
+   * @param manifest the version's manifest
+   * @param renewal the interval between checks for gc activity
    */
   public ReadingSession(Workspace workspace, Fingerprint manifest, Duration renewal)
       throws IOException {

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Writes a disk as a streamOptimized VMDK image, whose grains stand in the order of the disk and
- * are read and compressed by several threads.
+ * Writes a streamOptimized VMDK image. Grains are written in disk order, and several threads read
+ * and compress them.
  */
 final class VmdkStream {
   private final ByteSource disk;

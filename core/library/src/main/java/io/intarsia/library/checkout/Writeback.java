@@ -4,19 +4,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How much the kernel takes into the page cache before it begins to write it to the disk. */
+/** How much dirty data the kernel accepts before it starts writeback. */
 final class Writeback {
   private static final Path MEMORY = Path.of("/proc/meminfo");
   private static final String AVAILABLE = "MemAvailable:";
 
-  /** {@code vm.dirty_background_ratio}, unless somebody has changed it. */
+  /** The default of {@code vm.dirty_background_ratio}. */
   private static final int BACKGROUND_PERCENT = 10;
 
   private static final int KIB = 1024;
 
   private Writeback() {}
 
-  /** Bytes; more than any file has where the kernel does not say. */
+  /** The threshold in bytes; larger than any file if the kernel does not report it. */
   static long backgroundBytes() {
     try {
       for (String line : Files.readAllLines(MEMORY)) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the file systems of two versions: root with root wherever they lie, the others by
- * partition.
+ * Compares the file systems of two versions. The root file systems are compared with each other,
+ * and the rest are matched by partition.
  */
 public final class CompareVersions {
   private static final String ROOT = "";

@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between two entries of one path. */
+/** The differences between two entries with the same path. */
 public final class EntryDifference {
   private EntryDifference() {}
 
-  /** Whether they are the same but for their times, and for what is below them, or both missing. */
+  /** Whether both are missing, or they are equal apart from timestamps and descendants. */
   public static boolean isSameButTimes(@Nullable DirectoryEntry a, @Nullable DirectoryEntry b) {
     if (a == null || b == null) {
       return a == null && b == null;

@@ -3,7 +3,7 @@ package io.intarsia.library.compare;
 import io.intarsia.library.manifest.DirectoryEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what two trees have at one path, in no order. */
+/** Receives the entries that two trees have at one path, in unspecified order. */
 @FunctionalInterface
 public interface EntryVisitor {
   /**

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the paths that differ. */
+/** Collects the paths that differ. */
 final class FoundDifferences implements EntryVisitor {
   private final List<byte[]> added = new ArrayList<>();
   private final List<byte[]> removed = new ArrayList<>();

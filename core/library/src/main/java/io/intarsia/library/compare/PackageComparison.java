@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Which packages differ between two versions, each by manager and name. Versions that the manager
- * takes for equal do not differ.
+ * The package differences between two versions, matched by package manager and name. Package
+ * versions that the manager considers equal do not differ.
  *
- * @param added packages that only the second has
- * @param removed packages that only the first has
- * @param upgraded packages that are newer in the second
- * @param downgraded packages that are older there
+ * @param added packages only in the second version
+ * @param removed packages only in the first version
+ * @param upgraded packages that are newer in the second version
+ * @param downgraded packages that are older in the second version
  */
 public record PackageComparison(
     List<InstalledPackage> added,
@@ -60,7 +60,7 @@ public record PackageComparison(
     return names.computeIfAbsent(new Name(each.manager(), each.name()), _ -> new Both());
   }
 
-  /** Programs of Node and Java bring the same library along in many places. */
+  /** Node and Java programs often bundle the same library in many places. */
   private static void addDistinct(List<InstalledPackage> all, InstalledPackage each) {
     if (all.stream().noneMatch(other -> isSame(other, each))) {
       all.add(each);
@@ -93,7 +93,7 @@ public record PackageComparison(
     added.addAll(both.after);
   }
 
-  /** Takes out packages that go together. */
+  /** Removes and returns the matching pairs. */
   private static List<Change> pairs(
       Both both, BiPredicate<InstalledPackage, InstalledPackage> together) {
     List<Change> pairs = new ArrayList<>();

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the last verification or repair found damaged: the file {@code damage} of
- * docs/internals/formats/damage.md. Any verification makes it anew.
+ * The damage found by the last verification or repair, stored in the file {@code damage}
+ * (docs/internals/formats/damage.md). Every verification recreates it.
  *
- * @param packs that are damaged
- * @param versions that cannot be read in full, with the number of their chunks and objects that are
- *     lost
+ * @param packs the damaged packs
+ * @param versions the versions that cannot be read in full, each with its number of lost chunks and
+ *     objects
  */
 public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
   public static final String KEY = "damage";
@@ -61,7 +61,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
     }
   }
 
-  /** Remembers this, where anything can be written. */
+  /** Saves these marks if the store is writable. */
   public void write(StoreLocation location, StoreKeys keys) throws IOException {
     if (equals(read(location, keys)) && !(equals(NONE) && exists(location))) {
       return;
@@ -74,7 +74,7 @@ public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
         Blobs.write(blobs, KEY, encode());
       }
     } catch (FileSystemException | StoreException e) {
-      // on a read-only file system, or a full one, nobody remembers it
+      // the marks are not saved on a read-only or full file system
       return;
     }
   }

@@ -14,14 +14,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people should know of an image whose bare name does not mean its newest version. Every
- * command that makes a version says it, in the sentences that are here.
+ * The warnings for an image whose default version is not its newest. Every command that creates a
+ * version prints them.
  *
- * @param library that has the image
+ * @param library the library that contains the image
  */
 public record DefaultVersion(Library library) {
 
-  /** Before work on a version: that there is a newer one, whose changes are left out. */
+  /**
+   * Warns, before a version is modified, that the changes of a newer version will not be included.
+   */
   public List<String> beforeWorkOn(ImageReference version) throws IOException {
     VersionSummary first = library.show(version).summary();
     VersionSummary newest = library.versions(first.image()).getLast();
@@ -35,7 +37,7 @@ public record DefaultVersion(Library library) {
                 + name(newest));
   }
 
-  /** After versions were made: of which images the bare name still means an older one. */
+  /** Warns about images whose default is still an older version after new versions were created. */
   public List<String> after(Collection<ImageReference> made) {
     Map<String, Integer> newest = new TreeMap<>();
     for (ImageReference each : made) {
@@ -54,14 +56,14 @@ public record DefaultVersion(Library library) {
     return notes;
   }
 
-  /** The same of a version that a check-in made. */
+  /** The warnings for a version created by a check-in. */
   public List<String> after(CheckInResult made) {
     return after(List.of(new ImageReference(made.image(), made.version())));
   }
 
   /**
-   * The same of a version that a live image became: also that this stood on another version than
-   * the default one.
+   * The warnings for a committed live image, including whether its backing version was not the
+   * default.
    */
   public List<String> afterCommit(CheckInResult made) {
     List<String> notes = new ArrayList<>(after(made));
@@ -84,7 +86,10 @@ public record DefaultVersion(Library library) {
     return notes;
   }
 
-  /** None where they cannot be had: the new version is there, whatever is said of it. */
+  /**
+   * Returns an empty list on failure: the new version exists, and warnings must not fail the
+   * command.
+   */
   private List<VersionSummary> versions(String image) {
     try {
       return library.versions(image);

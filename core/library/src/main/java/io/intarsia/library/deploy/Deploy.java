@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a file the disk of a version, from what lies there or near. */
+/** Updates a file to match a version's disk, reusing data in the file or in a local cache. */
 public final class Deploy {
   private final Origin origin;
   private final @Nullable Path cache;
@@ -87,7 +87,7 @@ public final class Deploy {
     return result;
   }
 
-  /** Writes a new file, which begins as a disk in the cache if there is one. */
+  /** Writes a new file, starting from a cached disk if there is one. */
   private DeployResult create(NearDisks.@Nullable Candidate candidate) throws IOException {
     OptionalLong whole =
         candidate == null && contents == null
@@ -116,7 +116,7 @@ public final class Deploy {
         }
       }
     } catch (KnownDisk.GoneException e) {
-      // then it has to do without that disk
+      // continue without that disk
     }
     return create(null);
   }
@@ -132,7 +132,7 @@ public final class Deploy {
     return contents == null ? 0 : contents.takenBytes();
   }
 
-  /** Changes what lies at the file's place. */
+  /** Updates the existing file. */
   private DeployResult update(NearDisks.@Nullable Candidate near) throws IOException {
     if (!Files.isRegularFile(file)) {
       try (DeviceHold _ = BlockDeviceSink.hold(file, size)) {
@@ -162,7 +162,7 @@ public final class Deploy {
     }
   }
 
-  /** Programs that use a file as another format would fail on it later. */
+  /** Programs that expect the file to be in another format would fail on it later. */
   private void requireRaw() throws IOException {
     try (FileSource there = FileSource.open(file)) {
       String format = ContainerSignatures.recognise(there);

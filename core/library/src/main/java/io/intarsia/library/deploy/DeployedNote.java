@@ -17,16 +17,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The note beside a disk image file that says which stored disk lies there: see {@code
- * docs/internals/formats/deployed.md}. It is believed while the file has the size, the inode and
- * the times of the last changes that it states.
+ * The sidecar file that records which stored disk an image file contains; see {@code
+ * docs/internals/formats/deployed.md}. It is trusted as long as the file's size, inode, mtime and
+ * ctime match.
  *
- * @param kind what the file is
- * @param version {@code NAME@V}, for people
- * @param manifest of the version's image
- * @param disk number of the disk in it
- * @param below manifest of the version that the file below a layer holds; null for the lowest, and
- *     for raw disks
+ * @param kind the kind of file
+ * @param version {@code NAME@V}, for display
+ * @param manifest the version's image manifest
+ * @param disk the disk number
+ * @param below the manifest of a layer's backing version; null for the lowest layer and for raw
+ *     disks
  */
 public record DeployedNote(
     Kind kind,
@@ -56,13 +56,13 @@ public record DeployedNote(
     }
   }
 
-  /** The note of a raw disk that is whole. */
+  /** The note for a complete raw disk. */
   static DeployedNote ofDisk(Path file, String version, Fingerprint manifest, int disk)
       throws IOException {
     return of(Kind.DISK, file, version, manifest, disk, null);
   }
 
-  /** The note of a layer that is whole, and of the lowest one, which may be a raw disk. */
+  /** The note for a complete layer. The lowest layer may be a raw disk. */
   public static DeployedNote ofLayer(
       Kind kind, Path file, String version, Fingerprint manifest, @Nullable Fingerprint below)
       throws IOException {
@@ -94,15 +94,16 @@ public record DeployedNote(
     return file.resolveSibling(file.getFileName() + SUFFIX);
   }
 
-  /** The note of a file; null where there is none that is believed. */
+  /** The note of a file; null if it is missing or no longer valid. */
   public static @Nullable DeployedNote read(Path file, Kind kind) throws IOException {
     DeployedNote note = readOfSameTime(file, kind);
     return note != null && note.isTrueOf(FileState.of(file)) ? note : null;
   }
 
   /**
-   * The same, also where the file's owner, mode or links changed since, or an older release wrote
-   * the note. It is false of a file that was written and got its old time back.
+   * Like {@link #read}, but also accepts a note if the file's owner, mode or links have changed, or
+   * if an older release wrote it. The result is wrong if the file was modified and its mtime
+   * restored.
    */
   public static @Nullable DeployedNote readOfSameTime(Path file, Kind kind) throws IOException {
     Path path = beside(file);
@@ -183,9 +184,9 @@ public record DeployedNote(
   }
 
   /**
-   * Says beside a file that it becomes another disk, and is none until then.
+   * Marks a file as being updated, so that it is not trusted until the update finishes.
    *
-   * @param from what it was, or null
+   * @param from its previous version, or null
    */
   static void writeUnfinished(Path file, @Nullable String from, String to) throws IOException {
     write(file, "unfinished from " + (from == null ? "unknown" : from) + " to " + to + "\n");

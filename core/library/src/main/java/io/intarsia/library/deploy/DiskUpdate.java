@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Makes what lies in a file a stored disk. Used by one thread. */
+/** Updates the content of a file to match a stored disk. Not thread-safe. */
 final class DiskUpdate {
   /** Bytes of the disk that are compared before anything of them is written. */
   private static final long STEP = 256 * BlockMap.SEGMENT_BYTES;
@@ -38,9 +38,9 @@ final class DiskUpdate {
   }
 
   /**
-   * Updates a file of which it is known what it holds.
+   * Updates a file whose current content is known.
    *
-   * @param near has some of the rest, or null
+   * @param near another disk that may supply some of the data, or null
    */
   void from(BlockMap old, @Nullable NearDisk near) throws IOException {
     ExecutorService threads = Threads.start("deploy");
@@ -51,7 +51,7 @@ final class DiskUpdate {
     }
   }
 
-  /** Updates a file that has to be read. */
+  /** Updates a file whose current content has to be read. */
   void comparing(ByteSource old, @Nullable NearDisk near) throws IOException {
     ExecutorService threads = Threads.start("deploy");
     try {

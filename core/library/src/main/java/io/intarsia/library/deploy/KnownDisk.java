@@ -12,15 +12,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored disk of which a file holds the bytes.
+ * A stored disk that a file is known to contain.
  *
  * @param version {@code NAME@V}, or null for zeros
- * @param id fingerprint of its manifest, or null for zeros
+ * @param id the fingerprint of its manifest, or null for zeros
  * @param map may fail with a {@link GoneException}
  */
 record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap map) {
 
-  /** The store has lost what is known of a disk, or gc has taken it away. */
+  /** The version of a deployed disk was lost or garbage-collected. */
   static final class GoneException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -29,7 +29,7 @@ record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap ma
     }
   }
 
-  /** What a new file holds. */
+  /** The content of a new file. */
   static KnownDisk zeros() {
     return new KnownDisk(null, null, new BlockMap(KnownDisk::none, 0, List.of()));
   }

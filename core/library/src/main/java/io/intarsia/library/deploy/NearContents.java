@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The contents with which a cache was filled. What is damaged there comes from the store. */
+/** The cached contents. Data that is damaged in the cache is read from the store instead. */
 final class NearContents {
   private final Origin origin;
   private final CacheFiles files;
@@ -73,7 +73,7 @@ final class NearContents {
     return isSound[0];
   }
 
-  /** The next filling fetches it again. */
+  /** The next fill fetches it again. */
   private void forget(String key) {
     try {
       files.delete(key);

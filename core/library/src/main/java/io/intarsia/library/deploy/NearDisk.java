@@ -10,9 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Another disk image file of which it is known what it holds. What is equal there is cloned where
- * the file system can do that, as Btrfs and XFS can, and else copied by the kernel. Used by one
- * thread.
+ * Another local disk image file with known content. Matching ranges are reflinked where the file
+ * system supports it (Btrfs, XFS), and otherwise copied by the kernel. Not thread-safe.
  */
 final class NearDisk implements Closeable {
   /** File systems clone only whole blocks; this is the usual size. */

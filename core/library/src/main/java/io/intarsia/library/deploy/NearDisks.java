@@ -12,17 +12,20 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the disk in a directory that has most in common with one that is to be deployed. */
+/** Finds the disk in a directory that is most similar to the one being deployed. */
 final class NearDisks {
   /** Notes that are read. */
   private static final int MAX_FILES = 1000;
 
-  /** Disks that are compared, by their block maps: those of the same image, then the newest. */
+  /**
+   * The number of disks whose block maps are compared: first those of the same image, then the
+   * newest.
+   */
   private static final int MAX_COMPARED = 8;
 
   private NearDisks() {}
 
-  /** A disk with a note that is believed. */
+  /** A disk with a valid note. */
   record Candidate(Path file, DeployedNote note, KnownDisk disk) {}
 
   /**

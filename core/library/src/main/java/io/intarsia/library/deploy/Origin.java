@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** The disk that is deployed, in a store of this machine or on a server. Used by one thread. */
+/** The disk to deploy, from a local store or a server. Not thread-safe. */
 interface Origin {
   /** {@code NAME@V}. */
   String name();
@@ -38,7 +38,9 @@ interface Origin {
   /** Whether some bytes are those of a chunk, as far as this machine can tell. */
   boolean isChunk(Fingerprint chunk, byte[] bytes, int offset, int length) throws IOException;
 
-  /** Has the manifests and the block map of the disk in a note; null if the store has not. */
+  /**
+   * A source for the manifests and block map of the disk in a note; null if the store lacks them.
+   */
   @Nullable ObjectSource objects(DeployedNote note) throws IOException;
 
   /** Where a file about which nothing is known may differ from the disk. */

@@ -8,8 +8,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * A disk that is changed in place. Only blocks that differ are written; blocks of zeros become
- * holes.
+ * A disk that is updated in place. Only differing blocks are written, and zero blocks become holes.
  */
 final class PatchedFile implements DiskSink {
   private static final int BLOCK = 4096;
@@ -26,7 +25,7 @@ final class PatchedFile implements DiskSink {
     this.file = file;
   }
 
-  /** What a block needs. */
+  /** The action that a block needs. */
   private enum Need {
     NOTHING,
     BYTES,
@@ -46,7 +45,7 @@ final class PatchedFile implements DiskSink {
     }
   }
 
-  /** Writes runs of blocks that need the same. */
+  /** Writes runs of blocks that need the same action. */
   private void patch(long disk, byte[] bytes, int offset, byte[] there, int length)
       throws IOException {
     Need need = Need.NOTHING;

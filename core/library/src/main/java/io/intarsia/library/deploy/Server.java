@@ -5,19 +5,19 @@ import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 
 /**
- * The library of a server, for a deployment on this machine.
+ * A server's library as the source of a local deployment.
  *
- * @param version the one that is deployed
- * @param retries repeats a call whose connection broke
+ * @param version the version to deploy
+ * @param retries repeats calls after a connection failure
  */
 public record Server(Contents contents, VersionDetails version, Retries retries) {
-  /** Work that does no harm if it is done twice. */
+  /** An idempotent operation. */
   @FunctionalInterface
   public interface Call {
     void run() throws IOException;
   }
 
-  /** Runs a call until it has ended, or gives up. */
+  /** Retries a call until it completes, or gives up. */
   @FunctionalInterface
   public interface Retries {
     void run(Call call) throws IOException;

@@ -30,12 +30,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** A disk on a server. Its block map is fetched into memory, and its chunks come compressed. */
+/**
+ * A disk on a server. Its block map is fetched into memory, and its chunks are transferred
+ * compressed.
+ */
 final class ServerOrigin implements Origin {
   /** Chunks in a call; they are not longer than 64 KiB in most stores. */
   private static final int CALL_CHUNKS = 4096;
 
-  /** About what an object takes of the heap beside its bytes. */
+  /** The approximate heap overhead of an object. */
   private static final int ENTRY_BYTES = 128;
 
   private final Server server;
@@ -150,7 +153,7 @@ final class ServerOrigin implements Origin {
     }
   }
 
-  /** All of it: the file is compared with the chunks when they come. */
+  /** Everything may differ: the file is compared with the chunks as they arrive. */
   @Override
   public DiskUpdate.Differences differences(ByteSource file, ExecutorService threads) {
     return (from, to) -> {

@@ -24,7 +24,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** A disk in a store that this process has open. */
+/** A disk in a store that this process accesses directly. */
 final class StoreOrigin implements Origin {
   private final Workspace workspace;
   private final VersionFinder.Found found;

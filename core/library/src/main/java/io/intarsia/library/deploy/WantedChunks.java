@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 
-/** Chunks that a file still needs, each with its places there. Used by one thread. */
+/** The chunks that a file still needs, with their offsets in it. Not thread-safe. */
 final class WantedChunks {
   private final Map<Fingerprint, List<Piece>> chunks = new LinkedHashMap<>();
   private final PatchedFile file;

@@ -19,16 +19,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small facts that were derived from stored contents and objects, such as the packages that a
- * database lists. They are a cache: any of them may be missing, because its file was deleted, lost
- * or damaged, and is then derived again. They lie in the directory {@code search/} of the store,
- * encrypted if the store is. Several processes may read and write them at once. Thread-safe.
+ * A cache of small facts derived from stored contents and objects, such as the packages in a
+ * package database. Missing or damaged facts are derived again. They are stored in the store's
+ * {@code search/} directory, encrypted if the store is. Safe for concurrent threads and processes.
  */
 public final class DerivedFacts {
   static final String FOLDER = "search/";
   private static final String SUFFIX = ".facts";
 
-  /** With more files of a kind, those of like size become one. */
+  /** If a kind has more files than this, files of similar size are merged. */
   private static final int MAX_FILES = 8;
 
   private static final int BATCH_BYTES = 4 << 20;
@@ -55,12 +54,12 @@ public final class DerivedFacts {
   }
 
   /**
-   * What is known of a content or an object.
+   * Looks up a fact about a content or an object.
    *
    * @param id its fingerprint
-   * @param kind of the fact: small letters, digits and hyphens. Facts of another form, or made by
-   *     other rules, have another kind
-   * @return null if the fact is to be derived, and {@link #put}
+   * @param kind lower-case letters, digits and hyphens. Use a new kind when the format or the rules
+   *     change
+   * @return null if the caller must derive the fact and {@link #put} it
    */
   public synchronized byte @Nullable [] find(Fingerprint id, String kind) throws IOException {
     SortedMap<Fingerprint, byte[]> fresh = unsaved.get(kind);
@@ -71,7 +70,7 @@ public final class DerivedFacts {
       try {
         return findSaved(id, kind);
       } catch (NoSuchFileException e) {
-        files.remove(kind); // another process has made one file of several
+        files.remove(kind); // another process has merged the files
       }
     }
     return null;
@@ -101,7 +100,7 @@ public final class DerivedFacts {
         } catch (StoreException e) {
           discard(key);
         } catch (NoSuchFileException e) {
-          // another process has made one file of several
+          // another process has merged the files
         }
       }
       files.put(kind, known);
@@ -109,14 +108,14 @@ public final class DerivedFacts {
     return known;
   }
 
-  /** Deletes what nothing can be read from. */
+  /** Deletes an unreadable file. */
   private void discard(String key) throws IOException {
     if (writable) {
       blobs.delete(key);
     }
   }
 
-  /** Has the next questions see what others have saved meanwhile. */
+  /** Makes later lookups see what other processes have saved. */
   public synchronized void refresh() {
     files.clear();
   }
@@ -140,10 +139,7 @@ public final class DerivedFacts {
     }
   }
 
-  /**
-   * Writes what was put since the last time. Where nothing can be written, or the disk is full, it
-   * is forgotten.
-   */
+  /** Writes the pending facts. They are discarded if the store is read-only or full. */
   public synchronized void save() throws IOException {
     try {
       for (Map.Entry<String, SortedMap<Fingerprint, byte[]>> kind : unsaved.entrySet()) {
@@ -163,9 +159,9 @@ public final class DerivedFacts {
   }
 
   /**
-   * Deletes the facts of all other kinds whose names begin the same, which older rules have made.
+   * Deletes the facts of all other kinds with the same prefix, which older rules produced.
    *
-   * @param beginning of the names
+   * @param beginning the prefix
    */
   public synchronized void deleteOlder(String beginning, String kind) throws IOException {
     if (writable) {
@@ -194,8 +190,9 @@ public final class DerivedFacts {
   }
 
   /**
-   * The smallest files, up to the last one that is no larger than those before it together. So a
-   * fact is written again only into a file of twice the size, and the others grow as powers of two.
+   * Selects the smallest files, up to the last one that is no larger than all smaller ones
+   * together. A fact is thus rewritten only into a file at least twice as large, and file sizes
+   * grow exponentially.
    */
   private static List<FactFile> ofLikeSize(List<FactFile> all) {
     List<FactFile> bySize = all.stream().sorted(Comparator.comparingLong(FactFile::size)).toList();
@@ -208,7 +205,7 @@ public final class DerivedFacts {
     return bySize.subList(0, count);
   }
 
-  /** Makes one file of several, without facts about what gc has freed. */
+  /** Merges files, dropping facts about data that gc has freed. */
   private void merge(String kind, List<FactFile> merged) throws IOException {
     SortedMap<Fingerprint, FactFile.Source> sources = new TreeMap<>();
     for (FactFile file : merged) {

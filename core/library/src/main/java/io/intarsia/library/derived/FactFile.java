@@ -15,8 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A file of facts, which never changes. Its table is in memory, its facts are read when they are
- * asked for. Specified in docs/internals/formats/search.md.
+ * An immutable file of facts. Its table is kept in memory, and the facts are read on demand.
+ * Specified in docs/internals/formats/search.md.
  */
 final class FactFile {
   /** What is larger is not kept. */
@@ -155,7 +155,7 @@ final class FactFile {
     }
     byte[] bytes = new byte[length];
     if (length == 0) {
-      return bytes; // the table says all, as of the many contents in which a scanner found nothing
+      return bytes; // the table entry is sufficient, as for the many contents with no scan findings
     }
     try (Blob blob = blobs.open(key)) {
       blob.read(position, bytes, 0, length);

@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Entries of directories without what only their store knows, for another machine. */
+/** Encodes directory entries for another host, without store-specific fields. */
 final class EntryStream {
   private static final int MAX_BYTES = 16 << 20;
   private static final int MAX_XATTRS = 1 << 16;
   private static final FileType[] TYPES = FileType.values();
   private static final Absence[] ABSENCES = Absence.values();
 
-  /** What stands for a content that follows. */
+  /** Marks a content whose data follows. */
   private static final int KNOWN = -2;
 
   private static final int UNKNOWN = -1;

@@ -6,7 +6,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 
-/** Writes one entry of a stored directory into the current directory of this machine. */
+/** Writes one entry of a stored directory into the current host directory. */
 final class EntryWriter {
   private static final int MAX_TARGET_BYTES = 4095;
 
@@ -36,7 +36,7 @@ final class EntryWriter {
     this.progress = progress;
   }
 
-  /** Has each file that follows synced: for a single one, which may be a disk image. */
+  /** Syncs each file from now on. Used when extracting a single file, which may be a disk image. */
   void syncFiles() {
     syncs = true;
   }
@@ -75,14 +75,14 @@ final class EntryWriter {
     }
   }
 
-  /** Makes another name of a file that was written before, of which the data do not come again. */
+  /** Creates a hard link to an earlier file, whose data is not sent again. */
   void writeLink(byte[] first, DirectoryEntry entry) throws IOException {
     if (isNameGood(entry) && !link(first, entry)) {
       missing("hard links were skipped because they could not be created here", entry);
     }
   }
 
-  /** Links to what was written before; false when this machine would not have it. */
+  /** Links to an earlier file; false if the host refuses. */
   private boolean link(byte[] first, DirectoryEntry entry) throws IOException {
     int directory = where.openParent(first);
     int result = directory;
@@ -208,7 +208,7 @@ final class EntryWriter {
     return false;
   }
 
-  /** Whether a name was created; notes it when this machine cannot have it or has it already. */
+  /** Whether a name was created. Records a note if it is invalid on this host or already exists. */
   private boolean created(int result, DirectoryEntry entry) throws IOException {
     if (result >= 0) {
       written++;

@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Writes a file or a tree of a stored version into a directory of this machine, with its metadata.
- * What the path leads to goes into the directory under its own name; of the root, what is in it.
+ * Extracts a file or a tree and its metadata into a host directory. The target of the path keeps
+ * its name; for the root, its entries are extracted directly.
  */
 public final class ExtractFiles {
   private final Workspace workspace;

@@ -9,7 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** One extraction of a file or tree into a directory of this machine. */
+/** One extraction of a file or tree into a host directory. */
 final class Extraction {
   private final Path directory;
   private final Progress progress;

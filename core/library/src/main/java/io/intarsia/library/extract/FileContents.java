@@ -4,7 +4,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
 
-/** Where the bytes of files come from. */
+/** The source of file data. */
 @FunctionalInterface
 interface FileContents {
 

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Something that was just created, whose attributes are to be set. Results are those of {@link
+ * A newly created file whose attributes are about to be set. Return values are those of {@link
  * Posix}.
  */
 sealed interface HostNode {
@@ -56,7 +56,7 @@ sealed interface HostNode {
       return posix.changeTime(directory, name, seconds, nanos);
     }
 
-    /** There is no such call relative to a directory; the kernel's path to an open one serves. */
+    /** No such call is relative to a directory, so use the kernel's path to the open descriptor. */
     @Override
     public int setAttribute(byte[] attribute, byte[] value) {
       byte[] start = ("/proc/self/fd/" + directory + "/").getBytes(StandardCharsets.US_ASCII);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Paths of this machine as the kernel has them. */
+/** Host paths as raw bytes. */
 final class HostPath {
   private HostPath() {}
 
@@ -27,7 +27,7 @@ final class HostPath {
     return Character.digit(hexadecimal, 16);
   }
 
-  /** Whether bytes can be a name of their own in a directory; how long it may be, the host says. */
+  /** Whether the bytes are a valid single path component. The host checks the length. */
   static boolean isName(byte[] name) {
     boolean dots =
         name.length <= 2
@@ -63,7 +63,7 @@ final class HostPath {
     return Arrays.copyOf(path, path.length - name.length - 1);
   }
 
-  /** Bytes of a path for people: what is no text, or would move a cursor, becomes {@code ?}. */
+  /** Converts a path for display, replacing invalid and control characters with {@code ?}. */
   static String text(byte[] path) {
     StringBuilder text = new StringBuilder(new String(path, StandardCharsets.UTF_8));
     for (int i = 0; i < text.length(); i++) {

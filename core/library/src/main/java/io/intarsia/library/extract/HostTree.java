@@ -3,7 +3,7 @@ package io.intarsia.library.extract;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 
-/** A tree that is written into a directory of this machine. */
+/** Writes a tree into a host directory. */
 final class HostTree implements TreeTarget {
   private final OpenDirectories where;
   private final EntryWriter writer;

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which paths of a tree are one file, and which of them was written already. */
+/** Tracks groups of hard links and which path of each group has been written. */
 final class LinkGroups {
   /** By path, each of its bytes a character. */
   private final Map<String, Group> groups = new HashMap<>();
@@ -34,7 +34,7 @@ final class LinkGroups {
       return entry != null && isSame(entry, other) ? path : null;
     }
 
-    /** The table says that they are one file; a disk that lies has entries that say otherwise. */
+    /** The table lists them as one file, but on a corrupt disk their entries may disagree. */
     private static boolean isSame(DirectoryEntry a, DirectoryEntry b) {
       return a.type() == b.type()
           && a.mode() == b.mode()

@@ -6,9 +6,9 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Gives a file of this machine the attributes that it had in the image, as far as this machine
- * lets. The order matters: a change of owner clears set-id bits and capabilities, a change of mode
- * rewrites an access control list, and any change of content the time.
+ * Applies a file's stored attributes as far as the host allows. The order matters: changing the
+ * owner clears set-id bits and capabilities, changing the mode rewrites the ACL, and changing the
+ * content updates the time.
  */
 final class Metadata {
   private static final int SET_ID_BITS = 06000;
@@ -24,7 +24,9 @@ final class Metadata {
     this.notes = notes;
   }
 
-  /** Sets everything; called when the content, or what is in a directory, is complete. */
+  /**
+   * Applies all attributes. Called after a file's content or a directory's entries are complete.
+   */
   void apply(HostNode node, DirectoryEntry entry, Notes.PathBytes path) {
     boolean ownerKept = owner(node, entry, path);
     attributes(node, entry, false, path);
@@ -37,9 +39,7 @@ final class Metadata {
     }
   }
 
-  /**
-   * Of the ids, all ones tells the kernel to change nothing, so it is no owner that can be kept.
-   */
+  /** An id of all ones means "unchanged" to the kernel, so such an owner cannot be preserved. */
   private boolean owner(HostNode node, DirectoryEntry entry, Notes.PathBytes path) {
     boolean kept =
         entry.uid() != NO_ID
@@ -51,7 +51,7 @@ final class Metadata {
     return kept;
   }
 
-  /** A program that was to run as its owner must not run as whoever extracts it. */
+  /** A setuid program must not end up running as the user who extracts it. */
   private void mode(HostNode node, DirectoryEntry entry, boolean ownerKept, Notes.PathBytes path) {
     int mode = entry.mode();
     if (!ownerKept && entry.type() != FileType.DIRECTORY && (mode & SET_ID_BITS) != 0) {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What could not be kept, by kind, however many files it touches, and what is damaged, by name. */
+/** Collects what could not be preserved, grouped by kind, and the names of damaged files. */
 final class Notes {
   /** Names of damaged files that are kept, about 100 bytes each. */
   private static final int MAX_DAMAGED = 500_000;
@@ -34,7 +34,7 @@ final class Notes {
   /**
    * Counts a file.
    *
-   * @param what was not kept, as the beginning of a sentence; one of few, whatever the disk holds
+   * @param what the problem, phrased as the start of a sentence; must come from a small fixed set
    */
   void add(String what, PathBytes path) {
     kinds.computeIfAbsent(what, _ -> new Kind(path.path())).count++;
@@ -46,7 +46,7 @@ final class Notes {
     add(what, path);
   }
 
-  /** Names a file or directory that the store has lost something of. */
+  /** Records a file or directory with lost data. */
   void addDamaged(PathBytes path) {
     if (damaged.size() < MAX_DAMAGED) {
       damaged.add(path.path());

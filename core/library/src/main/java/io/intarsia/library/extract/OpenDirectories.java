@@ -8,9 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The directories from the one that is extracted into down to the one being filled. Only the lowest
- * ones are kept open, so that a deep tree does not exhaust descriptors; others are opened again,
- * name by name, following no symbolic link.
+ * The stack of directories from the extraction target down to the current one. Only the deepest are
+ * kept open, so that a deep tree does not exhaust file descriptors. The others are reopened name by
+ * name without following symbolic links.
  */
 final class OpenDirectories implements AutoCloseable {
   private static final int MAX_OPEN = 128;
@@ -22,10 +22,10 @@ final class OpenDirectories implements AutoCloseable {
   private int[] descriptors = new int[16];
 
   /**
-   * Begins with one directory.
+   * Starts at one directory.
    *
-   * @param descriptor open; stays the caller's
-   * @param prefix path inside the image of what the directory stands for; empty for the root
+   * @param descriptor an open descriptor that the caller continues to own
+   * @param prefix the directory's path inside the image; empty for the root
    */
   OpenDirectories(Posix posix, int descriptor, byte[] prefix) {
     this.posix = posix;
@@ -122,7 +122,7 @@ final class OpenDirectories implements AutoCloseable {
     return path.toByteArray();
   }
 
-  /** The failure that ends the work, for what stands in the image at that name. */
+  /** The fatal error for the entry with that name. */
   IOException failure(byte[] name, int result) {
     return UnwritableException.of(HostPath.text(path(name)), posix.message(-result));
   }

@@ -9,12 +9,12 @@ import java.lang.invoke.MethodHandle;
 import java.util.NoSuchElementException;
 
 /**
- * The calls of the C library that create files relative to an open directory. All go through one
- * method handle that takes five integers, because making a handle costs tens of milliseconds; on
- * x86-64 and AArch64 Linux, narrower and fewer arguments are passed in the same registers.
+ * The C library functions that create files relative to an open directory. They share one method
+ * handle with five integer arguments, because creating a handle takes tens of milliseconds. On
+ * x86-64 and AArch64 Linux, narrower and fewer arguments use the same registers.
  *
- * <p>Results are not negative, or the negated error number. Names are bytes without a zero byte.
- * Used by one thread.
+ * <p>A negative result is the negated error number. Names are byte arrays without NUL bytes. Not
+ * thread-safe.
  */
 final class Posix implements AutoCloseable {
   static final int EPERM = 1;
@@ -104,7 +104,7 @@ final class Posix implements AutoCloseable {
     return openat(directory, name, O_DIRECTORY | O_NOFOLLOW, 0);
   }
 
-  /** Opens whatever has that name, only to name it or what is below it. */
+  /** Opens any file type with {@code O_PATH}, for use only as a reference. */
   int openPath(int directory, byte[] name, boolean mustBeDirectory) {
     return openat(directory, name, O_PATH | O_NOFOLLOW | (mustBeDirectory ? O_DIRECTORY : 0), 0);
   }
@@ -202,7 +202,7 @@ final class Posix implements AutoCloseable {
     }
   }
 
-  /** Sets the time of modification and leaves that of access. */
+  /** Sets the modification time without changing the access time. */
   int changeTime(int descriptor, long seconds, int nanos) {
     return (int) call(FUTIMENS, descriptor, times(seconds, nanos), 0, 0, 0);
   }

@@ -17,8 +17,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A file or tree that another machine sends ({@link SentTree}). What is written of it is held to
- * the same rules as what comes from a store here.
+ * A file or tree received from another host ({@link SentTree}). It is extracted under the same
+ * safety rules as files from a local store.
  */
 public final class ReceivedTree implements TreeOrigin {
   /** The largest chunk of a store. */
@@ -114,7 +114,7 @@ public final class ReceivedTree implements TreeOrigin {
   @Override
   public void write(HostTree target) throws IOException {
     Deque<DirectoryEntry> entered = new ArrayDeque<>();
-    int leftOut = 0; // how many directories deep below one that was left out
+    int leftOut = 0; // the nesting depth below a skipped directory
     for (int part = in.readByte(); part != SentTree.END; part = in.readByte()) {
       switch (part) {
         case SentTree.DIRECTORY -> {

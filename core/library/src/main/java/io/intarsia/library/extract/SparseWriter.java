@@ -5,7 +5,7 @@ import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Writes a content into a file that has its size already; blocks of zeros stay holes. */
+/** Writes a content into a file that already has its final size, leaving zero blocks as holes. */
 final class SparseWriter implements ContentBytes.Visitor {
   private static final int BLOCK_BYTES = 4096;
   private static final byte[] ZEROS = new byte[BLOCK_BYTES];

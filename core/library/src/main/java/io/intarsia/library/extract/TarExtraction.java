@@ -17,9 +17,8 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Writes files and trees of a stored version as entries of a tar archive, under the names that they
- * would have in a directory. A file of several chunks that is damaged ends the archive: its size
- * stands before its data.
+ * Writes stored files and trees as tar entries, with the names that they would have in a directory.
+ * A damaged multi-chunk file aborts the archive, because its size has already been written.
  */
 final class TarExtraction {
   private static final byte[] NONE = {};
@@ -127,7 +126,7 @@ final class TarExtraction {
     return true;
   }
 
-  /** The data of a file, with its header before the first of them. */
+  /** Writes a file's data, preceded by its header. */
   private final class Data implements ContentBytes.Visitor {
     private static final int ZEROS = 1 << 16;
 

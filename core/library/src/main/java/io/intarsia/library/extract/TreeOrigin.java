@@ -5,7 +5,7 @@ import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
 import java.util.List;
 
-/** Where a file or tree comes from that is extracted. */
+/** The source of an extraction. */
 interface TreeOrigin extends FileContents {
 
   /** What the path leads to. */
@@ -26,7 +26,7 @@ interface TreeOrigin extends FileContents {
   /** Visits the names that the directory is to hold. */
   void visitNames(NameVisitor visitor) throws IOException;
 
-  /** Which names are one file, where that is not said with each. */
+  /** The hard link groups, unless each entry identifies its own. */
   LinkGroups links() throws IOException;
 
   /** Hands out the bytes of a regular file, which {@link #write} has just given away. */

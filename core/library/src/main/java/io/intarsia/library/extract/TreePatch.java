@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Changes single files in a tree on this machine to what stored versions have there. Nothing
- * outside the tree is written: no symbolic link is followed. Each file is replaced as a whole.
+ * Replaces individual files in a host tree with their stored versions. It never follows symbolic
+ * links, so nothing outside the tree is written. Each file is replaced as a whole.
  *
- * <p>Paths are absolute in the tree and in the bytes of the disk. Used by one thread.
+ * <p>Paths are raw bytes and absolute within the tree. Not thread-safe.
  */
 public final class TreePatch implements AutoCloseable {
   private static final byte[] NEW = ".intarsia-new".getBytes(StandardCharsets.US_ASCII);
@@ -32,9 +32,9 @@ public final class TreePatch implements AutoCloseable {
   private int open;
 
   /**
-   * Begins.
+   * Starts patching a tree.
    *
-   * @param directory that stands for the root
+   * @param directory the host directory that corresponds to the root
    */
   public TreePatch(ChunkReader reader, Path directory, Progress progress) throws IOException {
     this.contents = (file, visitor) -> ContentBytes.visit(reader, file.content(), visitor);
@@ -47,7 +47,7 @@ public final class TreePatch implements AutoCloseable {
     this.open = root;
   }
 
-  /** Removes a file, or a directory if it is empty. What is not there is removed already. */
+  /** Removes a file or an empty directory. A missing path is not an error. */
   public void remove(byte[] path) throws IOException {
     byte[] name = HostPath.lastName(path);
     int directory = directoryOf(path, name);
@@ -64,9 +64,9 @@ public final class TreePatch implements AutoCloseable {
   }
 
   /**
-   * Puts a stored file, or a directory with its attributes, where a path leads.
+   * Writes a stored file, or a directory with its attributes, to a path.
    *
-   * @throws LibraryException if this machine cannot have it, or its data are not known
+   * @throws LibraryException if the host cannot create it, or its data is unavailable
    */
   public void write(byte[] path, DirectoryEntry entry) throws IOException {
     byte[] name = HostPath.lastName(path);

@@ -3,7 +3,7 @@ package io.intarsia.library.extract;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 
-/** Takes a tree entry by entry: each directory, what is in it, and its end. */
+/** Receives a tree entry by entry: each directory, then its entries, then its end. */
 interface TreeTarget {
 
   /** Goes down into a directory; false when it is left out, with all below it. */
@@ -13,9 +13,9 @@ interface TreeTarget {
   void leave(DirectoryEntry directory) throws IOException;
 
   /**
-   * Takes anything but a directory.
+   * Receives any entry except a directory.
    *
-   * @throws IOException also one of those that say that the store has lost something of it
+   * @throws IOException including the store's exceptions for lost data
    */
   void write(DirectoryEntry entry) throws IOException;
 

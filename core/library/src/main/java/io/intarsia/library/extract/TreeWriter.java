@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 
 /**
- * Walks a stored tree without recursion and gives each entry to a target. What is damaged in the
- * store is passed over, so that the rest can be had, and named.
+ * Walks a stored tree without recursion and passes each entry to a target. Damaged entries are
+ * reported and skipped.
  */
 final class TreeWriter {
   private final ObjectSource objects;

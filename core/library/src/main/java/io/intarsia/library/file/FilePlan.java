@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/** Which parts of an image file the disk can give, as far as the format says. */
+/** The parts of an image file that can be reconstructed from its disk, according to its format. */
 final class FilePlan implements FileRuns {
   /** An eighth of the heap. What is past it is kept as it is. */
   private static final int MAX_PIECES =

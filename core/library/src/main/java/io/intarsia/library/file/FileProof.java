@@ -16,7 +16,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 
-/** Reads a file back from the store, and compares it with the one that is checked in. */
+/** Reads a file back from the store and compares it with the original. */
 final class FileProof {
   private static final int STEP_BYTES = 2 << 20;
   private static final Step HOLE = new Step(new byte[STEP_BYTES], Set.of());
@@ -30,19 +30,20 @@ final class FileProof {
   }
 
   /**
-   * What came of it.
+   * The result of the comparison.
    *
-   * @param sha256 of the file that is checked in
-   * @param wrong places of the pieces that give other bytes; empty where the file comes back
+   * @param sha256 the SHA-256 of the original file
+   * @param wrong the offsets of the pieces that do not match; empty if the file is reproduced
+   *     exactly
    */
   record Result(Fingerprint sha256, Set<Long> wrong) {}
 
   private record Step(byte[] bytes, Set<Long> wrong) {}
 
   /**
-   * Compares.
+   * Runs the comparison.
    *
-   * @throws LibraryException when bytes differ that were copied: somebody changed the file
+   * @throws LibraryException if verbatim bytes differ, which means that the file has changed
    */
   Result run(ExecutorService threads, Progress progress) throws IOException {
     MessageDigest digest = sha256();

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Makes the recipe of an image file whose disk is stored, and reads the file back by it. Pieces
- * that do not give the same bytes, such as those that another program compressed, are then stored
- * as they are.
+ * Builds the recipe for an image file whose disk is stored, and verifies it by reading the file
+ * back. Pieces that do not reproduce exactly, such as those compressed by another program, are then
+ * stored verbatim.
  */
 public final class KeepFile {
   /** The second one has only pieces that were right in the first. */

@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the parts of a file that no piece has. Short ones share a chunk. Long ones are cut at
- * multiples of the chunk size, so that the next file of the kind has the same chunks.
+ * Stores the parts of a file that no piece covers. Short parts share a chunk. Long parts are split
+ * at multiples of the chunk size, so that similar files produce the same chunks.
  */
 final class RestWriter {
   /** With fewer bytes a chunk goes on behind the next multiple. */
@@ -29,7 +29,7 @@ final class RestWriter {
   private int used;
   private long zeros;
 
-  /** Zeros, and behind them bytes that stand in the chunk that is being filled. */
+  /** A run of zeros followed by bytes in the chunk that is being filled. */
   private record Waiting(long zeros, int from, int length) {}
 
   RestWriter(ByteSource file, Inserter inserter, int chunkSize) {

@@ -36,10 +36,10 @@ public final class WriteFile {
   }
 
   /**
-   * Writes all of it.
+   * Writes the whole file.
    *
-   * @param target has its name only when it is whole; null for {@code out}
-   * @throws LibraryException when the target is no file
+   * @param target appears only when complete; null to write to {@code out}
+   * @throws LibraryException if the target is not a regular file
    */
   public CheckOutResult run(@Nullable Path target, OutputStream out) throws IOException {
     long start = System.nanoTime();

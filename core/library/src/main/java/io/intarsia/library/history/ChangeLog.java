@@ -33,7 +33,7 @@ public final class ChangeLog {
   private final Catalog catalog;
   private final @Nullable Image only;
 
-  /** Images by id, those that the user may not know of as well. */
+  /** Images by id, including those hidden from the user. */
   private final Map<Long, Image> images = new HashMap<>();
 
   /** Live images by id, discarded ones as well. */
@@ -52,10 +52,10 @@ public final class ChangeLog {
   }
 
   /**
-   * What happened to the images that the user may read, the oldest first.
+   * The changes to the images that the user may read, oldest first.
    *
-   * @param name of the only image that is asked about, or null; all of its versions may be removed
-   * @param since the first moment that is asked about, or null
+   * @param name the image to report on, even if all its versions are removed; null for all
+   * @param since the earliest time to include, or null
    */
   public static List<LogEntry> read(
       Workspace workspace, Catalog catalog, @Nullable String name, @Nullable Instant since)
@@ -103,7 +103,7 @@ public final class ChangeLog {
     }
   }
 
-  /** A record; null for one that is damaged, of which {@code verify} speaks. */
+  /** Reads a record; null if it is damaged, which {@code verify} reports. */
   private @Nullable VersionRecord record(long number) throws IOException {
     try {
       byte[] kept = catalog.record(number);

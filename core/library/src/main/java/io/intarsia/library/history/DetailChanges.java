@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Changes who may use an image, and what people say of it. Each change is one record. */
+/** Changes an image's permissions, description and labels. Each change is one record. */
 public final class DetailChanges {
   private static final int MAX_DESCRIPTION = 4000;
   private static final int MAX_REASON = 400;
@@ -87,9 +87,9 @@ public final class DetailChanges {
   }
 
   /**
-   * Locks an image, or changes the lock of the user.
+   * Locks an image, or updates the user's lock.
    *
-   * @param holderMayCommit whether the user may go on to add versions
+   * @param holderMayCommit whether the user may still add versions
    */
   public void lock(String name, @Nullable String reason, boolean holderMayCommit)
       throws IOException {

@@ -89,7 +89,9 @@ public final class HistoryChanges {
     return removeAllBut(name, new Retention(keep, 0, 0, 0), dryRun);
   }
 
-  /** Removes all but some versions; a default version that was set goes only if all go. */
+  /**
+   * Applies a retention policy. An explicit default version is removed only if all versions are.
+   */
   public RemoveResult removeAllBut(String name, Retention stay, boolean dryRun) throws IOException {
     Catalog catalog = workspace.soundCatalog();
     Image image = VersionFinder.image(rights, catalog, name);
@@ -138,8 +140,8 @@ public final class HistoryChanges {
   }
 
   /**
-   * Commits a change. A removal is what makes room on a full disk: it may use some of what is kept
-   * for that, and so may what comes before it, such as unlocking.
+   * Commits a change. Removals free space on a full disk, so they may use the reserve, as may
+   * prerequisites such as unlocking.
    */
   static void commit(Workspace workspace, Change change) throws IOException {
     Workspace.RecordMaker maker = catalog -> VersionRecord.of(change.make(catalog));

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The images of a walk over many versions, each read once. The catalog counts an image's versions
- * whenever it reads the image, so a query for each version would cost their square.
+ * Caches images during a walk over many versions. The catalog counts an image's versions each time
+ * it reads the image, so one query per version would take quadratic time.
  */
 public final class ImagesById {
   /** A walk that meets so many images reads all of them in one query. */

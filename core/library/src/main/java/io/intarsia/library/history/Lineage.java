@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The versions that one was made from. */
+/** The ancestors of a version. */
 public final class Lineage {
   private Lineage() {}
 
-  /** The versions that one was made from, the nearest first, as far as the user may know them. */
+  /** A version's ancestors, nearest first, as far as they are visible to the user. */
   public static List<Ancestor> of(ImageRights rights, Catalog catalog, VersionFinder.Found found)
       throws IOException {
     List<Ancestor> ancestors = new ArrayList<>();

@@ -17,12 +17,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the images whose base has a newer default version. It visits each version once. */
+/** Finds the images whose parent image has a newer default version. It visits each version once. */
 public final class OutdatedImages {
   /** The images that have a version and that the user may read, by id. */
   private final Map<Long, Image> images = new LinkedHashMap<>();
 
-  /** Of each version: the old bases among itself and its ancestors. */
+  /** For each version, the outdated versions among itself and its ancestors. */
   private final Map<VersionId, @Nullable OldBase> oldBases = new HashMap<>();
 
   private final Set<Long> withOldVersions = new HashSet<>();

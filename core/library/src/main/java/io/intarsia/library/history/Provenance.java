@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds the tree of what was derived from what. */
+/** Builds the derivation tree of a version. */
 public final class Provenance {
   /** A tree with so many versions is read in one query for all versions. */
   private static final int MANY = 1000;
@@ -95,7 +95,7 @@ public final class Provenance {
     children.putAll(found);
   }
 
-  /** Hidden versions in a row are one, so that nobody can count them. */
+  /** Consecutive hidden versions are merged, so that their number is not revealed. */
   private static ProvenanceNode hidden(List<ProvenanceNode> derived) {
     List<ProvenanceNode> visible = new ArrayList<>();
     for (ProvenanceNode node : derived) {

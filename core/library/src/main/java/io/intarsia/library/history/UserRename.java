@@ -12,15 +12,15 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Gives what one name of a user has in the library to another one, as when somebody else gets the
- * name. Each change is one record; run again, it goes on where it was broken off.
+ * Transfers a user's images and permissions to another user name, for example when the name is
+ * reassigned. Each change is one record, so an interrupted run resumes when it is repeated.
  */
 public record UserRename(String from, String to) {
 
   /**
-   * Makes the changes.
+   * Applies the changes.
    *
-   * @throws LibraryException if the user has live images, whose owner stays
+   * @throws LibraryException if the user has live images, whose owner cannot be changed
    */
   public void run(Workspace workspace) throws IOException {
     Catalog catalog = workspace.soundCatalog();

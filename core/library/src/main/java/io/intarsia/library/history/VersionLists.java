@@ -165,7 +165,9 @@ public final class VersionLists {
         version.removedAt() == null ? null : time(version.removedAt()));
   }
 
-  /** Older releases say only who made the image, with its first version. */
+  /**
+   * Older releases recorded only the creator of the image, who is the author of its first version.
+   */
   private static @Nullable String author(Catalog catalog, Image image, Version version)
       throws IOException {
     RecordAuthor author = catalog.author(version.recordNumber());

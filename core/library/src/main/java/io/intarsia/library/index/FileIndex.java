@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The distinct entries and directories of many versions, numbered from 0. A directory has a larger
- * number than those below it. Not thread-safe.
+ * The distinct entries and directories of many versions, numbered from 0. A directory has a higher
+ * number than its subdirectories. Not thread-safe.
  */
 public final class FileIndex {
   private final List<IndexPart> parts = new ArrayList<>();

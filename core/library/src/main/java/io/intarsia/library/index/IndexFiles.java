@@ -22,9 +22,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index of files in the directory {@code search/} of a store. It is brought up to the versions
- * that a search is about, and made anew where it is missing or damaged. One process at a time
- * writes it; others go on with what they have in memory.
+ * The file index in the store's {@code search/} directory. It is extended to the versions that a
+ * search covers, and rebuilt where it is missing or damaged. Only one process writes it at a time;
+ * the others use their in-memory copy.
  */
 public final class IndexFiles {
   private static final String FOLDER = "search/files-1/";
@@ -33,7 +33,7 @@ public final class IndexFiles {
   /** Parts are made one until that is as long as this. */
   private static final int LONG_PART = 32 << 20;
 
-  /** Versions that were removed may be as many as the others, and these. */
+  /** Removed versions may outnumber existing ones by this many before the index is rebuilt. */
   private static final int REMOVED_VERSIONS = 100;
 
   private final BlobStore blobs;
@@ -74,10 +74,10 @@ public final class IndexFiles {
   }
 
   /**
-   * The index with some versions at least.
+   * An index that contains at least the given versions.
    *
-   * @param manifests of the versions; similar ones follow each other
-   * @param versionCount how many versions the store has
+   * @param manifests the versions' manifests, with similar ones adjacent
+   * @param versionCount the number of versions in the store
    */
   public FileIndex with(Collection<Fingerprint> manifests, int versionCount) throws IOException {
     FileIndex index = read();
@@ -135,7 +135,7 @@ public final class IndexFiles {
     }
   }
 
-  /** Writes the parts that are new, as one with those before them that are of like length. */
+  /** Writes the new parts, merged with preceding parts of similar size. */
   private FileIndex save(FileIndex index, int saved) throws IOException {
     List<IndexPart> parts = index.parts();
     int kept = saved;

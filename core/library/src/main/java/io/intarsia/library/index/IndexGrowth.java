@@ -19,8 +19,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds versions to an index. Directories that it has are not read. Of the others, entries that the
- * directory at this place of a similar version has too are not written again.
+ * Adds versions to an index. Directories that are already indexed are not read. For the others,
+ * entries shared with the same directory of a similar version are not written again.
  */
 final class IndexGrowth {
   private final ObjectSource objects;
@@ -153,7 +153,7 @@ final class IndexGrowth {
   }
 
   /**
-   * With the SHA-256 of a content that does not have it beside it.
+   * Adds the SHA-256 to an entry that lacks it.
    *
    * @param like an entry that may have the same content, or -1
    */

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Some versions of the index with the entries and directories that are new in them. Numbers go on
- * from those of the part before. Specified in docs/internals/formats/search.md.
+ * One part of the index: some versions, and the entries and directories that are new in them.
+ * Numbering continues from the previous part. Specified in docs/internals/formats/search.md.
  */
 final class IndexPart {
   static final int HEADER_LENGTH = 64;

@@ -4,7 +4,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.Varint;
 import java.nio.ByteBuffer;
 
-/** Reads numbers and bytes of a part from a position on. */
+/** Reads numbers and bytes sequentially from an index part. */
 final class IndexReader {
   private final ByteBuffer bytes;
   private int at;

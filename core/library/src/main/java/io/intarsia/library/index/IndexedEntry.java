@@ -9,7 +9,7 @@ import io.intarsia.store.object.BodyWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of an entry in the index. It has no extended attributes. */
+/** The encoding of an entry in the index, which omits extended attributes. */
 final class IndexedEntry {
   private static final FileType[] TYPES = FileType.values();
   private static final ContentId.Kind[] KINDS = ContentId.Kind.values();

@@ -31,9 +31,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The distinct packages of all versions, numbered from 0, and which versions have them. It is one
- * small file, written anew when there are new versions; of two processes that do so at once, one
- * does it again later.
+ * The distinct packages of all versions, numbered from 0, and the versions that contain each. It is
+ * one small file that is rewritten when versions are added. If two processes rewrite it
+ * concurrently, one of them repeats its work later.
  */
 public final class PackageIndex {
   private static final String FILE = "search/packages.index";
@@ -78,7 +78,7 @@ public final class PackageIndex {
     return versions.getOrDefault(manifest(version), new int[0]);
   }
 
-  /** This without versions that were removed, if these are many. */
+  /** Drops the removed versions if there are many of them. */
   private PackageIndex only(List<Root> present) {
     if (versions.size() < 2 * present.size()) {
       return this;

@@ -3,11 +3,11 @@ package io.intarsia.library.layers;
 import java.nio.file.Path;
 
 /**
- * An image of a chain.
+ * One image in a backing chain.
  *
- * @param version {@code NAME@V} that it holds
- * @param wasThere whether the file, or the version, was there before and was taken as it is
- * @param virtualBytes size of the disk
- * @param bytes of data that were written to the file, or that are new in the store
+ * @param version the version that it contains, as {@code NAME@V}
+ * @param wasThere whether the file or version already existed and was reused
+ * @param virtualBytes the size of the disk
+ * @param bytes the data written to the file, or added to the store
  */
 public record Layer(Path file, String version, boolean wasThere, long virtualBytes, long bytes) {}

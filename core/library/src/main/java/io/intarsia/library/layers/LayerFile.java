@@ -18,9 +18,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a chain of images.
+ * A file in a backing chain.
  *
- * @param format as the image above states it, or null
+ * @param format the format recorded in its overlay, or null
  */
 record LayerFile(Path file, @Nullable String format) {
   private static final int MAX_LAYERS = 100;
@@ -31,11 +31,11 @@ record LayerFile(Path file, @Nullable String format) {
   }
 
   /**
-   * Follows a chain by the rules for files that images name.
+   * Follows a backing chain, applying the rules for backing files.
    *
-   * @param allowed files that the images may name, and folders of such
-   * @return the lowest file first
-   * @throws BackingNotAllowedException when an image names another one, with all that are missing
+   * @param allowed files that the images may refer to, or directories that contain them
+   * @return the files, lowest first
+   * @throws BackingNotAllowedException if an image refers to any other file; lists all such files
    */
   static List<LayerFile> chain(Path top, @Nullable String format, List<Path> allowed)
       throws IOException {

@@ -22,8 +22,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a chain of images, each as a version that was derived from the one below. Versions that
- * are there already are taken.
+ * Stores a backing chain, each layer as a version derived from its backing layer. Existing versions
+ * are reused.
  */
 public final class ReadLayers {
   private final Library library;
@@ -32,8 +32,8 @@ public final class ReadLayers {
   private final List<Layer> layers = new ArrayList<>();
 
   /**
-   * @param request of the uppermost image, without a stored version below; its name, its message
-   *     and what it drops are not those of the others
+   * @param request the request for the top image, without a stored backing version; its name,
+   *     message and drop options do not apply to the lower layers
    */
   public ReadLayers(Library library, CheckInRequest request, Progress progress) {
     this.library = library;
@@ -112,9 +112,7 @@ public final class ReadLayers {
         .sum();
   }
 
-  /**
-   * The version that a note beside the file names, if that is believed and the version is there.
-   */
+  /** The version in the file's note, if the note is valid and the version exists. */
   private @Nullable Known noted(LayerFile layer, @Nullable Known below) throws IOException {
     DeployedNote note = DeployedNote.read(layer.file(), layer.kind());
     if (note == null || !note.isLayer(note.manifest(), below == null ? null : below.id)) {
@@ -134,7 +132,10 @@ public final class ReadLayers {
     }
   }
 
-  /** So that the next image on this file is stored without reading it; does without if need be. */
+  /**
+   * Writes a note, so that the next overlay on this file can be stored without reading it. Failures
+   * are ignored.
+   */
   private static void note(LayerFile layer, Known known, @Nullable Known below) {
     Fingerprint idBelow = below == null ? null : below.id;
     String version = known.version.toString();

@@ -22,8 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a version and what it was derived from as a chain of qcow2 images, {@code NAME@V.qcow2}.
- * Each holds what differs from the one below. Files that are there already are shared.
+ * Writes a version and its ancestors as a qcow2 backing chain of files named {@code NAME@V.qcow2}.
+ * Existing files are reused.
  */
 public final class WriteLayers {
   /** Programs that read a chain open all of its files. */
@@ -52,12 +52,11 @@ public final class WriteLayers {
   private record Written(String name, Path file, Fingerprint id) {}
 
   /**
-   * Writes the chain, from the oldest version up. Versions that were removed, or that the user may
-   * not read, are passed over, and of more than 64 the oldest are left out: the lowest image is
-   * whole.
+   * Writes the chain, oldest version first. Removed and unreadable versions are skipped. Only the
+   * newest 64 are written, and the lowest is a complete image.
    *
-   * @throws LibraryException when a version has several disks, or a file of that name holds
-   *     something else
+   * @throws LibraryException if a version has several disks, or an existing file has different
+   *     content
    */
   public List<Layer> write(ImageReference image) throws IOException {
     List<String> versions = versions(image);

@@ -16,15 +16,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which hosts have which live images, where several share a store. The record that made a live
- * image says so, and the hosts say what they have open.
+ * Tracks which host has which live image in a shared store. The creation record names the host, and
+ * each host reports which live images it has open.
  */
 final class LiveHomes {
   private final Workspace workspace;
   private final Catalog catalog;
   private final @Nullable StoreHost here;
 
-  /** Hosts that are there, and what they have open; asked for once, if at all. */
+  /** The running hosts and their open live images; queried at most once. */
   private @Nullable Set<String> present;
 
   LiveHomes(Workspace workspace, Catalog catalog) {

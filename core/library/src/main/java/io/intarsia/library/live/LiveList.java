@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One reading of the live images in the catalog, as a user has them. */
+/** A snapshot of the catalog's live images, as seen by one user. */
 final class LiveList {
-  /** After so many questions for single images, one for all of them is faster. */
+  /** After this many single-image queries, one query for all images is faster. */
   private static final int MAX_SINGLE_IMAGES = 50;
 
   private final ImageRights rights;

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The names of live images as a user has them. In the catalog each is unique. So one that a hidden
- * live image has already is stored with a number behind it, as in {@code vm1..2}, which only
- * administrators see: nobody finds out what others have by trying names.
+ * Maps the live image names that a user sees to the unique names in the catalog. If a hidden live
+ * image already has a name, the new one is stored with a suffix, as in {@code vm1..2}, which only
+ * administrators see. This keeps users from discovering others' live images by trying names.
  *
- * @param known names in the catalog of those that the user may use
+ * @param known the catalog names of the live images that the user may use
  * @param taken all names in the catalog
  */
 record LiveNames(boolean seesAll, Set<String> known, Set<String> taken) {

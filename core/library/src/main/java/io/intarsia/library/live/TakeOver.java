@@ -13,7 +13,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
-/** Makes the change by which this host goes on with a live image of another one. */
+/** Builds the change that moves a live image from another host to this one. */
 record TakeOver(Workspace workspace, Catalog catalog) {
 
   /** Under the commit lock, so that two hosts cannot both take it. */
@@ -59,7 +59,7 @@ record TakeOver(Workspace workspace, Catalog catalog) {
     return name.substring(0, Math.min(name.length(), 120));
   }
 
-  /** One that no image has either, since commits go to an image of that name. */
+  /** The name must not belong to an image either, since commits go to the image of that name. */
   private String freeName(String wanted) throws IOException {
     String name = wanted;
     for (int i = 2; isTaken(name); i++) {

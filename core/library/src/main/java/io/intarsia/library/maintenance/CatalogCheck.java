@@ -14,7 +14,7 @@ import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the catalog by itself and against one made anew from the records. */
+/** Checks the catalog's integrity and compares it with one rebuilt from the records. */
 public final class CatalogCheck {
   private CatalogCheck() {}
 
@@ -51,7 +51,8 @@ public final class CatalogCheck {
       if (workspace.isCatalogInMemory()) {
         return checkFile(workspace);
       }
-      // first: a catalog that knows more than the records is not to be made anew, damaged or not
+      // check this first: a catalog that is ahead of the records must not be rebuilt, even if
+      // damaged
       workspace.records().requireNoGap(catalog.lastRecord());
       catalog.checkIntegrity();
       return compare(catalog, workspace.records(), workspace.catalogCipher());
@@ -62,7 +63,10 @@ public final class CatalogCheck {
     }
   }
 
-  /** Checks a file that cannot be caught up with the records: what it has of them is compared. */
+  /**
+   * Checks a file to which pending records cannot be applied, comparing only the records that it
+   * has.
+   */
   private static @Nullable String checkFile(Workspace workspace) throws IOException {
     try (Catalog file = workspace.openCatalogToCheck();
         Catalog rebuilt = StoreCatalog.temporary(workspace.catalogCipher())) {
@@ -81,7 +85,7 @@ public final class CatalogCheck {
             + difference.replace(System.lineSeparator(), " | ");
   }
 
-  /** What is committed meanwhile is a difference only for a moment: then it compares again. */
+  /** A concurrent commit causes a temporary difference, so the comparison is repeated. */
   static @Nullable String compare(Catalog catalog, RecordLog records, CatalogCipher cipher)
       throws IOException {
     try (Catalog rebuilt = StoreCatalog.temporary(cipher)) {

@@ -3,7 +3,7 @@ package io.intarsia.library.maintenance;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 
-/** Makes the catalog anew from the records, under the commit lock. */
+/** Rebuilds the catalog from the records, under the commit lock. */
 public final class CatalogRebuild {
   private final Workspace workspace;
 
@@ -12,10 +12,10 @@ public final class CatalogRebuild {
   }
 
   /**
-   * Rebuilds. Other processes may have the catalog open.
+   * Rebuilds the catalog, which other processes may have open.
    *
-   * @throws io.intarsia.store.error.DamagedException if a record is missing that the catalog has
-   *     applied: then the catalog is the only one that still knows it
+   * @throws io.intarsia.store.error.DamagedException if a record that the catalog has applied is
+   *     missing, because the catalog then holds its only copy
    */
   public void run() throws IOException {
     workspace.closeCatalog();

@@ -74,7 +74,7 @@ public final class CollectGarbage {
     return room.after(done.get());
   }
 
-  /** Deletes what was kept beside versions that are no more. */
+  /** Deletes the derived data of removed versions. */
   private void forgetRemoved() throws IOException {
     new IndexText(workspace, progress).forgetRemoved();
     BootTraces.forgetRemoved(workspace);

@@ -11,7 +11,7 @@ import io.intarsia.store.StoreStats;
 import java.io.IOException;
 import java.util.List;
 
-/** Counts what a library holds. */
+/** Computes the statistics of a library. */
 public final class CountStats {
   private CountStats() {}
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Says what of the versions each damage touches. */
+/** Reports which parts of which versions each damage affects. */
 final class DamageReport {
   /** Files of the store, damaged in one way each, that are listed. */
   private static final int MAX_FILES = 100_000;
@@ -112,7 +112,9 @@ final class DamageReport {
     }
   }
 
-  /** One damage for each chunk and object that some version needs; false if there is none. */
+  /**
+   * Adds one entry for each lost chunk and object that a version needs; false if there are none.
+   */
   private boolean addLost(
       io.intarsia.store.verify.VerifyResult.Damage damage,
       PackId pack,
@@ -180,8 +182,8 @@ final class DamageReport {
   }
 
   /**
-   * Adds a file of which no version needs anything that is lost, or that can be made anew as the
-   * index can. Where the store cannot be opened, nothing can be read.
+   * Adds a damaged file that affects no version or that can be rebuilt, such as the index. If the
+   * store cannot be opened, all versions are affected.
    */
   private void addFile(
       String file, String what, Kind kind, @Nullable PackId pack, TouchedVersions touched)

@@ -4,7 +4,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 
-/** Says what a gc has freed, also where deleted files stay for a time. */
+/** Reports the space that gc freed, including in stores that retain deleted files for a time. */
 final class FreedSpace {
   private final Workspace workspace;
   private final long keptBefore;

@@ -18,7 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings together in the store what some versions need. */
+/** Repacks the data of the given versions so that it is stored together. */
 public final class OptimizeLayout {
   private final Workspace workspace;
   private final Progress progress;
@@ -60,7 +60,7 @@ public final class OptimizeLayout {
     return new OptimizeResult(done.neededBytes(), done.readBytes(), done.readBytesAfter(), gc);
   }
 
-  /** Asked when nothing is deleted any more that versions need which are there now. */
+  /** Called once the data of the currently existing versions is protected from deletion. */
   private final class Favoured implements RootsSource {
     private final List<ImageReference> versions;
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects where lost chunks and objects are needed: of so many of them, in so many places. What is
- * left out is counted.
+ * Collects the locations that need lost chunks and objects, up to limits on both. Locations beyond
+ * the limits are only counted.
  */
 final class TouchCollector {
   private final Map<Fingerprint, Needed> needed = new HashMap<>();
@@ -30,7 +30,9 @@ final class TouchCollector {
     private long leftOut;
   }
 
-  /** Versions in the order in which they were met; things that the same versions need share it. */
+  /**
+   * Versions in order of discovery. Lost items that affect the same versions share one instance.
+   */
   private static final class Versions {
     static final Versions NONE = new Versions(List.of());
 
@@ -49,9 +51,9 @@ final class TouchCollector {
   }
 
   /**
-   * @param walk that has met all versions
-   * @param maxListed of how many lost things the places are collected
-   * @param maxPlaces how many places, of all together
+   * @param walk a completed walk of all versions
+   * @param maxListed the maximum number of lost items whose locations are collected
+   * @param maxPlaces the maximum total number of locations
    */
   TouchCollector(LossWalk walk, int maxListed, int maxPlaces) {
     this.placesLeft = maxPlaces;

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which versions need what was lost. */
+/** Finds the versions that need lost data. */
 public final class TouchedVersions implements AutoCloseable {
   /** Lost chunks and objects of which the versions and places are collected. */
   private static final int MAX_LISTED = 200_000;
@@ -79,7 +79,7 @@ public final class TouchedVersions implements AutoCloseable {
     return names;
   }
 
-  /** The version that only a record knew, or nothing: the catalog keeps what records say. */
+  /** The version that is lost with a record; empty if the catalog has a copy of the record. */
   List<String> lostWithRecord(long number) throws IOException {
     if (catalog.record(number) != null) {
       return List.of();
@@ -96,11 +96,11 @@ public final class TouchedVersions implements AutoCloseable {
   }
 
   /**
-   * What is lost, of what the versions need.
+   * The lost data that versions need.
    *
-   * @param walk that has met all versions
-   * @param touches where each lost thing is needed
-   * @param versions that need something lost, and how many things
+   * @param walk a completed walk of all versions
+   * @param touches where each lost item is needed
+   * @param versions the affected versions, with their numbers of lost items
    */
   record Loss(LossWalk walk, TouchCollector touches, Map<VersionId, Long> versions) {}
 
@@ -149,7 +149,7 @@ public final class TouchedVersions implements AutoCloseable {
     return catalog.roots();
   }
 
-  /** What a version that was removed meanwhile needed may be gone, and is not lost. */
+  /** The data of a version that was removed in the meantime may be gone without being lost. */
   private boolean areStillThere(List<Root> touched) throws IOException {
     Set<Fingerprint> present = new HashSet<>();
     presentRoots().forEach(root -> present.add(Fingerprint.read(root.manifest(), 0)));

@@ -10,7 +10,7 @@ import io.intarsia.store.verify.VerifyOptions;
 import java.io.IOException;
 import java.util.Set;
 
-/** Checks store and catalog, and says which versions each damage touches. */
+/** Verifies the store and the catalog, and reports which versions each damage affects. */
 public final class VerifyLibrary {
   private final Workspace workspace;
   private final Progress progress;
@@ -41,12 +41,12 @@ public final class VerifyLibrary {
         checked.unprotected().size());
   }
 
-  /** Checks the files of the store; packs known to be damaged in any case. */
+  /** Checks the store's files, always including the packs known to be damaged. */
   public io.intarsia.store.verify.VerifyResult check(VerifyRequest request) throws IOException {
     return check(request, KnownDamage.packs(workspace));
   }
 
-  /** The same, with other packs that are read in any case. */
+  /** Checks the store's files, always including the given packs. */
   public io.intarsia.store.verify.VerifyResult check(VerifyRequest request, Set<PackId> suspects)
       throws IOException {
     VerifyOptions options = VerifyOptions.sample(request.percent()).withSuspects(suspects);

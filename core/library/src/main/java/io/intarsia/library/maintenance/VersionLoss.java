@@ -25,8 +25,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a version needs what is lost: paths of files, else offsets on a disk. Only what leads to
- * something lost is read.
+ * Finds where a version needs lost data, as file paths or otherwise disk offsets. It reads only the
+ * objects that lead to lost data.
  */
 final class VersionLoss {
   private final ObjectSource objects;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The roots of garbage collection: manifests of all versions that are not removed, and of those
- * that live images stand on, up to the newest record.
+ * The roots for garbage collection as of the newest record: the manifests of all existing versions
+ * and of the versions that back live images.
  */
 final class VersionRoots implements RootsSource {
   private final Workspace workspace;
@@ -38,7 +38,7 @@ final class VersionRoots implements RootsSource {
   @Override
   public Roots roots() throws IOException {
     workspace.soundCatalog();
-    // versions that nobody sees must not be taken for garbage
+    // versions that the catalog has not seen yet must not be treated as garbage
     Catalog catalog = workspace.caughtUp(workspace.store().records());
     long lastRecord = catalog.lastRecord();
     Set<Fingerprint> manifests = new LinkedHashSet<>();

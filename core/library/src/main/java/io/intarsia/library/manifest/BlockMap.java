@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A stored disk's map from disk offset to where the bytes are. Immutable. */
+/** Maps the offsets of a stored disk to the locations of its data. Immutable. */
 public final class BlockMap {
   /** Disk bytes that one segment covers. */
   public static final long SEGMENT_BYTES = 4L << 20;
@@ -23,7 +23,7 @@ public final class BlockMap {
   private static final long MAX_CHUNK = 4L << 20;
   private static final long MAX_FROM = Long.MAX_VALUE - SEGMENT_BYTES;
 
-  /** Stands where a content kind would: {@link ContentId.Kind#UNKNOWN} never has a place. */
+  /** Used in place of a content kind; {@link ContentId.Kind#UNKNOWN} never occurs in a map. */
   static final int ZEROS = 0;
 
   /** Stands where a content kind would, and is none. */
@@ -49,8 +49,8 @@ public final class BlockMap {
   }
 
   /**
-   * The offset itself, or where the next node begins that is not all zeros when the offset lies in
-   * one that is; at most the disk's size.
+   * The first offset at or after the given one that is not in an all-zero node; at most the disk
+   * size.
    */
   public long nextStored(long offset) {
     long pos = offset;
@@ -60,10 +60,7 @@ public final class BlockMap {
     return Math.min(pos, diskSize);
   }
 
-  /**
-   * The same, of segments: the offset itself, or where the next segment begins that is not all
-   * zeros.
-   */
+  /** The first offset at or after the given one that is not in an all-zero segment. */
   public long nextStoredSegment(long offset) throws IOException {
     long pos = nextStored(offset);
     while (pos < diskSize) {
@@ -130,9 +127,9 @@ public final class BlockMap {
     void place(long diskOffset, ContentId content, long from, long length) throws IOException;
 
     /**
-     * Says which bytes the pieces that follow are together, up to {@code length}.
+     * Gives the combined fingerprint of the next {@code length} bytes of pieces.
      *
-     * @param fingerprint that a chunk of these bytes would have
+     * @param fingerprint the fingerprint that these bytes would have as a chunk
      */
     default void cell(long diskOffset, long length, Fingerprint fingerprint) throws IOException {}
   }

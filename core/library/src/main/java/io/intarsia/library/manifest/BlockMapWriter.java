@@ -84,9 +84,10 @@ public final class BlockMapWriter {
   }
 
   /**
-   * Adds a segment that another map of the same size has here; the last piece ended with a segment.
+   * Reuses a segment from the same position in another map of the same size. The previous piece
+   * must end at a segment boundary.
    *
-   * @param segment null where all is zeros; {@link #mappedBytes} leaves it out
+   * @param segment null if it is all zeros; not counted in {@link #mappedBytes}
    */
   public void segment(@Nullable Fingerprint segment) throws IOException {
     if (pos % BlockMap.SEGMENT_BYTES != 0) {
@@ -101,11 +102,10 @@ public final class BlockMapWriter {
   }
 
   /**
-   * Marks the pieces that follow as the bytes of one chunk-like cell that is stored in parts, so
-   * that who meets the same bytes again need not look for the parts. A cell that the end of a
-   * segment cuts gets no mark.
+   * Marks the following pieces as one cell that is stored in parts, so that a later check-in of the
+   * same data need not search for the parts. A cell that crosses a segment boundary is not marked.
    *
-   * @param fingerprint that a chunk of these bytes would have
+   * @param fingerprint the fingerprint that these bytes would have as a chunk
    */
   public void cell(Fingerprint fingerprint, long length) {
     if (length <= toSegmentEnd()) {

@@ -3,7 +3,7 @@ package io.intarsia.library.manifest;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
-/** Resolves places in contents to places in chunks. */
+/** Resolves offsets in contents to offsets in chunks. */
 record ChunkResolver(ObjectSource objects, BlockMap.ChunkVisitor visitor)
     implements BlockMap.Visitor {
   @Override

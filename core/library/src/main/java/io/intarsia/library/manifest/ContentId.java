@@ -10,13 +10,14 @@ import io.intarsia.store.object.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which bytes a file has. Equal bytes have equal ids (in stores of the same chunk size).
+ * Identifies the content of a file. Identical contents have equal ids in stores with the same chunk
+ * size.
  *
- * @param fingerprint of the chunk or of the content object; null for the other kinds
- * @param sha256 of a chunk, in a store where that is not its fingerprint; null where it was not
- *     kept
- * @param absence of an unknown content, why its file system could not give the bytes; null where
- *     that is another reason
+ * @param fingerprint the fingerprint of the chunk or content object; null for the other kinds
+ * @param sha256 a chunk's SHA-256 in stores where that differs from its fingerprint; null if it was
+ *     not kept
+ * @param absence for an unknown content, why its file system could not supply the data; null for
+ *     any other cause
  */
 public record ContentId(
     Kind kind,
@@ -74,10 +75,7 @@ public record ContentId(
     return fingerprint;
   }
 
-  /**
-   * The SHA-256 of the bytes in hexadecimal as far as this says it; null where a content object may
-   * know it.
-   */
+  /** The hexadecimal SHA-256 if this id contains it; null if only a content object may have it. */
   public @Nullable String knownSha256() {
     if (sha256 != null) {
       return sha256.toHex();
@@ -89,7 +87,10 @@ public record ContentId(
     };
   }
 
-  /** With the SHA-256 of a chunk where it was kept, or why there are no bytes: for directories. */
+  /**
+   * Writes the form used in directories, which includes a chunk's SHA-256 or the reason for missing
+   * data.
+   */
   void writeDetailed(BodyWriter body, ReferenceTable references) {
     if (absence != null) {
       body.u8(ABSENT).u8(absence.ordinal());

@@ -7,10 +7,10 @@ import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
 /**
- * Builds a content from its chunks in order; one that is a single chunk needs no object, and no
- * writer. Chunks begin at multiples of the chunk size; the last may be shorter. Long contents are
- * written in parts of {@link #CHUNKS_PER_PART} chunks, cut by logical offset, so that equal parts
- * are one object; parts without a chunk are one hole, however many they are.
+ * Builds a content from its chunks in order. A single-chunk content needs neither an object nor a
+ * writer. Chunks begin at multiples of the chunk size, and the last may be shorter. Long contents
+ * are split by logical offset into parts of {@link #CHUNKS_PER_PART} chunks, so that identical
+ * parts share one object. Consecutive parts without chunks become one hole.
  */
 public final class ContentWriter {
   /** Chunks and holes of chunk size that one part covers. */

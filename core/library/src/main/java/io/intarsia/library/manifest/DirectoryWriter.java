@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Writes one directory's object from its entries, which come sorted by name. A large one is split
- * where names say so, so that a change in one place leaves the other pieces what they were.
+ * Writes a directory object from entries sorted by name. A large directory is split at boundaries
+ * determined by the names, so that a local change leaves the other pieces unchanged.
  */
 public final class DirectoryWriter {
   private static final int MIN_SPLIT_ENTRIES = 512;

@@ -13,14 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk: its partitions and its block map.
+ * A disk with its partitions and block map.
  *
- * @param size of the disk in bytes
- * @param scheme of the partition table: {@code gpt mbr none}
- * @param problems of the partition table
- * @param nodes of the block map, see {@link BlockMap}; null where all is zero
- * @param sectorBytes size of the sectors that the guest saw, where the image's container stated one
- *     that is not 512; else 0
+ * @param size the disk size in bytes
+ * @param scheme the partition table type: {@code gpt mbr none}
+ * @param problems problems with the partition table
+ * @param nodes the nodes of the {@link BlockMap}; null for all-zero nodes
+ * @param sectorBytes the guest-visible sector size if the container specified one other than 512,
+ *     otherwise 0
  */
 public record DiskManifest(
     long size,

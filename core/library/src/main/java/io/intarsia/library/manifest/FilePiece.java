@@ -1,13 +1,13 @@
 package io.intarsia.library.manifest;
 
 /**
- * A part of an image file that is made of a part of the disk.
+ * A part of an image file that is reconstructed from a range of the disk.
  *
- * @param place where it begins in the file
- * @param length bytes in the file
- * @param disk where the bytes begin on the disk
- * @param packing how they are compressed
- * @param plain bytes on the disk; past its end they go on with zeros
+ * @param place its offset in the file
+ * @param length its length in the file
+ * @param disk its offset on the disk
+ * @param packing how it is compressed
+ * @param plain its length on the disk; bytes past the end of the disk are zeros
  */
 public record FilePiece(long place, long length, long disk, Packing packing, long plain) {
 

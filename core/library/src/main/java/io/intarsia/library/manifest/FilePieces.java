@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Pieces of an image file in order, none over another.
+ * Sorted, non-overlapping pieces of an image file.
  *
  * @param pieces at most {@link #MAX}
  */
@@ -26,7 +26,10 @@ public record FilePieces(List<FilePiece> pieces) {
     pieces = List.copyOf(pieces);
   }
 
-  /** The number of the first piece that ends behind a place of the file; their count for none. */
+  /**
+   * The index of the first piece that ends after a file offset; the number of pieces if there is
+   * none.
+   */
   public int firstEndingAfter(long place) {
     int low = 0;
     int high = pieces.size();

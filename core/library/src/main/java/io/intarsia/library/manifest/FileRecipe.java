@@ -12,14 +12,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an image file is made again: of pieces of the image's first disk, and of the bytes that are
- * not there.
+ * Describes how to reconstruct an image file from pieces of the image's first disk and the
+ * remaining bytes.
  *
- * @param format container of the file: {@code raw}, {@code qcow2}
- * @param size of the file in bytes
- * @param sha256 of the file
- * @param rest nodes of a block map that has all bytes that no piece has, see {@link BlockMap}
- * @param parts the pieces, in order of the file
+ * @param format the container format, such as {@code raw} or {@code qcow2}
+ * @param size the file size in bytes
+ * @param sha256 the SHA-256 of the file
+ * @param rest the nodes of a {@link BlockMap} with all bytes that no piece covers
+ * @param parts the pieces, in file order
  */
 public record FileRecipe(
     String format,

@@ -13,17 +13,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system that was understood.
+ * An indexed file system.
  *
  * @param type as {@code blkid} names it
- * @param reader name and number of the reader that read it
- * @param root attributes and object of the root directory
- * @param files names of regular files; a file with two names counts twice
- * @param directories including the root
- * @param notes what the reader had to say of it
- * @param hardLinks pieces of the table of {@link HardLinks}
- * @param defaultRoot path of the directory that a mount without options shows as its root, when
- *     that is another one; else null
+ * @param reader the name and version of the reader
+ * @param root the attributes and object of the root directory
+ * @param files the number of regular files, counting each hard link
+ * @param directories the number of directories, including the root
+ * @param notes warnings from the reader
+ * @param hardLinks the pieces of the {@link HardLinks} table
+ * @param defaultRoot the directory that a default mount shows as its root; null if that is the
+ *     actual root
  */
 public record FileSystemManifest(
     String type,

@@ -11,15 +11,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of an image's objects; its fingerprint identifies this representation of the image.
+ * The root of an image's objects. Its fingerprint identifies this representation of the image.
  *
- * @param disks fingerprints of the {@link DiskManifest}s: {@code d0}, {@code d1} ...
- * @param volumes logical volumes that lie in partitions of the disks
- * @param inFiles file systems that lie in files of other file systems
- * @param attachments fingerprint of a {@link FileSystemManifest} of the files that came with the
- *     disks, or null
- * @param file fingerprint of the {@link FileRecipe} of the image file, or null where only the disks
- *     were kept
+ * @param disks the fingerprints of the {@link DiskManifest}s of {@code d0}, {@code d1} and so on
+ * @param volumes the logical volumes in the disks' partitions
+ * @param inFiles the file systems inside files of other file systems
+ * @param attachments the fingerprint of a {@link FileSystemManifest} with the attached files, or
+ *     null
+ * @param file the fingerprint of the image file's {@link FileRecipe}, or null if the file was not
+ *     kept
  */
 public record ImageManifest(
     List<Fingerprint> disks,

@@ -9,9 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a stored disk may have other bytes than another one, by their block maps: bytes that are
- * the same place of the same chunk are equal, and are not read. What lies behind the end of the
- * other disk counts as zeros. Used by one thread.
+ * Finds the ranges in which two stored disks may differ by comparing their block maps. Ranges that
+ * map to the same offset of the same chunk are equal and are not read. Bytes past the end of the
+ * other disk count as zeros. Not thread-safe.
  */
 public final class MapDifference {
   private final BlockMap disk;
@@ -23,7 +23,7 @@ public final class MapDifference {
   /** A piece of a disk; content null for zeros. */
   private record Part(long start, long end, @Nullable ContentId content, long shift) {
     /**
-     * Whether both have the same where both are.
+     * Whether both map to the same data where they overlap.
      *
      * @param than null for zeros
      */

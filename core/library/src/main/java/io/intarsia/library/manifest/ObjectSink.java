@@ -4,7 +4,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
-/** Where finished objects go. */
+/** Receives finished objects. */
 @FunctionalInterface
 public interface ObjectSink {
   /** Stores an object unless it is there, and returns its fingerprint. */

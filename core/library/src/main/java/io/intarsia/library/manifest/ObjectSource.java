@@ -4,7 +4,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
-/** Where objects come from. */
+/** Supplies objects. */
 @FunctionalInterface
 public interface ObjectSource {
   StoredObject get(Fingerprint fingerprint) throws IOException;

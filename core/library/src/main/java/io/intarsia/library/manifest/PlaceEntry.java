@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A place of an image that is no partition, and what was found in it. */
+/** A volume or a file that contains a file system, and what was found in it. */
 public sealed interface PlaceEntry {
   int MAX_SEGMENTS = 1 << 16;
   int MAX_AREAS = 1 << 10;

@@ -8,7 +8,7 @@ import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import org.jspecify.annotations.Nullable;
 
-/** Bounded reading of reference numbers, and the check of an object's kind. */
+/** Reads reference numbers with bounds checks, and checks an object's kind. */
 final class References {
   private References() {}
 

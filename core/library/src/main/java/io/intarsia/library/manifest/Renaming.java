@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects for a store that names chunks and objects otherwise. Most bodies stay: they mean
- * what they reference by number. Directories also have the SHA-256 of chunks where that is not
- * their name, and block maps the names of cells.
+ * Translates objects for a store that uses different names for chunks and objects. Most bodies are
+ * unchanged, because they refer to their references by number. Directories also contain the SHA-256
+ * of chunks where that differs from the name, and block maps contain the names of cells.
  */
 public final class Renaming {
   private Renaming() {}

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Texts in bodies: UTF-8, at most 64 KiB; an optional text has a byte before it that says whether
- * it is there.
+ * Encodes strings in object bodies as UTF-8 of at most 64 KiB. An optional string is preceded by a
+ * presence byte.
  */
 public final class Texts {
   private static final int MAX_BYTES = 1 << 16;

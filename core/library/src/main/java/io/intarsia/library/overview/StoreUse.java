@@ -11,11 +11,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What takes the room of a store, and how sound it is.
+ * The space usage and health of a store.
  *
- * @param versions all that exist, also those of the live directory
- * @param disk that the store lies on; null for a cluster, whose bucket does not say its size
- * @param damagedPacks by the last verification, also where no version needs what is damaged
+ * @param versions all existing versions, including those of the live directory
+ * @param disk the disk that contains the store; null for a cluster, whose bucket has no known size
+ * @param damagedPacks according to the last verification, including packs whose damage affects no
+ *     version
  */
 public record StoreUse(List<Added> versions, @Nullable Disk disk, int damagedPacks) {
   /** What a version has added to the store. */

@@ -1,13 +1,13 @@
 package io.intarsia.library.patch;
 
 /**
- * How a file differs between two versions.
+ * The difference in one file between two versions.
  *
  * @param path as in {@link io.intarsia.library.compare.Comparison}
- * @param text whether its lines were compared; false for binary and very long files
- * @param added lines that only the second version has
- * @param removed lines that only the first has
- * @param patch as git writes it, for {@code patch -p1} and {@code git apply}; for a file that is no
- *     text a line that names it
+ * @param text whether its lines were compared; false for binary and very large files
+ * @param added the number of lines only in the second version
+ * @param removed the number of lines only in the first version
+ * @param patch in git format, for {@code patch -p1} and {@code git apply}; for a binary file, one
+ *     line that names it
  */
 public record FilePatch(byte[] path, boolean text, long added, long removed, byte[] patch) {}

@@ -9,7 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Writes how a file differs in the form of {@code git diff}. */
+/** Writes a file's differences in the format of {@code git diff}. */
 final class GitPatch {
   private static final int PERMISSIONS = 0777;
   private static final String NOTHING = "/dev/null";
@@ -64,7 +64,7 @@ final class GitPatch {
     return new FilePatch(path, true, hunks.added(), hunks.removed(), out.toByteArray());
   }
 
-  /** A file that is no text. The line is none of a patch, so programs pass over it. */
+  /** A binary file. Its line is not patch syntax, so patch programs skip it. */
   static FilePatch ofBinary(byte[] path, boolean before, boolean now) {
     String line =
         "Binary files "
@@ -92,7 +92,7 @@ final class GitPatch {
     }
   }
 
-  /** A name behind which a time could stand: a tab ends one with spaces. */
+  /** A name that a timestamp could follow. If it contains spaces, a tab terminates it. */
   private static String named(String side, byte[] path) {
     String name = name(side, path);
     return name.indexOf(' ') >= 0 && name.charAt(0) != '"' ? name + "\t" : name;

@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Finds the fewest lines to remove and add between two texts, by Myers' algorithm in linear space
- * (An O(ND) Difference Algorithm and Its Variations, 1986). Where texts differ much, it may find a
- * few more; where it would take long, what is left counts as replaced.
+ * Finds a shortest line edit script with Myers' linear-space algorithm (An O(ND) Difference
+ * Algorithm and Its Variations, 1986). For very different texts, the script may be slightly longer.
+ * If the search takes too long, the remainder counts as replaced.
  */
 final class LineDifference {
   /** Steps for two texts, about a tenth of a second. */
   private static final long MAX_STEPS = 50_000_000;
 
-  /** After so many changes from both ends, the way goes through the furthest point. */
+  /** After this many edits from both ends, the search settles for the furthest point reached. */
   private static final int MAX_CHANGES = 2_000;
 
   private static final int UNREACHED = -1;
@@ -102,7 +102,7 @@ final class LineDifference {
   }
 
   /**
-   * Finds a point on a shortest way through the lines, from both ends.
+   * Finds a point on a shortest edit path, searching from both ends.
    *
    * @return false if that takes too long
    */

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Tells progress of work by the data that it reads. Some of it may be read twice, and some never:
- * it never tells of more than there is, and at the end of all. Any thread.
+ * Reports progress by the amount of data read. Some data may be read twice and some never, so the
+ * reported amount is capped at the total and reaches it at the end. Thread-safe.
  */
 public final class ReadProgress {
   private final Progress progress;
@@ -28,7 +28,7 @@ public final class ReadProgress {
     return new ReadProgress(progress, dataBytes);
   }
 
-  /** The same source; what is read of it counts. Whoever reads it leaves out its holes. */
+  /** Wraps a source so that its reads are counted. The reader must skip its holes. */
   public ByteSource of(ByteSource source) {
     return new Counted(source);
   }

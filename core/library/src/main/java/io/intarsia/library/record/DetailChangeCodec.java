@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of records about what people say of images. */
+/** Encodes the fields of records that change image details. */
 final class DetailChangeCodec {
   private static final int MAX_ENTRIES = 1 << 16;
 

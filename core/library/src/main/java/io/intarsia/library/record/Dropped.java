@@ -1,10 +1,11 @@
 package io.intarsia.library.record;
 
 /**
- * Bytes that were stored as zeros because nobody needs them.
+ * A range of disposable data that was stored as zeros.
  *
  * @param what {@code free space}, {@code swap}, {@code pagefile} or {@code hibernation}
- * @param where name of the place, with the path of a file after a colon: {@code p1:/swapfile}
- * @param bytes without holes
+ * @param where the name of the place, followed by a colon and the path for a file: {@code
+ *     p1:/swapfile}
+ * @param bytes its size, excluding holes
  */
 public record Dropped(String what, String where, long bytes) {}

@@ -13,7 +13,7 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of records about live images. */
+/** Encodes the fields of records about live images. */
 final class LiveChangeCodec {
   /** Of AES-XTS-256. */
   private static final int KEY_BYTES = 64;

@@ -6,16 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the log: a change of the catalog, and what only {@code show} asks for.
+ * A log record: a catalog change, plus details that only {@code show} needs.
  *
- * @param leftOut what of the container was not kept; empty for all but check-ins
- * @param notes what people should know of the container, a sentence each; empty for all but
- *     check-ins
- * @param droppedBytes bytes that were stored as zeros; 0 for all but check-ins
- * @param dropped which they were; empty for all but check-ins
- * @param author who made it, and when; null if a release wrote it that did not say so
- * @param keepsFile whether it adds a version with its image file, or with a number that is not the
- *     next one: older releases are to refuse it
+ * @param leftOut container features that were not kept; empty except for check-ins
+ * @param notes warnings about the container, one sentence each; empty except for check-ins
+ * @param droppedBytes bytes stored as zeros; 0 except for check-ins
+ * @param dropped what was stored as zeros; empty except for check-ins
+ * @param author who made the change and when; null in records of older releases
+ * @param keepsFile whether it adds a version with its image file or with a non-consecutive number,
+ *     which older releases must reject
  */
 public record VersionRecord(
     CatalogChange change,

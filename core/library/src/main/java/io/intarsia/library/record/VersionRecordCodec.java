@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of version records, specified in docs/internals/formats/record.md. */
+/** Encodes version records as specified in docs/internals/formats/record.md. */
 public final class VersionRecordCodec {
   /** Before the kind: the record says who made it. */
   private static final int AUTHORED = 0;
@@ -134,7 +134,7 @@ public final class VersionRecordCodec {
         || (change instanceof CatalogChange.LiveCreated created && created.host() != null);
   }
 
-  /** The format version of the record that says this: the oldest that has its kind. */
+  /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
     if (first == OF_HOST) {
@@ -152,7 +152,7 @@ public final class VersionRecordCodec {
   /**
    * Decodes a record.
    *
-   * @throws InvalidObjectException when the bytes are none
+   * @throws InvalidObjectException if the data is not a valid record
    */
   public static VersionRecord decode(byte[] bytes) throws InvalidObjectException {
     try {

@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * File names are bytes, Java's strings are not: UTF-8 is read as what it means, and each byte that
- * is no UTF-8 as one of the characters U+DC80 to U+DCFF, which UTF-8 cannot hold. So every name has
- * one string, and comes back from it unchanged. (Python does the same, PEP 383.)
+ * Converts between raw file names and strings without loss, as Python does (PEP 383). Valid UTF-8
+ * is decoded normally. Each invalid byte becomes one of the characters U+DC80 to U+DCFF, which
+ * UTF-8 cannot encode.
  */
 public final class NameBytes {
   private static final char ESCAPE = '\uDC00';

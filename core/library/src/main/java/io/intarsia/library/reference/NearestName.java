@@ -3,14 +3,14 @@ package io.intarsia.library.reference;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what somebody meant who mistyped a name. */
+/** Suggests the closest match for a mistyped name. */
 public final class NearestName {
   private NearestName() {}
 
   /**
-   * The name that is fewest letters away from a word (one letter more, less, other, or two
-   * neighbours exchanged), the first of several; null if none is nearer than about a third of the
-   * word.
+   * The name with the smallest edit distance to a word, counting insertions, deletions,
+   * substitutions and transpositions. Ties go to the first. Null if none is within about a third of
+   * the word's length.
    */
   public static @Nullable String of(String word, Collection<String> names) {
     String nearest = null;
@@ -27,13 +27,13 @@ public final class NearestName {
     return nearest;
   }
 
-  /** What a message ends with that a name does not exist: the name that was meant, or nothing. */
+  /** The "did you mean" suffix for a not-found message; empty if there is no close match. */
   public static String question(String word, Collection<String> names) {
     String meant = of(word, names);
     return meant == null ? "" : "; did you mean '" + meant + "'?";
   }
 
-  /** The distance of Damerau and Levenshtein, in which nothing that was exchanged changes again. */
+  /** The restricted Damerau-Levenshtein distance (optimal string alignment). */
   private static int distance(String a, String b) {
     int[][] rows = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

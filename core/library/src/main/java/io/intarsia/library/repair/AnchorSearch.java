@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks for missing chunks at every sector of a disk by their anchors. A chunk whose first block is
- * at very many sectors is given up.
+ * Searches every sector of a disk for the anchors of missing chunks. It gives up on a chunk whose
+ * first block occurs at too many sectors.
  */
 final class AnchorSearch {
   private static final int SECTOR = 512;

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Looks for missing chunks in all sources: by fingerprint in stores; then, image by image, where
- * the versions have them, among the files, and at every sector.
+ * Searches all sources for missing chunks. It first looks them up by fingerprint in stores. Then it
+ * searches each image at the chunks' original offsets, in its files, and finally at every sector.
  */
 final class ChunkSearch {
   private final MissingChunks wanted;
@@ -54,7 +54,7 @@ final class ChunkSearch {
     }
   }
 
-  /** What cannot be read of a source is of no use; the rest may be. */
+  /** Unreadable parts of a source are skipped; the rest may still be useful. */
   private boolean searchAll(List<ByteSource> disks) throws IOException {
     try {
       new ContentSearch(wanted, chunkSize).search(disks);

@@ -12,7 +12,7 @@ import io.intarsia.library.checkin.plan.Planner;
 import java.io.IOException;
 import java.util.List;
 
-/** Looks for missing chunks among the files of an image, and in the rest of it, cut anew. */
+/** Searches for missing chunks by chunking an image's files and skeleton again. */
 final class ContentSearch {
   private static final int BATCH_BYTES = 1 << 20;
 

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Heals all packs of a store without opening it. */
+/** Repairs all packs of a store from parity, without opening the store. */
 public final class Heal {
   private Heal() {}
 
-  /** Compares every pack with its measurements, and heals what differs. */
+  /** Checks every pack against its parity and repairs any differences. */
   public static HealResult run(StoreLocation location, Progress progress) throws IOException {
     long start = System.nanoTime();
     Map<String, Outcome> packs;

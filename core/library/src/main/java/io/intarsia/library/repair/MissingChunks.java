@@ -45,7 +45,7 @@ final class MissingChunks {
 
   private static final Restoration.Lost UNKNOWN = new Restoration.Lost(-1, 0);
 
-  /** Takes bytes if a chunk that is still missing consists of them. */
+  /** Stores the bytes if they match a missing chunk. */
   boolean offer(byte[] bytes, int offset, int length) throws IOException {
     return take(fingerprints.ofChunk(bytes, offset, length), bytes, offset, length);
   }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Looks for missing chunks where the versions that need them have them: at the same offsets of
- * another disk. A chunk that lies there in several pieces is put together.
+ * Searches another disk for missing chunks at the offsets where the affected versions have them.
+ * Fragmented chunks are reassembled.
  */
 final class PlaceSearch {
   private static final int MAX_PIECES = 64;
@@ -85,7 +85,7 @@ final class PlaceSearch {
     }
     byte[] bytes = new byte[length];
     for (Piece piece : known) {
-      // mostly all of it lies in one piece, or goes on where the piece is cut off
+      // the chunk is usually contiguous, or continues past the end of the piece
       long start = piece.disk - piece.from;
       if (start >= 0 && read(disk, start, bytes, 0, length) && take(chunk, bytes)) {
         return;

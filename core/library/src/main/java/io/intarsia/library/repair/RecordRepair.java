@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records again that are damaged or missing, from what the catalog keeps of them. A record
- * that can be read is left as it is, and so is one of another Intarsia's format.
+ * Restores damaged or missing records from their copies in the catalog. Readable records and
+ * records in another format version are left unchanged.
  */
 final class RecordRepair {
   private final Workspace workspace;
@@ -25,7 +25,7 @@ final class RecordRepair {
   private final List<String> written = new ArrayList<>();
 
   /**
-   * @param notes gets what was written again, and why something was not
+   * @param notes receives messages about restored records and failures
    */
   RecordRepair(Workspace workspace, List<String> notes) {
     this.workspace = workspace;
@@ -48,7 +48,7 @@ final class RecordRepair {
                 });
       }
     } catch (CatalogException e) {
-      return written; // the check of the catalog, which is next, says what is wrong with it
+      return written; // the catalog check that follows reports the problem
     } catch (StoreException e) {
       notes.add("cannot restore the damaged records: " + e.getMessage());
     }
@@ -76,7 +76,7 @@ final class RecordRepair {
       }
     }
     if (contradicted != null && !lost.isEmpty()) {
-      // as the catalog of a copy of this store would, with which somebody went on
+      // for example, the catalog of a copy of this store that has diverged
       notes.add("the damaged records were not restored: the catalog contradicts " + contradicted);
       return List.of();
     }
@@ -96,7 +96,7 @@ final class RecordRepair {
     }
   }
 
-  /** Each row says of itself whether it is damaged, whatever else of the catalog is. */
+  /** Each row has its own checksum, so it can be trusted even if other rows are damaged. */
   private static byte @Nullable [] kept(Catalog catalog, long number) throws CatalogException {
     try {
       return catalog.record(number);
@@ -105,7 +105,7 @@ final class RecordRepair {
     }
   }
 
-  /** What is wrong with a record; null if somebody put it back meanwhile. */
+  /** The problem with a record; null if it has been restored in the meantime. */
   private static @Nullable String problem(RecordLog records, long number) throws IOException {
     try {
       records.read(number);

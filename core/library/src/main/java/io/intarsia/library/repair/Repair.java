@@ -42,9 +42,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Repairs a store: verifies it, moves what is intact out of damaged packs, takes what is lost from
- * sources, rebuilds what can be rebuilt, writes records again, and says what stays lost. Killed at
- * any point it can be run again.
+ * Repairs a store: verifies it, salvages intact data from damaged packs, fetches lost data from the
+ * sources, rebuilds derived data, restores records and reports what is still lost. It can be rerun
+ * after an interruption at any point.
  */
 public final class Repair {
   private final Workspace workspace;
@@ -71,10 +71,10 @@ public final class Repair {
   }
 
   /**
-   * Repairs as much as can be.
+   * Repairs as much as possible.
    *
-   * @throws io.intarsia.library.error.LibraryException if a source cannot be one; nothing was
-   *     changed then
+   * @throws io.intarsia.library.error.LibraryException if a source is unusable; nothing has been
+   *     changed
    */
   public RepairResult run() throws IOException {
     requireStore();
@@ -92,7 +92,7 @@ public final class Repair {
       repairHeaderAndKeys();
       resetSettings();
       if (rebuildIndex(files)) {
-        // only now can be told what is wrong with packs that need others
+        // packs that depend on the repaired ones can only be verified now
         var then = new VerifyLibrary(workspace, progress).check(VerifyRequest.full());
         note(then, files, packs);
       }
@@ -118,7 +118,7 @@ public final class Repair {
     }
   }
 
-  /** Of this version; a header that is damaged can be written again from its copy. */
+  /** Requires a store of a supported version. A damaged header can be restored from its copy. */
   private void requireStore() throws IOException {
     try {
       Store.header(location);
@@ -141,7 +141,7 @@ public final class Repair {
     }
   }
 
-  /** Heals packs from their own measurements; false if that changed nothing. */
+  /** Repairs packs from their parity; false if nothing changed. */
   private boolean heal(Set<PackId> damaged) throws IOException {
     if (damaged.isEmpty()) {
       return false;
@@ -157,7 +157,7 @@ public final class Repair {
     return healed > 0 || outcomes.containsValue(Outcome.DAMAGED);
   }
 
-  /** Measures sound packs, so that they can be healed from now on. */
+  /** Computes parity for intact packs, so that they can be repaired in future. */
   private void measure(Set<PackId> packs) throws IOException {
     if (!packs.isEmpty()) {
       try (Position position = new Position(progress, "measuring")) {
@@ -239,7 +239,7 @@ public final class Repair {
     List<Root> roots;
     LossWalk walk;
     try (Restoration restoration = Restoration.begin(workspace.store(), damaged)) {
-      // only now, while no gc runs: what a version needed that was removed before may be gone
+      // catch up only now that gc cannot run: the data of an earlier removed version may be gone
       CatchUp.run(workspace.catalog(), workspace.records());
       roots = workspace.catalog().roots();
       restoration.salvage();

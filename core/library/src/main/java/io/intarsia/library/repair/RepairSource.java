@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Where copies of what is lost may be. */
+/** A source that may contain copies of lost data. */
 interface RepairSource extends AutoCloseable {
   /** As the user named it. */
   String name();

@@ -19,11 +19,11 @@ final class RepairSources implements AutoCloseable {
   private RepairSources() {}
 
   /**
-   * Opens sources.
+   * Opens the sources.
    *
-   * @param repaired the store that is repaired
-   * @param keys asked for the key of each store that is encrypted
-   * @throws LibraryException if one of them cannot be one
+   * @param repaired the store being repaired
+   * @param keys supplies the keys of encrypted stores
+   * @throws LibraryException if a source is unusable
    */
   static RepairSources open(Path repaired, List<Path> from, KeySource keys) throws IOException {
     RepairSources all = new RepairSources();

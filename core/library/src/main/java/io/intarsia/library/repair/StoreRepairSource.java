@@ -24,8 +24,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another store; only read. Where either is encrypted its names say nothing to the other one,
- * unless one is a copy of the other: then only the bytes of its disks are of use.
+ * Another store, opened read-only. If either store is encrypted, their fingerprints are
+ * incompatible unless one is a copy of the other. Only the content of its disks can be used in that
+ * case.
  */
 final class StoreRepairSource implements RepairSource {
   private final String name;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes lost directories, contents and maps anew: from the version's own disk where that can be
- * read, else from the disks of sources that may be the same.
+ * Rebuilds lost directories, contents and maps from the version's own disk if it is readable, and
+ * otherwise from source disks that may be identical.
  */
 final class TreeRepair {
   private final Workspace workspace;
@@ -37,10 +37,10 @@ final class TreeRepair {
   }
 
   /**
-   * Repairs the versions that a walk found touched.
+   * Repairs the versions that a walk found to be affected.
    *
-   * @param reindexed gets the names of those that were made anew
-   * @return how many of the lost objects are there again
+   * @param reindexed receives the names of the rebuilt versions
+   * @return the number of restored objects
    */
   long run(List<Root> roots, List<String> reindexed) throws IOException {
     for (Root root : roots) {
@@ -59,7 +59,7 @@ final class TreeRepair {
     return lost.size();
   }
 
-  /** Whether a version still lacks something: others may have brought it back. */
+  /** Whether a version still has lost data; repairing another version may have restored it. */
   private boolean isTouched(Fingerprint manifest) throws IOException {
     LossWalk now = LossWalk.of(workspace.store(), Set.of());
     return now.walk(manifest) && !now.lostObjects().isEmpty();

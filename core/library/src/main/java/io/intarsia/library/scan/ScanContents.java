@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Has a scanner look at the contents of versions. Results are kept by content, so that each is
- * scanned once, however many files of however many versions have it.
+ * Runs a scanner on the contents of versions. Results are cached by content, so identical files are
+ * scanned only once across all versions.
  */
 public final class ScanContents {
   private static final int BATCH_FILES = 1000;

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A private directory of the host with the files of one batch, for a scanner to read. */
+/** A private host directory that holds one batch of files for a scanner. */
 final class ScanDirectory implements AutoCloseable {
   private static final int MAX_NAME = 100;
 
@@ -26,9 +26,7 @@ final class ScanDirectory implements AutoCloseable {
     this.directory = Files.createTempDirectory(temporary, "intarsia-scan");
   }
 
-  /**
-   * Writes a content. The name of its file ends as that in the image does, as far as it is plain.
-   */
+  /** Writes a content to a file that keeps the original name's ending, if that is safe. */
   Path add(ChunkReader reader, ContentId content, byte[] name) throws IOException {
     String plain =
         new String(name, StandardCharsets.ISO_8859_1).replaceAll("[^A-Za-z0-9._+-]", "_");

@@ -12,11 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store keeps of one scanner's findings in one image. Specified in
- * docs/internals/formats/service.md.
+ * The stored findings of one scanner in one image. Specified in docs/internals/formats/service.md.
  *
- * @param scanner the mark of its whole command
- * @param program the first word of that command: the others may be secrets
+ * @param scanner a hash of its whole command
+ * @param program the first word of that command; the arguments may contain secrets
  * @param since when a scan last found something new
  */
 record ScanEntry(

@@ -4,15 +4,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What the latest scan of an image's default version has found.
+ * The findings of the latest scan of an image's default version.
  *
- * @param version that was scanned; another one may be the default since then
- * @param scanner the program that looked at the files; empty where advisories were compared
- * @param key names these findings. It changes when a scan finds something that the one before did
- *     not
- * @param time of the scan
- * @param examples the first findings, for people
- * @param isAccepted whether a user has said that they need no work
+ * @param version the scanned version, which may no longer be the default
+ * @param scanner the scanner program; empty for a comparison with advisories
+ * @param key identifies these findings, and changes when a scan finds something new
+ * @param time the time of the scan
+ * @param examples the first few findings, for display
+ * @param isAccepted whether a user has acknowledged them
  */
 public record ScanFindings(
     String image,

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The findings of scans that a store keeps: for each image and scanner those in the default
- * version. The next scan makes a lost or damaged file again. Thread-safe.
+ * The stored scan findings for the default version of each image, by scanner. The next scan
+ * recreates a lost or damaged file. Thread-safe.
  */
 public final class StoredFindings {
   private static final String FOLDER = "findings/";
@@ -38,10 +38,10 @@ public final class StoredFindings {
   }
 
   /**
-   * Keeps outcomes in place of the scanner's earlier ones. It leaves out those of other versions
-   * than the default, and of images that the user may not add versions to.
+   * Replaces the scanner's earlier results. Results are ignored for non-default versions and for
+   * images to which the user may not add versions.
    *
-   * @param command of the scanner; empty where advisories were compared
+   * @param command the scanner's command; empty for a comparison with advisories
    */
   public void report(String command, List<ScanOutcome> outcomes) throws IOException {
     workspaces.run(workspace -> {
@@ -159,10 +159,10 @@ public final class StoredFindings {
   }
 
   /**
-   * Says whether findings need no work. That needs the right to write the image. It does nothing if
-   * a scan has found more meanwhile.
+   * Acknowledges findings or withdraws the acknowledgement. Requires write permission on the image.
+   * Does nothing if a later scan has found more.
    *
-   * @param key as {@link #list} has it
+   * @param key as returned by {@link #list}
    */
   public void accept(String name, String key, boolean isAccepted) throws IOException {
     workspaces.run(workspace -> {

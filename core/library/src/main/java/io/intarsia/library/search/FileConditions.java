@@ -5,11 +5,11 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the attributes of a file must be; what is null may be anything.
+ * Conditions on a file's attributes; null matches anything.
  *
- * @param size of a regular file, in bytes
+ * @param size the size of a regular file, in bytes
  * @param changed seconds since 1970
- * @param owner the number of a user, or the name that the system in the image gives one
+ * @param owner a user id, or a user name defined in the image
  */
 public record FileConditions(
     @Nullable Range size, @Nullable Range changed, @Nullable String owner, @Nullable Mode mode) {

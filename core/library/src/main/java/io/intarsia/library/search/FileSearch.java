@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the files of versions by the index of files. */
+/** Searches the files of versions using the file index. */
 public final class FileSearch {
   private final Workspace workspace;
   private final SearchQuery query;
@@ -88,7 +88,7 @@ public final class FileSearch {
     }
   }
 
-  /** The versions that a query for words is about whose text was not all read yet. */
+  /** The versions in the scope of a text query that are not fully indexed yet. */
   public static List<ImageReference> withUnreadText(Workspace workspace, SearchQuery query)
       throws IOException {
     return withUnreadText(

@@ -7,7 +7,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Reads the beginning of a content as long as it may be text. */
+/** Reads the beginning of a content as long as it looks like text. */
 final class FileText implements ContentList.PieceVisitor {
   /** What is behind is not searched. */
   static final int MAX_BYTES = 16 << 20;

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Shell patterns over bytes: {@code *} any run, {@code ?} any byte, {@code [a-z]} and {@code
- * [!a-z]} sets, a backslash before what is meant as it is. A star also matches slashes. Time is
- * bounded by the product of both lengths.
+ * Shell patterns over bytes: {@code *} matches any sequence including slashes, {@code ?} any byte,
+ * and {@code [a-z]} and {@code [!a-z]} sets. A backslash escapes the next character. Matching time
+ * is bounded by the product of both lengths.
  */
 public final class Glob {
   private final byte[] pattern;
@@ -47,7 +47,7 @@ public final class Glob {
     return false;
   }
 
-  /** Whether a path with that last name may match, by the plain characters at the end. */
+  /** Whether a path with this last component can match, judging by the literal suffix. */
   boolean mayEndWith(byte[] name) {
     int start = pattern.length;
     while (start > 0 && isPlain(pattern[start - 1]) && pattern[start - 1] != '/') {
@@ -60,7 +60,7 @@ public final class Glob {
         && Arrays.equals(pattern, start, pattern.length, text, text.length - length, text.length);
   }
 
-  /** Whether a path below a directory may match, by the plain characters at the beginning. */
+  /** Whether a path below this directory can match, judging by the literal prefix. */
   boolean mayBeBelow(byte[] directory) {
     if (!isOfPaths()) {
       return true;

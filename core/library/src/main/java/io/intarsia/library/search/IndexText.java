@@ -24,10 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Reads the words of contents that are not in the index of words yet, each content once however
- * many files have it.
- */
+/** Adds contents to the full-text index, each distinct content once. */
 public final class IndexText {
   private static final int LONG_FILE = 1 << 20;
 
@@ -46,9 +43,9 @@ public final class IndexText {
   }
 
   /**
-   * Reads until some bytes were read. What was read before a failure is kept.
+   * Indexes one batch. Progress made before a failure is kept.
    *
-   * @param maxBytes after which no other content is begun
+   * @param maxBytes no new content is started once this many bytes have been read
    */
   public TextIndexed run(long maxBytes) throws IOException {
     TextIndex words = TextIndex.installed();
@@ -74,7 +71,7 @@ public final class IndexText {
     }
   }
 
-  /** Removes the words of versions that were removed, unless another process is at work there. */
+  /** Drops removed versions from the index, unless another process is updating it. */
   public void forgetRemoved() throws IOException {
     TextIndex words = TextIndex.ifInstalled().orElse(null);
     if (words == null) {
@@ -94,7 +91,7 @@ public final class IndexText {
     }
   }
 
-  /** Of some versions those all of whose text was read before. */
+  /** Those of the given versions that are fully indexed. */
   private Set<Fingerprint> whole(TextIndex words, Set<Fingerprint> versions) throws IOException {
     Set<Fingerprint> whole = new HashSet<>(words.versions(workspace.store()).whole());
     whole.retainAll(versions);
@@ -142,7 +139,7 @@ public final class IndexText {
     }
   }
 
-  /** The words of a long file take much memory: such files are read one after the other. */
+  /** Large files need much memory, so they are indexed one at a time. */
   private void add(ChunkReader reader, DirectoryEntry file, TextIndex.Update update)
       throws IOException {
     if (file.size() < LONG_FILE) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks through the trees of many versions at once, path by path. A directory that 2,000 versions
- * have at the same path is listed once.
+ * Walks the trees of many versions together, path by path. A directory that many versions share at
+ * the same path is listed only once.
  */
 final class JointWalk {
   private final FileIndex index;

@@ -9,8 +9,8 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of an index that a query means, and the directories with one of them below. Where the
- * query is about whole paths, these entries only may be meant.
+ * The index entries that match a query, and the directories above them. For a query on whole paths,
+ * these entries are only candidates.
  */
 final class Matches {
   private final FileIndex index;

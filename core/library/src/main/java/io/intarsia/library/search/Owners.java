@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which number a user has in the system of a version, as its {@code /etc/passwd} says. */
+/** Resolves user names to ids using a version's {@code /etc/passwd}. */
 final class Owners {
   private static final long ALL = -1;
   private static final long MAX_BYTES = 4 << 20;

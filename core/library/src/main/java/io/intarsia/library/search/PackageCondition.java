@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A package that a version must have.
  *
- * @param manager of the package, or null for any
- * @param name of the package or of its source package, with {@code *}, {@code ?} and {@code [...]}
- * @param bounds of its version, which must all hold
+ * @param manager the package manager, or null for any
+ * @param name the name of the package or its source package; may contain {@code *}, {@code ?} and
+ *     {@code [...]}
+ * @param bounds version constraints, all of which must hold
  */
 public record PackageCondition(@Nullable VersionOrder manager, String name, List<Bound> bounds) {
   private static final Pattern BOUND = Pattern.compile("(<=|>=|!=|==|<|>|=)([^<>=!,\\s]+)");

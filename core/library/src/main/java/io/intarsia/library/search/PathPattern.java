@@ -16,8 +16,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A path inside a version whose names may hold {@code *}, {@code ?} and {@code [...]}. None of them
- * matches a slash. Symbolic links are followed only before the first name with a wildcard.
+ * A path inside a version whose components may contain {@code *}, {@code ?} and {@code [...]}.
+ * Wildcards do not match slashes. Symbolic links are followed only before the first component with
+ * a wildcard.
  */
 public final class PathPattern {
   private static final int MAX_PATHS = 100_000;
@@ -34,9 +35,9 @@ public final class PathPattern {
   }
 
   /**
-   * The paths that a pattern means; a file that has the very name comes first.
+   * The paths that match a pattern. A file with exactly that name takes precedence.
    *
-   * @throws LibraryException when there is none, or more than can be kept
+   * @throws LibraryException if there are no matches or too many
    */
   public List<PathReference> expand(PathReference pattern) throws IOException {
     int wildcard = firstWildcard(pattern.path());

@@ -1,6 +1,6 @@
 package io.intarsia.library.search;
 
-/** Says how well a path answers a search. */
+/** Ranks a path by its relevance to a search. */
 @FunctionalInterface
 public interface PathRanking {
   /** The rank of a path that is no answer at all. */

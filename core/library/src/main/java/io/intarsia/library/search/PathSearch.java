@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the paths that a query means, and keeps the best of them. */
+/** Counts the paths that match a query and keeps the highest ranked. */
 public final class PathSearch {
   private static final Comparator<Candidate> BEST_FIRST =
       Comparator.comparingInt(Candidate::rank)

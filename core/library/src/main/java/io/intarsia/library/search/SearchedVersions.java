@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The versions that a search is about. Only what the user may read is searched. */
+/** The versions that a search covers, limited to those that the user may read. */
 final class SearchedVersions {
   private SearchedVersions() {}
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the words of contents. It is a service, so that a library without text search needs no
- * library for it; the module {@code text} has one.
+ * The full-text index. It is a service interface, implemented by the module {@code text}, so that
+ * this module does not depend on a search engine.
  */
 public interface TextIndex {
   /**
@@ -50,10 +50,10 @@ public interface TextIndex {
   @Nullable Update tryUpdate(Store store) throws IOException;
 
   /**
-   * Versions by the manifests of their images.
+   * Indexed versions, identified by image manifest.
    *
-   * @param whole those all of whose text was read
-   * @param begun these, and those of which some contents may be there
+   * @param whole the fully indexed versions
+   * @param begun the fully and partly indexed versions
    */
   record ReadVersions(Set<Fingerprint> whole, Set<Fingerprint> begun) {
     /** None. */

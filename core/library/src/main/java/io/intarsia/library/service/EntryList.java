@@ -13,10 +13,10 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of a service file that is a list of binary entries: a string of JSON with their bytes in
- * Base64, after the number of the form.
+ * The format of a service file that is a list of binary entries: a JSON string with the format
+ * number followed by the entries in Base64.
  *
- * @param what the entries are about, for messages, such as {@code backups}
+ * @param what a name for the entries in messages, such as {@code backups}
  */
 public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Reading<T> reading) {
   private static final int FORMAT_VERSION = 1;

@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small texts that a service keeps in the store beside the images, such as its accounts. Each is
- * replaced as a whole and durable then. An encrypted store encrypts them. Thread-safe, also among
+ * Small text files that a service keeps in the store, such as its accounts. Each is replaced
+ * atomically and durably, and is encrypted if the store is. Safe for concurrent threads and
  * processes. Specified in docs/internals/formats/service.md.
  */
 public final class ServiceFiles {
@@ -45,10 +45,10 @@ public final class ServiceFiles {
   @FunctionalInterface
   public interface Change {
     /**
-     * Makes it. May be called again.
+     * Computes the new text. May be called more than once.
      *
-     * @param before null if there is none
-     * @return null to delete it
+     * @param before null if the file does not exist
+     * @return null to delete the file
      */
     @Nullable String apply(@Nullable String before) throws IOException;
   }
@@ -69,7 +69,7 @@ public final class ServiceFiles {
     return read(workspace.store().parts().blobs(), key(name));
   }
 
-  /** Another number, most likely, once the text has changed; 0 if there is none. */
+  /** A number that almost certainly changes when the text does; 0 if the file does not exist. */
   public long stamp(String name) throws IOException {
     return workspaces.call(workspace -> {
       try {
@@ -107,7 +107,7 @@ public final class ServiceFiles {
     change(workspace, name, change, false);
   }
 
-  /** Replaces a text that can be done without: a damaged one counts as none. */
+  /** Replaces a non-essential text, treating a damaged one as missing. */
   public void changeOrBeginAnew(String name, Change change) throws IOException {
     workspaces.run(workspace -> changeOrBeginAnew(workspace, name, change));
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds out how many bytes of files versions share. */
+/** Computes how many bytes of file content versions share. */
 public final class CompareContents {
   private final Workspace workspace;
 

@@ -12,7 +12,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which distinct contents the files of versions have. Each entry of the index is read once. */
+/** Collects the distinct contents of versions, reading each index entry once. */
 final class VersionContents {
   private static final int UNREAD = 0;
   private static final int NOTHING = Integer.MIN_VALUE;

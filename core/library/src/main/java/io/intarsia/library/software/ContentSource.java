@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A stored content whose store stays open. What is damaged of it is lost. */
+/** A stored content in a store that stays open. Damaged parts are reported as lost. */
 final class ContentSource implements ByteSource {
   private final String description;
   private final ChunkReader reader;
@@ -58,7 +58,7 @@ final class ContentSource implements ByteSource {
     return lossy(() -> Optional.ofNullable(read.read())).orElse(null);
   }
 
-  /** Reads; what the store has lost is lost to the readers of packages. */
+  /** Reads, reporting lost data as a lost file to the package readers. */
   static <T> T lossy(Read<T> read) throws IOException {
     try {
       return read.read();

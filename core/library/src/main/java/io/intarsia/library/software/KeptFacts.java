@@ -6,9 +6,9 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What the readers of packages found in stored contents, beside the store. */
+/** Caches what the package readers found in stored contents. */
 record KeptFacts(DerivedFacts facts) implements Facts {
-  /** With a number that grows when the readers find more, or write it otherwise. */
+  /** Increment the number when the readers find more or change their encoding. */
   private static final String KIND = "packages-1";
 
   @Override

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An entry of a stored tree, as the readers of packages see it. */
+/** Adapts an entry of a stored tree for the package readers. */
 record StoredFile(ChunkReader reader, DirectoryEntry entry) implements SystemFile {
   private static final int ANY_EXECUTE = 0111;
 

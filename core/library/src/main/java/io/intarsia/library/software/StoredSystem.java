@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The system in a stored image, as the readers of packages ask for it. */
+/** Adapts the system in a stored image for the package readers. */
 final class StoredSystem {
   private static final int SECTOR_BYTES = 512;
   private static final int MAX_DISKS = 16;

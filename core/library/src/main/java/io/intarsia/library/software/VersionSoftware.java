@@ -11,9 +11,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Says what software a version has. What was found is kept beside the store. */
+/** Detects the software in a version and caches the result. */
 public final class VersionSoftware {
-  /** With a number that grows when the readers find more, or write it otherwise. */
+  /** Increment the number when the readers find more or change their encoding. */
   private static final String KIND = "software-1";
 
   private final Workspace workspace;
@@ -58,10 +58,10 @@ public final class VersionSoftware {
   }
 
   /**
-   * Reads which packages a version has that was just stored, and whose bytes are at hand. What
-   * fails here is tried again when somebody asks for it.
+   * Reads the packages of a newly stored version while its data is still cached. Failures are
+   * retried on demand.
    *
-   * @param imageManifest of the version
+   * @param imageManifest the version's manifest
    */
   public static void prepare(Workspace workspace, Fingerprint imageManifest) {
     try {

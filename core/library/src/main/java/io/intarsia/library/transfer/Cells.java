@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The marks in a segment of a block map that say which bytes some pieces are together. Check-ins
- * believe them, so they are proved before another user's check-in can meet them.
+ * Verifies the cell marks in a block map segment, which give the fingerprint of several pieces
+ * combined. Check-ins trust these marks, so they must be verified before another user's check-in
+ * can use them.
  */
 final class Cells implements BlockMap.Visitor {
   private final long start;

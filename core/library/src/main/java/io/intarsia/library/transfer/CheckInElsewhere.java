@@ -26,8 +26,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks an image in to a store on another machine. It is cut and compressed here, into a temporary
- * store that lacks what named versions there have; then what is missing there is sent.
+ * Checks an image in to a remote store. The image is chunked and compressed locally into a
+ * temporary store, omitting data in specified remote versions. Only data missing from the remote
+ * store is then sent.
  */
 public final class CheckInElsewhere implements AutoCloseable {
   private final Transfer to;
@@ -44,11 +45,11 @@ public final class CheckInElsewhere implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts a remote check-in.
    *
-   * @param to the store that gets the image
-   * @param temporary the directory of the temporary store; if one was left there, it is used on
-   * @param chunkSize of the other store
+   * @param to the destination store
+   * @param temporary the directory of the temporary store; a leftover store there is reused
+   * @param chunkSize the destination's chunk size
    */
   public static CheckInElsewhere begin(Transfer to, Path temporary, int chunkSize)
       throws IOException {
@@ -60,9 +61,9 @@ public final class CheckInElsewhere implements AutoCloseable {
   }
 
   /**
-   * Leaves out what a version of the other store has.
+   * Omits the data of a version in the destination store.
    *
-   * @param isBase whether the new version was made from it
+   * @param isBase whether it is the parent of the new version
    */
   public void know(ImageReference version, boolean isBase) throws IOException {
     SentVersion there = to.offer(version).version();

@@ -29,9 +29,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds a version whose parts have arrived.
+ * Adds a version after all its data has been received.
  *
- * @param name of its image here
+ * @param name the image name in this store
  */
 record Finishing(
     Workspace workspace, Quarantine quarantine, SharedNames names, SentVersion sent, String name) {
@@ -92,10 +92,10 @@ record Finishing(
   }
 
   /**
-   * The same version of the same image.
+   * Finds the same version in this image.
    *
    * @return null if there is none
-   * @throws LibraryException if the image is another one that only has the same name
+   * @throws LibraryException if this is a different image with the same name
    */
   private @Nullable Version find(Catalog catalog, Fingerprint manifest) throws IOException {
     Image image = catalog.image(name);
@@ -125,7 +125,7 @@ record Finishing(
     return null;
   }
 
-  /** Names a check-in, so that one whose answer was lost is not done twice. */
+  /** Identifies a check-in, so that a retry after a lost response does not repeat it. */
   private Fingerprint checkIn() {
     byte[] text = (name + " " + sent.id() + " " + sent.created()).getBytes(StandardCharsets.UTF_8);
     return Fingerprint.ofChunk(text, 0, text.length);
@@ -183,7 +183,7 @@ record Finishing(
         : entry;
   }
 
-  /** The number that it has elsewhere, unless another version has or had that here. */
+  /** The sender's version number, unless it is or was in use here. */
   private VersionId number(Catalog catalog, long imageId) throws IOException {
     VersionId same = new VersionId(imageId, sent.number());
     return sent.number() > MAX_NUMBER || catalog.version(same) != null

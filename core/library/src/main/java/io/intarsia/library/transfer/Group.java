@@ -11,10 +11,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chunks or objects that travel together: names first, so that only what is missing is sent.
+ * Chunks or objects that are transferred together. Their names are sent first, so that only missing
+ * data follows.
  *
- * @param bases chunks or objects, as the rest of the group, that the receiver has: what is to be
- *     sent is compressed after them
+ * @param bases chunks or objects that the receiver already has, used as delta bases for compression
  */
 public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   /** Plain bytes that a group has at most, unless a single object is longer. */

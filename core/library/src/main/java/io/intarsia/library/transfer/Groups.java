@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Puts chunks and objects into groups in the order in which they come. Objects wait for the chunks
- * before them.
+ * Groups chunks and objects in arrival order. Objects are held back until the preceding chunks are
+ * grouped.
  */
 final class Groups {
   private final DataOutputStream out;
   private final Map<Group.Kind, Open> open = new EnumMap<>(Group.Kind.class);
 
-  /** A chunk or object to compress after, with the length of its plain bytes. */
+  /** A delta base, with its uncompressed length. */
   record Base(Fingerprint name, int length) {}
 
   private static final class Open {

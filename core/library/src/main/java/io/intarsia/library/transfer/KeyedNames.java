@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shared names of a store with keys. The key leads from the shared name of a chunk to its own
- * one, and nothing leads back but its bytes. So a version is read once as a whole, and the names of
- * what its objects reference are kept, encrypted as all else.
+ * The shared names of an encrypted store. The key maps a chunk's shared name to its local name, but
+ * the reverse requires reading the chunk. So each version is read completely once, and the names
+ * that its objects refer to are stored, encrypted.
  */
 final class KeyedNames implements SharedNames {
   private static final String FACTS = "shared-names-1";

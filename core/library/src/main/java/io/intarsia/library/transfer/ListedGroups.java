@@ -16,9 +16,9 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The groups that a version needs, in a temporary file: about a thousandth of its bytes. So the
- * sender is done with the list before the first group travels. The names would tell which known
- * files the version has, and are encrypted under a key that only this process has.
+ * The groups that a version needs, spooled to a temporary file of about 0.1 % of its size, so that
+ * the sender finishes the list before the first group is transferred. The names would reveal which
+ * known files the version contains, so they are encrypted with a key private to this process.
  */
 public final class ListedGroups implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The transfers of a store that this process has open. */
+/** The transfer endpoint of a store that this process accesses directly. */
 public final class LocalTransfer implements Transfer {
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -196,8 +196,7 @@ public final class LocalTransfer implements Transfer {
           throw end;
         }
       } catch (CondemnedException | MissingChunkException e) {
-        // gc freed something that these parcels build on: the sender is going to ask what is
-        // missing
+        // gc freed a delta base of these parcels: the sender will ask again what is missing
         workspace.reopenStore();
       }
     });

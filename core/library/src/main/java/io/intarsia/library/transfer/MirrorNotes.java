@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what a mirror said last about each image. So a mirror goes on to change what only it
- * has changed, and leaves alone what somebody said in this store.
+ * Remembers the details that mirroring last applied to each image, so that later runs update their
+ * own changes but preserve local ones.
  */
 final class MirrorNotes {
   private static final String NAME = "mirrored";

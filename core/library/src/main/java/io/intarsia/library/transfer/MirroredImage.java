@@ -8,12 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image with all that is said about it.
+ * An image with all its details.
  *
- * @param chosenDefault when the version was checked in that the bare name means, or null for the
- *     newest: its number may be another one elsewhere
- * @param lock who holds it, or null
- * @param access rights by user, and by group with {@code @} before it
+ * @param chosenDefault the check-in time of the default version, whose number may differ between
+ *     stores; null for the newest
+ * @param lock the lock holder, or null
+ * @param access permissions by user, and by group prefixed with {@code @}
  */
 public record MirroredImage(
     String name,

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/** What is said about images, read in one store and said again in another. */
+/** Copies image details from one store to another. */
 record Mirroring(Workspace workspace, MirrorNotes notes) {
 
   /** All images with a version that the user may read, by name. */
@@ -70,11 +70,11 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
   }
 
   /**
-   * Changes what differs, unless somebody has changed it here; each change is one record. An image
-   * of which nothing was said yet, but whose it is, keeps its owner.
+   * Applies the differences unless the details were changed locally; each change is one record. An
+   * image whose only detail so far is its owner keeps that owner.
    *
-   * @param isNew whether the mirror has just made the image
-   * @return false if it stays as it is here
+   * @param isNew whether mirroring has just created the image
+   * @return false if the local details were kept
    */
   boolean adopt(MirroredImage said, boolean isNew) throws IOException {
     MirroredImage now = now(said.name());

@@ -3,8 +3,8 @@ package io.intarsia.library.transfer;
 import io.intarsia.store.chunk.Fingerprint;
 
 /**
- * A set of names, of which it keeps 64 bits each: up to 24 bytes a name. Nobody can make a chunk
- * whose name has the first 64 bits of another one. Thread-safe.
+ * A set of names that keeps only the first 64 bits of each, using up to 24 bytes per name. It is
+ * infeasible to craft a chunk whose name shares these bits with a given one. Thread-safe.
  */
 public final class NameSet {
   private static final int MAX_SLOTS = 1 << 30;

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists what a version has that others have not: objects after what they reference, chunks in the
- * order of the disks. Some of the chunks may be in the other versions.
+ * Lists the data that a version needs in addition to other versions: objects after their
+ * references, and chunks in disk order. Some listed chunks may also occur in the other versions.
  */
 final class Needed {
   private final SharedNames names;

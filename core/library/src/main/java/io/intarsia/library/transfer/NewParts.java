@@ -13,10 +13,10 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Lists what a version has that another store lacks: its chunks that are here, and its objects but
- * those that the other store has. What an object references comes before it.
+ * Lists the data of a version that another store lacks: all its local chunks, and its objects
+ * except those that the other store has. Referenced data precedes the objects that refer to it.
  *
- * @param elsewhere objects that the other store has, with all below them
+ * @param elsewhere the objects that the other store has, including everything they refer to
  */
 record NewParts(ChunkReader reader, NameSet elsewhere, Groups groups) {
   private record Level(Fingerprint name, StoredObject object, Iterator<Fingerprint> below) {}

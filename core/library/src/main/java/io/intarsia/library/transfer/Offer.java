@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A version that can be sent.
  *
- * @param similar ids of versions that share much with it, the most similar first: the receiver is
- *     asked which of them it has
+ * @param similar the ids of versions that share much data with it, most similar first; the receiver
+ *     is asked which of them it has
  */
 public record Offer(SentVersion version, List<String> similar) {
   public Offer {

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what stood in an older version where blocks of disks changed.
+ * Finds the data that an older version had at the changed blocks of a disk.
  *
- * @param parts are told
+ * @param parts receives the results
  */
 record OlderBlocks(ObjectSource objects, OlderParts parts) {
   /** Bytes of disks that are compared at a time, so that the list of segments is short. */

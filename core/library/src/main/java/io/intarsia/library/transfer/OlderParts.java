@@ -16,12 +16,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of a version were in an older one: changed files, directories and blocks. A file
- * that is gone and a new one are taken for one if their paths differ only in digits, as those of
- * libraries and kernels do.
+ * Pairs the changed files, directories and blocks of a version with their predecessors in an older
+ * version. A deleted and a new file are paired if their paths differ only in digits, as with
+ * libraries and kernels.
  */
 final class OlderParts {
-  /** So that memory is bounded: what is beyond goes without an older part. */
+  /** Bounds memory use; further parts get no predecessor. */
   private static final int MAX_PARTS = 1 << 20;
 
   private final boolean compares;
@@ -93,14 +93,14 @@ final class OlderParts {
     return new String(path, StandardCharsets.ISO_8859_1).replaceAll("[0-9]+", "0");
   }
 
-  /** Says what a part was; what was said of it first counts. */
+  /** Records a part's predecessor; the first one recorded wins. */
   void put(Fingerprint part, Part before) {
     if (!part.equals(before.name) && older.size() < MAX_PARTS) {
       older.putIfAbsent(part, before);
     }
   }
 
-  /** What a chunk or an object was, perhaps one of the other kind; null if that is not known. */
+  /** The predecessor of a chunk or object, possibly of the other kind; null if unknown. */
   @Nullable Part of(Fingerprint part) {
     return older.get(part);
   }

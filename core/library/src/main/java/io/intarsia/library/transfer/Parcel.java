@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group with the plain bytes of all its items, in order, or what they were compressed to. */
+/** A group with the data of all its items in order, either plain or compressed. */
 public final class Parcel {
   private static final int PLAIN = 0;
   private static final int COMPRESSED = 1;
@@ -55,11 +55,10 @@ public final class Parcel {
   }
 
   /**
-   * The plain bytes of all items in order. Nothing is known of them yet but their number.
+   * The uncompressed data of all items in order. Only its length has been verified.
    *
-   * @param bytes of the bases
-   * @throws io.intarsia.library.error.LibraryException if there are more or fewer than the items
-   *     have
+   * @param bytes supplies the delta bases
+   * @throws io.intarsia.library.error.LibraryException if the length does not match the items
    */
   public byte[] unpack(Bytes bytes, FrameCodec codec) throws IOException {
     int length = (int) group.bytes();

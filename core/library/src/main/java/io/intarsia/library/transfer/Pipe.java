@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Has one side read what the other one writes at the same time. */
+/** Streams the output of one side to the other side as it is written. */
 public final class Pipe {
   private static final int BUFFER_BYTES = 1 << 20;
 
@@ -58,11 +58,12 @@ public final class Pipe {
   }
 
   /**
-   * Runs both to their ends.
+   * Runs both sides to completion.
    *
-   * @param listener told of bytes that went through
-   * @return all of them
-   * @throws IOException of the writer, if it failed: what the reader says then follows from that
+   * @param listener notified of transferred bytes
+   * @return the total number of bytes
+   * @throws IOException the writer's exception if it failed, since the reader's is then only a
+   *     consequence
    */
   public static long run(Writer writer, Reader reader, LongConsumer listener) throws IOException {
     PipedInputStream in = new PipedInputStream(BUFFER_BYTES);

@@ -8,9 +8,9 @@ import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
 /**
- * The names of a store without keys, which are shared as they are.
+ * The names of an unencrypted store, which are shared unchanged.
  *
- * @param reader of the store
+ * @param reader the store's reader
  */
 record PlainNames(ChunkReader reader) implements SharedNames {
   @Override

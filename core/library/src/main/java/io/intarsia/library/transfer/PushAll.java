@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Mirrors all images of a store in another one, with what is said about them. What only the other
- * one has stays. Run again, it sends the difference.
+ * Mirrors all images of a store, with their details, to another store. Images that exist only at
+ * the destination are kept. A repeated run sends only the differences.
  *
  * @param from the sender
- * @param to the receiver, for an administrator
+ * @param to the receiver, opened for an administrator
  */
 public record PushAll(Transfer from, Transfer to, Progress progress) {
 
@@ -32,9 +32,10 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
   private record Sent(MirroredImage image, MirroredImage.Entry version) {}
 
   /**
-   * Runs until the receiver has all versions, in the order in which they were added.
+   * Sends all versions in the order in which they were added.
    *
-   * @return images whose owner, rights and description stay as somebody set them there
+   * @return the images whose owner, permissions and description were changed at the destination and
+   *     were kept
    */
   public List<String> run(Listener listener) throws IOException {
     Map<String, MirroredImage> there = there();
@@ -105,7 +106,9 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** Before anything is sent: a name may mean another image there. */
+  /**
+   * Checks, before anything is sent, that no name refers to a different image at the destination.
+   */
   private static void refuseOthers(List<MirroredImage> images, Map<String, MirroredImage> there)
       throws LibraryException {
     List<String> others = new ArrayList<>();

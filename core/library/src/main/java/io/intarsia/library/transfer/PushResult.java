@@ -1,10 +1,10 @@
 package io.intarsia.library.transfer;
 
 /**
- * What a push sent.
+ * The result of a push.
  *
- * @param sentChunks chunks that went over
- * @param sentBytes bytes that these and all else took on the way
- * @param knownChunks chunks that were named to the receiver, which had them
+ * @param sentChunks the number of chunks transferred
+ * @param sentBytes the total bytes transferred, including metadata
+ * @param knownChunks the number of offered chunks that the receiver already had
  */
 public record PushResult(Received received, long sentChunks, long sentBytes, long knownChunks) {}

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a version go from one store to another. The same for both directions: the caller stands
- * between the two, and either may be remote. For one thread.
+ * Copies a version from one store to another. The caller relays between the two, and either may be
+ * remote, so the same code serves both directions. Not thread-safe.
  */
 public final class PushVersion {
   /** More than one: a version may have parts of several. */

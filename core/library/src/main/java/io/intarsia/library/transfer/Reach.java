@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user may know of and build on: all, for administrators; for others, what is in the
- * versions that they name and may read, and what they sent themselves.
+ * The data that a user may see and refer to in a transfer. For administrators, this is everything.
+ * For others, it is the data in readable versions that they specify, plus data that they sent
+ * themselves.
  */
 public final class Reach {
   private final @Nullable List<NameSet> versions;
@@ -22,7 +23,7 @@ public final class Reach {
   }
 
   /**
-   * What the user of a workspace may know.
+   * The data visible to a workspace's user.
    *
    * @param named versions that the user may read
    * @param sent null for a sender
@@ -56,9 +57,9 @@ public final class Reach {
   }
 
   /**
-   * Checks that the user may know of all these.
+   * Checks that all these names are visible to the user.
    *
-   * @throws LibraryException if not; does not say whether the store has them
+   * @throws LibraryException if not; the message does not reveal whether the store has them
    */
   public void requireAll(List<Fingerprint> asked) throws LibraryException {
     for (Fingerprint name : asked) {

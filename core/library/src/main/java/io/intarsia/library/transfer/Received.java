@@ -1,9 +1,9 @@
 package io.intarsia.library.transfer;
 
 /**
- * A version that arrived.
+ * A received version.
  *
- * @param name of its image in the receiving store
- * @param added false if the image had it already
+ * @param name the image name in the receiving store
+ * @param added false if the image already had this version
  */
 public record Received(String name, int version, boolean added) {}

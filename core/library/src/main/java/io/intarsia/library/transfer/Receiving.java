@@ -18,8 +18,8 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores what arrives, once it has proved to be what it is called. Decompresses and hashes on all
- * processors; one thread stores.
+ * Stores received data after verifying it against its names. Decompression and hashing use all
+ * CPUs; one thread stores.
  */
 final class Receiving {
   private static final byte[] NONE = new byte[0];
@@ -35,9 +35,8 @@ final class Receiving {
   private record Opened(Group group, byte[] plain) {}
 
   /**
-   * @param reach what the sender may build on
-   * @param keepsAttributes whether what objects say beside their identity, and names do not prove,
-   *     is believed
+   * @param reach the data that the sender may refer to
+   * @param keepsAttributes whether to trust object attributes that their names do not verify
    */
   Receiving(SharedNames names, Reach reach, Inserter inserter, boolean keepsAttributes) {
     this.names = names;

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 
-/** Reads groups from a store and packs them, on all processors. */
+/** Reads groups from a store and compresses them, using all CPUs. */
 public final class Sending {
   /** Higher levels win a percent or two, and take twice the time. */
   private static final int LEVEL = 3;

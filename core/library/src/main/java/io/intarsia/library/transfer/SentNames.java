@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user sent to a store within a day: each call of {@link Transfer#put} leaves a file with
- * the names. Any file may be lost, and what it names is sent again. Thread-safe.
+ * The names that a user sent to a store within the last day. Each call of {@link Transfer#put}
+ * writes one file of names. If a file is lost, its data is simply sent again. Thread-safe.
  */
 final class SentNames {
   private static final String FOLDER = "search/received/";

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * A version as its sender describes it.
  *
  * @param id the same in all stores
- * @param image name of its image
- * @param number in this image, which it keeps where that is free
- * @param created when it was checked in first; tells it from other versions with the same id
- * @param siblings when the versions of its image were checked in, the nearest of them: by these a
- *     receiver knows the image
- * @param author who checked it in; null if that is not known
- * @param message what the user said then, or null
- * @param ancestors versions that it was made from, the nearest first
- * @param leftOut what of the container was not kept
- * @param notes what people should know of the container
- * @param droppedBytes bytes that were stored as zeros
+ * @param image the image name
+ * @param number its number in that image, which it keeps if the number is free
+ * @param created its original check-in time, which distinguishes versions with the same id
+ * @param siblings the check-in times of the nearest versions of its image, by which the receiver
+ *     recognizes the image
+ * @param author the user who checked it in; null if unknown
+ * @param message the check-in message, or null
+ * @param ancestors the versions that it is derived from, nearest first
+ * @param leftOut container features that were not kept
+ * @param notes warnings about the container
+ * @param droppedBytes bytes stored as zeros
  */
 public record SentVersion(
     String id,
@@ -50,8 +50,8 @@ public record SentVersion(
   }
 
   /**
-   * Whether the sender has just made it, for the receiver alone. Then the receiver says when that
-   * was, and {@link #created} only tells this check-in from others.
+   * Whether the sender has just created this version for the receiver. The receiver then sets the
+   * creation time, and {@link #created} only identifies the check-in.
    */
   boolean isCheckIn() {
     return author == null;

@@ -7,8 +7,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a store holds, under names that all stores understand: those that it has without keys.
- * Thread-safe.
+ * Access to a store's data by shared names, which are the names that it would have in an
+ * unencrypted store. Thread-safe.
  */
 interface SharedNames extends ObjectSource {
   /** An object, whose references have such names too. */

@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The present versions that a user may read, by the ids that all stores understand. */
+/** The existing versions that a user may read, keyed by their store-independent ids. */
 public final class SharedVersions {
   private final Map<Fingerprint, List<Version>> versions = new HashMap<>();
 

@@ -32,11 +32,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads every object of a version that is new here, as its readers will: hashes prove where bytes
- * come from, but not that they are a disk.
+ * Validates every new object of a received version by parsing it as readers will. Hashes prove that
+ * the data is intact, but not that it describes a valid disk.
  */
 final class VersionCheck {
-  /** Names of files, where a directory that is in two others counts twice. */
+  /** The limit for file names, counting a shared directory once for each parent. */
   private static final long MAX_NAMES = 1L << 32;
 
   private final ChunkReader reader;
@@ -95,8 +95,8 @@ final class VersionCheck {
   }
 
   /**
-   * Walks as gc does, which follows all references, also those that no reader of a manifest needs:
-   * one that leads nowhere would stop it for the whole store.
+   * Follows all references as gc does, including those that no reader needs. A dangling reference
+   * would stop gc for the whole store.
    */
   private void checkReferences(Fingerprint manifest) throws IOException {
     new ReferenceWalk(reader)

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names of all that a version consists of. They follow from its id, so that they can be kept
- * for the next call while there is memory.
+ * The names of all data in a version. They are determined by its id, so they are cached between
+ * calls while memory allows.
  */
 final class VersionParts {
   private static final Map<Fingerprint, SoftReference<NameSet>> KEPT = new ConcurrentHashMap<>();

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The files of a stored file system, read in any order. Thread-safe. */
+/** Random access to the files of a stored file system. Thread-safe. */
 public final class FileTree {
   private final StoredVersion version;
   private final StoredFileSystems.Named place;
@@ -29,13 +29,12 @@ public final class FileTree {
   private final TreeCache cache;
   private final TreeEntry root;
 
-  /** What stands in place of directories, by their numbers. */
+  /** The directories mounted over others, keyed by the number of the mount point. */
   private final Map<Long, TreeEntry> mounts = new HashMap<>();
 
   /**
-   * @param top the directory whose files these are
-   * @param mounted what stands in place of directories below it, by their paths, each of their
-   *     bytes a character
+   * @param top the root directory of this tree
+   * @param mounted the directories mounted below it, keyed by path with one character per byte
    */
   FileTree(
       StoredVersion version,
@@ -92,9 +91,9 @@ public final class FileTree {
   }
 
   /**
-   * Begins to change files of this machine to what this tree has, or others of the same library.
+   * Starts patching host files with files from this tree or others in the same library.
    *
-   * @param directory that stands for the root
+   * @param directory the host directory that corresponds to the root
    */
   public TreePatch patch(Path directory, Progress progress) throws IOException {
     return new TreePatch(reader, directory, progress);

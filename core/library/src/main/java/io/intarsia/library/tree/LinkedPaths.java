@@ -6,7 +6,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.List;
 
-/** Which paths of a file system are one file, in 20 bytes a path. */
+/** The hard link groups of a file system, at 20 bytes per path. */
 final class LinkedPaths {
   static final LinkedPaths NONE = new LinkedPaths();
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Numbers of paths: a 64-bit hash of all names on the way. A path has the same number at each
+ * Numbers paths with a 64-bit hash of their components, so that a path has the same number in every
  * mount.
  */
 public final class PathNumber {

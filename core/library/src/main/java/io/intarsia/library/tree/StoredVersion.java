@@ -78,9 +78,9 @@ public final class StoredVersion {
   /**
    * The files of a partition, volume or file.
    *
-   * @param partition null for the root file system, from the directory on that its system has as
-   *     {@code /}, and with what the system mounts of the same file system
-   * @throws io.intarsia.library.error.LibraryException when there is none
+   * @param partition null for the root file system as the guest sees it, including its mounts from
+   *     the same file system
+   * @throws io.intarsia.library.error.LibraryException if it does not exist
    */
   public FileTree tree(@Nullable String partition) throws IOException {
     StoredFileSystems.Named named = fileSystems.require(partition);
@@ -120,7 +120,7 @@ public final class StoredVersion {
     return trees;
   }
 
-  /** Has gc keep this version until the result is closed, also when it is removed. */
+  /** Protects this version from gc until the result is closed, even if it is removed. */
   DiskSession.Use keep() throws IOException {
     return trees.keep(manifest);
   }

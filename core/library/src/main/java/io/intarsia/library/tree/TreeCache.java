@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was read of trees a moment ago, for all versions together: equal directories and contents
- * have one name in the store. Thread-safe.
+ * A cache of recently read tree objects. It is shared by all versions, because identical
+ * directories and contents have the same name in the store. Thread-safe.
  */
 final class TreeCache {
   /** An entry in memory takes about five times its stored bytes. */

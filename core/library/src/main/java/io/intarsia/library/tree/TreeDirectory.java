@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A directory of a stored tree. It is read when something of it is asked for. Thread-safe. */
+/** A directory of a stored tree, read on first access. Thread-safe. */
 public final class TreeDirectory {
   private static final int PART_BITS = 12;
   private static final int MAX_PARTS = 60_000;

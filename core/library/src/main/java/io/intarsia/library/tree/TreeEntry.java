@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An entry of a directory in a stored tree. Arrays are not to be changed. */
+/** An entry of a directory in a stored tree. Its arrays must not be modified. */
 public final class TreeEntry {
   private final byte[] name;
   private final DirectoryEntry entry;
@@ -34,7 +34,7 @@ public final class TreeEntry {
     return position;
   }
 
-  /** The number that a file has under all its names, and nothing else in the tree. */
+  /** The inode number: the same for all hard links of a file, and unique in the tree. */
   public long number() {
     return number;
   }

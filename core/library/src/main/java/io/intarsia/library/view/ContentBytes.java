@@ -14,7 +14,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out a stored content in order. */
+/** Reads a stored content sequentially. */
 public final class ContentBytes {
   private static final int STEP_BYTES = 1 << 16;
 

@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Compresses for all threads; has as many deflaters as were ever at work at once. */
+/** A pool of deflaters shared by all threads. It grows to the peak number in concurrent use. */
 final class Deflaters {
   private static final Map<FilePiece.Packing, Queue<ZlibDeflater>> IDLE = new ConcurrentHashMap<>();
 

@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session with the store that all open disks of a library share, and with it one cache. It
- * begins with the first open disk and ends with the last.
+ * The store session and cache that all open disks of a library share. It begins when the first disk
+ * is opened and ends when the last is closed.
  *
- * <p>gc deletes nothing that a session may read which began before it. So this one is renewed when
- * gc waits for it, and each minute: a new session begins, and the one before ends. That waits as
- * long as a version is in use that nothing but this session keeps. Thread-safe.
+ * <p>gc deletes nothing that an older session may still read. The session is therefore renewed
+ * every minute and whenever gc is waiting: a new session begins, and the previous one ends. Renewal
+ * is postponed while a version is in use that only this session protects. Thread-safe.
  */
 public final class DiskSession {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ public final class DiskSession {
   /** A quarter of the heap for the frames of all open disks of the process. */
   private static final FrameCache FRAMES = new FrameCache(Runtime.getRuntime().maxMemory() / 4);
 
-  /** What tasks read that end soon. They need the rest of the heap for themselves. */
+  /** A smaller cache for short tasks, which need the rest of the heap for their own work. */
   private static final FrameCache TASK_FRAMES =
       new FrameCache(Runtime.getRuntime().maxMemory() / 8);
 
@@ -42,7 +42,7 @@ public final class DiskSession {
   private final boolean isServing;
   private final Set<Use> uses = new HashSet<>();
 
-  /** Uses of versions that were gone when the session was to be renewed. */
+  /** The uses of versions that had been removed when the session was due for renewal. */
   private Set<Use> ofRemoved = Set.of();
 
   private @Nullable RenewedReader reader;
@@ -63,7 +63,7 @@ public final class DiskSession {
     this.isServing = isServing;
   }
 
-  /** For a task that goes through a disk once: frames that do not fit are given up. */
+  /** For a task that reads a disk once; frames that do not fit are evicted. */
   public static DiskSession ofOneTask() {
     return new DiskSession(MINUTE, false);
   }
@@ -72,7 +72,7 @@ public final class DiskSession {
   public final class Use implements AutoCloseable {
     private final ChunkReader chunks;
 
-    /** Null until it is known, and the session is not renewed before. */
+    /** Null until it is known. The session is not renewed before then. */
     private @Nullable Fingerprint manifest;
 
     private boolean needsNothing;
@@ -112,9 +112,9 @@ public final class DiskSession {
   }
 
   /**
-   * Begins the session, unless it lasts already.
+   * Starts the session unless it is already active.
    *
-   * @param library has the store and its keys
+   * @param library supplies the store and its keys
    */
   public synchronized Use enter(Workspace library) throws IOException {
     RenewedReader present = reader;
@@ -212,9 +212,10 @@ public final class DiskSession {
   }
 
   /**
-   * Begins another session and ends the present one.
+   * Starts a new session and ends the current one.
    *
-   * @return false if a version is in use that gc may have judged since the present one began
+   * @return false if a version is in use whose data gc may have marked for deletion since the
+   *     current session began
    */
   private boolean renew(RenewedReader mine, Workspace library) throws IOException {
     Workspace next = new Workspace(library);
@@ -237,7 +238,7 @@ public final class DiskSession {
     }
   }
 
-  /** Uses of versions that gc does not keep. Unknown versions count as such. */
+  /** The uses of versions that gc does not keep, including unknown versions. */
   private Set<Use> ofRemoved(Workspace next) throws IOException {
     Set<Fingerprint> kept = next.keptManifests();
     next.closeCatalog();

@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image file as it was checked in, made of the stored disk and of what else was kept. Where the
- * file is compressed it is made in pages, ahead of a reader in order, on all processors.
+ * The original image file, reconstructed from the stored disk and the remaining bytes. Compressed
+ * parts are produced page by page on all CPUs, ahead of a sequential reader.
  */
 public final class FileView implements ByteSource {
   private static final int PAGE_BYTES = ReadAhead.STEP_BYTES;

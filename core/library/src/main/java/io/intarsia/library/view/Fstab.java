@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code /etc/fstab}: what is mounted where, and which subvolumes of one btrfs. */
+/** Parses {@code /etc/fstab} for mount points and btrfs subvolumes. */
 public final class Fstab {
   static final int MAX_BYTES = 1 << 16;
 
@@ -66,11 +66,11 @@ public final class Fstab {
     }
 
     /**
-     * Whether the device is a place of a disk. Paths of partitions are none: they depend on the
-     * machine.
+     * Whether the device refers to a given place. Partition device paths never match, because they
+     * depend on the machine.
      *
-     * @param name of the place; that of a volume is {@code group/volume}
-     * @param uuid of the partition, as its label is
+     * @param name the place's name; {@code group/volume} for a volume
+     * @param uuid the partition's UUID
      */
     public boolean isOn(
         String name,

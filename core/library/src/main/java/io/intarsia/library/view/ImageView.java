@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * A stored disk as a source of bytes: the same bytes that were checked in. Chunks come through the
- * reader's cache of frames, into which those are loaded ahead that a reader in order needs next.
+ * A stored disk as a byte source. Chunks are read through the reader's frame cache, with read-ahead
+ * for sequential readers.
  */
 public final class ImageView implements ByteSource {
   /**
-   * So much is read in order, in MiB, before more is loaded ahead. A VM that starts reads its
-   * kernel in order, and nothing behind it.
+   * Read-ahead starts after this many MiB of sequential reads. A booting VM reads its kernel
+   * sequentially, but nothing after it.
    */
   private static final int IN_ORDER = 32;
 
@@ -24,7 +24,7 @@ public final class ImageView implements ByteSource {
   private final SegmentCache segments;
   private final ReadAhead ahead;
 
-  /** Data without a hole that was found last: a disk may have gigabytes of it. */
+  /** The most recently found range without holes, which may span gigabytes. */
   private volatile Run run = new Run(0, 0);
 
   private record Run(long from, long to) {}
@@ -34,7 +34,7 @@ public final class ImageView implements ByteSource {
   }
 
   /**
-   * @param inOrder whether reading in order means that all of the disk is wanted
+   * @param inOrder whether sequential reads imply that the whole disk will be read
    */
   ImageView(String description, ChunkReader reader, BlockMap map, boolean inOrder) {
     this.description = description;

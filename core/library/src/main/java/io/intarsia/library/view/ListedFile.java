@@ -5,7 +5,7 @@ import io.intarsia.formats.filesystem.FileType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a listing.
+ * One entry of a listing.
  *
  * @param path absolute path inside its file system, in the bytes of the disk; {@code /} for the
  *     root

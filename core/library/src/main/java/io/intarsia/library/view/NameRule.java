@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
 
-/** Which names a file system takes for the same. */
+/** How a file system compares names, such as whether it ignores case. */
 enum NameRule {
   EXACT,
-  /** Without case, unit by unit, as the tables of Windows have it for nearly all letters. */
+  /** Case-insensitive by code unit, which matches the Windows tables for nearly all letters. */
   WITHOUT_CASE;
 
   private static final Set<String> OF_WINDOWS = Set.of("ntfs", "exfat", "vfat");

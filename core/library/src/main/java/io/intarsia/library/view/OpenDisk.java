@@ -18,9 +18,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * A stored disk that keeps its session with the store until it is closed, so that gc deletes
- * nothing that it needs. {@link #close} waits for the reads of other threads; later reads fail with
- * a {@link ClosedChannelException}.
+ * A stored disk that holds its store session until it is closed, so that gc keeps its data. {@link
+ * #close} waits for reads in other threads; later reads throw {@link ClosedChannelException}.
  */
 public final class OpenDisk implements ByteSource {
   private static final int SHOWN_DIGITS = 12;
@@ -28,7 +27,7 @@ public final class OpenDisk implements ByteSource {
   private final ByteSource bytes;
   private final DiskSession.Use use;
 
-  /** Held shared by each read, and alone for ever once this is closed. */
+  /** Each read holds it shared; closing takes it exclusively and never releases it. */
   private final StampedLock reads = new StampedLock();
 
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -39,10 +38,10 @@ public final class OpenDisk implements ByteSource {
   }
 
   /**
-   * Opens a disk. The session begins before the version is looked up: gc keeps what a version needs
-   * that is there during a session.
+   * Opens a disk. The session starts before the version is looked up, because gc keeps the data of
+   * any version that exists during a session.
    *
-   * @param number of the disk, from 0
+   * @param number the disk number, starting at 0
    */
   public static OpenDisk open(
       Workspace library, DiskSession session, ImageReference image, int number) throws IOException {
@@ -57,9 +56,9 @@ public final class OpenDisk implements ByteSource {
   }
 
   /**
-   * The same of a version that may have been removed.
+   * Opens a disk of a version that may have been removed.
    *
-   * @param id fingerprint of its image manifest in hexadecimal
+   * @param id the hexadecimal fingerprint of its image manifest
    * @throws io.intarsia.library.error.NoSuchVersionException if the store does not have that
    *     manifest
    */

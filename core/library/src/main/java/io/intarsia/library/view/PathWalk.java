@@ -13,8 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows paths in a stored tree. Symbolic links on the way are followed inside the tree, as the
- * kernel would in a chroot.
+ * Resolves paths in a stored tree. Symbolic links are resolved inside the tree, as in a chroot.
  *
  * @param start where paths begin
  * @param root where absolute targets of links begin, and paths too if it is {@code start}
@@ -24,12 +23,12 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
   private static final int MAX_NAMES = 1 << 16;
 
   /**
-   * Follows a path.
+   * Resolves a path.
    *
-   * @param followLast whether a symbolic link at the end is followed too; a path that ends in a
-   *     slash always is
-   * @return null when nothing is there
-   * @throws LibraryException when links go round in circles
+   * @param followLast whether to follow a final symbolic link; always done if the path ends in a
+   *     slash
+   * @return null if it does not exist
+   * @throws LibraryException if the links form a loop
    */
   @Nullable MountedPath find(byte[] path, boolean followLast) throws IOException {
     return walk(path, followLast).found;

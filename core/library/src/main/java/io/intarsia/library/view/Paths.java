@@ -2,7 +2,7 @@ package io.intarsia.library.view;
 
 import java.util.Arrays;
 
-/** Paths in bytes. */
+/** Operations on raw paths. */
 public final class Paths {
   private Paths() {}
 

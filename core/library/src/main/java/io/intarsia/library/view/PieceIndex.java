@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the pieces of an image file by their place, and keeps them while there is memory. */
+/** Looks up the pieces of an image file by offset, and caches them while memory allows. */
 final class PieceIndex {
   private final ObjectSource objects;
   private final List<FileRecipe.Part> parts;

@@ -10,16 +10,18 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.locks.StampedLock;
 
 /**
- * Notices that a disk is read in order, and has loaded what comes next. A disk may be read in
- * several places at once, and requests may come a little out of order. Thread-safe.
+ * Detects sequential reads and prefetches the following data. It tolerates several concurrent
+ * streams and slightly reordered requests. Thread-safe.
  */
 final class ReadAhead implements AutoCloseable {
   static final int STEP_BYTES = 1 << 20;
 
-  /** So much of a step must be read for it to count. Starts of VMs read a little everywhere. */
+  /**
+   * A step counts once this much of it has been read. Booting VMs read small amounts everywhere.
+   */
   private static final int MIN_READ_BYTES = STEP_BYTES / 2;
 
-  /** Steps that are loaded ahead at most; four readers at once keep within the cache. */
+  /** The maximum number of steps to prefetch. Four concurrent readers still fit in the cache. */
   private static final int MAX_STEPS = 8;
 
   /** Steps read since, for which one counts as read lately. */
@@ -29,7 +31,7 @@ final class ReadAhead implements AutoCloseable {
   private static final int MAX_WAITING = 64;
   private static final long IDLE_SECONDS = 5;
 
-  /** Where decompressing keeps all processors busy, what else is asked for is not loaded ahead. */
+  /** When decompression keeps all CPUs busy, further prefetch requests are dropped. */
   private static final ExecutorService THREADS = threads();
 
   private final long size;
@@ -45,7 +47,7 @@ final class ReadAhead implements AutoCloseable {
 
   private final AtomicLongArray asked = new AtomicLongArray(SLOTS);
 
-  /** Held shared while something is loaded, and alone for ever once this is closed. */
+  /** Each load holds it shared; closing takes it exclusively and never releases it. */
   private final StampedLock loading = new StampedLock();
 
   /** Loads what a part of the disk needs. */
@@ -55,8 +57,8 @@ final class ReadAhead implements AutoCloseable {
   }
 
   /**
-   * @param size of the disk in bytes
-   * @param fewest steps in a row that were read lately before anything is loaded ahead, below 64
+   * @param size the disk size in bytes
+   * @param fewest the number of consecutive recently read steps that starts prefetching; below 64
    */
   ReadAhead(long size, int fewest, Loader loader) {
     this.size = size;

@@ -16,9 +16,9 @@ import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads in the present session with the store, which may be followed by another one at any time.
- * Each call is in one session from beginning to end. A {@link Place} is good for the session in
- * which it was asked for. Thread-safe.
+ * Reads through the current store session, which may be renewed at any time. Each call runs
+ * entirely within one session. A {@link Place} is valid only in the session that returned it.
+ * Thread-safe.
  */
 final class RenewedReader implements ChunkReader {
   private final FrameCache frames;
@@ -29,7 +29,7 @@ final class RenewedReader implements ChunkReader {
     private final Workspace workspace;
     private final ChunkReader reader;
 
-    /** Held shared by each read, and alone for ever once the session is over. */
+    /** Each read holds it shared; ending the session takes it exclusively and never releases it. */
     private final StampedLock reads = new StampedLock();
 
     Period(Workspace workspace, FrameCache frames) throws IOException {
@@ -49,7 +49,7 @@ final class RenewedReader implements ChunkReader {
   }
 
   /**
-   * Begins.
+   * Starts the first session.
    *
    * @param first is closed with its session
    * @param frames outlives the sessions
@@ -60,9 +60,9 @@ final class RenewedReader implements ChunkReader {
   }
 
   /**
-   * Reads in another session from now on.
+   * Switches to a new session.
    *
-   * @return to be closed by the caller: ends the session before, after the last of its reads
+   * @return closing it ends the previous session after its last read
    */
   Closeable renew(Workspace next) throws IOException {
     Period last = period;

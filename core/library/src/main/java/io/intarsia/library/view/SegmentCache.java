@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Segments of a disk's block map, as many as memory that nothing else needs has room for: random
- * reads of a large disk need them all. Thread-safe.
+ * Caches the segments of a disk's block map in otherwise unused memory, because random reads of a
+ * large disk need all of them. Thread-safe.
  */
 final class SegmentCache {
   private static final int MAX_SEGMENTS = 1 << 14;

@@ -6,10 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Where the bytes of one block map segment are, resolved to chunks, in order of the disk. What
- * stands between is zero.
- */
+/** The chunk locations of one block map segment, in disk order. Gaps are zeros. */
 final class SegmentPlaces {
   private record Place(long disk, int length, Fingerprint chunk, int from) {}
 

@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Tells all of a version that does not need its data. */
+/** Collects the details of a version without reading its data. */
 public final class ShowVersion {
   private final Workspace workspace;
 

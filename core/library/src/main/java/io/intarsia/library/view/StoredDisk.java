@@ -8,8 +8,8 @@ import io.intarsia.store.chunk.Fingerprint;
 /**
  * A disk of a stored version.
  *
- * @param number from 0
- * @param id fingerprint of its manifest
+ * @param number starting at 0
+ * @param id the fingerprint of its manifest
  */
 public record StoredDisk(int number, Fingerprint id, DiskManifest manifest) {
 

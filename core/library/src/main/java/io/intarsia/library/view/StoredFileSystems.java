@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The file systems of a stored version that can be listed, and which of them a bare path means. */
+/**
+ * The indexed file systems of a stored version, and which of them a path without a partition refers
+ * to.
+ */
 public final class StoredFileSystems {
   /** The name by which paths call the files that came with the disks. */
   public static final String ATTACHMENTS = "attachments";
@@ -33,10 +36,10 @@ public final class StoredFileSystems {
   /** File systems of partitions and volumes. */
   private final List<Named> onDisks = new ArrayList<>();
 
-  /** Those of them in partitions that do more than start or rescue a system. */
+  /** The file systems that are not in boot or recovery partitions. */
   private final List<Named> ordinary = new ArrayList<>();
 
-  /** Why other places have no files here, as the end of a message. */
+  /** Why other places have no indexed files, as a message suffix. */
   private final StringBuilder problems = new StringBuilder();
 
   private @Nullable Root root;

@@ -16,10 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored image: its disks and the places in them.
+ * A stored image with its disks and places.
  *
- * @param places partitions by disk, then volumes, then file systems in files
- * @param attachments files that came with the disks, or null when there are none
+ * @param places partitions in disk order, then volumes, then file systems inside files
+ * @param attachments the attached files, or null if there are none
  */
 public record StoredImage(
     List<StoredDisk> disks, List<StoredPlace> places, @Nullable FileSystemManifest attachments) {

@@ -6,20 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition, a volume, or a file that holds a file system, of a stored image.
+ * A partition, a volume, or a file that contains a file system, in a stored image.
  *
- * @param name as paths call it: {@code p1}, {@code d1/p2}, {@code vg/lv}, {@code
+ * @param name as used in paths: {@code p1}, {@code d1/p2}, {@code vg/lv}, {@code
  *     p1/live/filesystem.squashfs}
- * @param kind which of them it is
- * @param disk on which it begins, from 0
- * @param offset of its first byte on that disk; null where it lies in several pieces or in a file
+ * @param kind partition, volume or file
+ * @param disk the number of the disk on which it begins, starting at 0
+ * @param offset its offset on that disk; null if it is fragmented or inside a file
  * @param length in bytes
- * @param type of a partition as its table says; kind of a volume's segments: {@code linear}; {@code
+ * @param type the partition type, the volume's segment type (such as {@code linear}), or {@code
  *     file}
- * @param segments of a volume
- * @param signature type by its signature or its reader, or null
- * @param problem why it was not, or not wholly, understood; null when it was
- * @param fileSystem what was understood of it, or null
+ * @param segments the segments of a volume
+ * @param signature the type according to its signature or reader, or null
+ * @param problem why it could not be read completely, or null
+ * @param fileSystem its indexed file system, or null
  */
 public record StoredPlace(
     String name,

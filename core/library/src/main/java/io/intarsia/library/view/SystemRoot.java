@@ -3,11 +3,11 @@ package io.intarsia.library.view;
 import java.util.Map;
 
 /**
- * The directory of a file system that its system has as {@code /}.
+ * The directory of a file system that the guest mounts as {@code /}.
  *
- * @param directory whose path is shown as {@code /}
- * @param mounts directories of the file system that the system mounts below it, by mount point,
- *     each of its bytes a character
+ * @param directory the directory whose path is displayed as {@code /}
+ * @param mounts the directories of the same file system that the guest mounts below it, keyed by
+ *     mount point with one character per byte
  */
 public record SystemRoot(TreePath directory, Map<String, TreePath> mounts) {
 

@@ -17,8 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for the directory that the system in a file system has as {@code /}: the root of the file
- * system, a subvolume of btrfs, or a deployment of OSTree (Fedora CoreOS, Silverblue).
+ * Finds the directory that the guest mounts as {@code /}: the root of the file system, a btrfs
+ * subvolume, or an OSTree deployment (Fedora CoreOS, Silverblue).
  */
 final class SystemRootFinder {
   private static final String OS_RELEASE = "/etc/os-release";
@@ -35,7 +35,7 @@ final class SystemRootFinder {
   private final FileSystemManifest fs;
 
   /**
-   * @param reader of files; null where names are to be enough
+   * @param reader reads file contents; null to decide by names only
    */
   SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, FileSystemManifest fs) {
     this.objects = objects;

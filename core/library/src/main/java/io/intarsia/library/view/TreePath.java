@@ -7,11 +7,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a path leads to in a stored tree.
+ * A resolved path in a stored tree.
  *
- * @param path canonical, absolute, without symbolic links before the last name
- * @param shown the same as listings give it: from the root of the system, where that is a directory
- *     of the file system
+ * @param path canonical and absolute, with no symbolic link before the last component
+ * @param shown the path as displayed in listings, relative to the guest's root directory
  */
 public record TreePath(byte[] path, DirectoryEntry entry, byte[] shown) {
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The file trees of one version, asked by path. */
+/** Looks up paths in the file trees of one version. */
 public final class VersionTree {
   private final ChunkReader reader;
   private final VersionFinder.Found found;

@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Tells an installed Windows from what resembles it, such as a rescue system or copied directories.
+ * Distinguishes a Windows installation from look-alikes, such as a recovery system or copied
+ * directories.
  */
 final class WindowsSigns {
   /** Windows NT and 2000 use the second one. */
@@ -20,7 +21,7 @@ final class WindowsSigns {
 
   private WindowsSigns() {}
 
-  /** Grows with the parts of Windows that a file system has; 0 if it has no Windows. */
+  /** A score that grows with the number of Windows components found; 0 if there is no Windows. */
   static int count(ObjectSource objects, FileSystemManifest fs) throws IOException {
     for (String directory : DIRECTORIES) {
       if (count(objects, fs, directory, List.of("")) > 0) {

@@ -7,21 +7,21 @@ import io.intarsia.store.RecordLog;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 
-/** Brings a catalog to the end of the records, which are what counts. */
+/** Applies pending records to a catalog. The records are authoritative. */
 public final class CatchUp {
   private CatchUp() {}
 
   /**
-   * Brings a catalog to the end of the records, for who is going to build on their being all.
+   * Applies all records, for callers that rely on the catalog being complete.
    *
-   * @throws DamagedException if one is missing
+   * @throws DamagedException if a record is missing
    */
   public static void whole(Catalog catalog, RecordLog records) throws IOException {
     run(catalog, records);
     records.requireNoGap(catalog.lastRecord());
   }
 
-  /** Applies records that the catalog has not seen: a crash came between the two. */
+  /** Applies the records that the catalog has not seen, for example after a crash. */
   public static void run(Catalog catalog, RecordLog records) throws IOException {
     run(catalog, records, Long.MAX_VALUE);
   }

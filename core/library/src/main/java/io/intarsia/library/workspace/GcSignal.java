@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Shows a session that lasts that gc waits for it: gc has given packs another state. To look costs
- * next to nothing in a directory. Where several hosts share a store, it would be a question to
- * their database; so nothing is seen there, and sessions are renewed each minute only.
+ * Signals to a long-lived session that gc has changed pack states and is waiting for it. In a
+ * directory store, the check is almost free. In a cluster, it would need a database query, so it is
+ * skipped and sessions are only renewed every minute.
  */
 public final class GcSignal {
   /** Between two looks. */

@@ -7,11 +7,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 
 /**
- * Work that several threads do ahead of the one that takes what they made, in the order in which it
- * was asked for. A bounded number is under way. Used by one thread.
+ * Runs a bounded number of tasks on several threads and returns the results in submission order.
+ * Must be called from one thread.
  */
 public final class OrderedWork<T> implements AutoCloseable {
-  /** So that neither many processors nor long chunks make the buffers outgrow the heap. */
+  /** Keeps the buffers within the heap, even with many CPUs or large chunks. */
   private static final int MAX_BUFFER_BYTES = 64 << 20;
 
   private final ExecutorService threads;
@@ -35,10 +35,10 @@ public final class OrderedWork<T> implements AutoCloseable {
   }
 
   /**
-   * How many pieces of work may be under way that have a buffer each.
+   * The number of concurrent tasks to allow if each needs a buffer.
    *
-   * @param wanted as many as the processors could use
-   * @param bufferBytes of one, at most 64 MiB
+   * @param wanted the number that the CPUs could use
+   * @param bufferBytes the size of one buffer, at most 64 MiB
    */
   public static int withBuffers(int wanted, int bufferBytes) {
     return Math.min(wanted, MAX_BUFFER_BYTES / bufferBytes);

@@ -6,8 +6,8 @@ import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 
 /**
- * Gives a catalog what the records say that it has applied and does not keep: an older Intarsia
- * applied them, or they could not be read then.
+ * Adds copies of applied records that a catalog lacks, because an older Intarsia applied them or
+ * they were unreadable at the time.
  */
 final class RecordKeeping {
   private RecordKeeping() {}

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * A store of several hosts whose records were restored from a backup, as this host finds it: its
- * catalog knows records that never were, whose numbers others get.
+ * Handles a shared store whose records were restored from a backup. This host's catalog then
+ * contains records that no longer exist, and whose numbers will be reused.
  */
 record RestoredStore(
     StoreLocation location, StoreCatalog storeCatalog, Catalog catalog, RecordLog records) {
 
-  /** Whether the last record that the catalog knows is none of the store. */
+  /** Whether the catalog's last record does not exist in the store. */
   boolean isEarlier() throws IOException {
     long last = catalog.lastRecord();
     return last > 0 && !isStored(last);
@@ -32,7 +32,9 @@ record RestoredStore(
     }
   }
 
-  /** Makes the catalog anew if the store is of an earlier time. Under the commit lock. */
+  /**
+   * Rebuilds the catalog if the store was restored to an earlier state. Requires the commit lock.
+   */
   void follow() throws IOException {
     if (isEarlier()) {
       for (LiveEntry live : catalog.liveImages()) {
@@ -44,7 +46,10 @@ record RestoredStore(
     }
   }
 
-  /** Keeps what was written to a live image from the next one that gets its number. */
+  /**
+   * Moves a live image's data aside, so that the next live image with its number does not inherit
+   * it.
+   */
   private void setAside(long live) throws IOException {
     Path written = location.directory().resolve("live").resolve(Long.toString(live));
     if (Files.exists(written)) {

@@ -3,7 +3,7 @@ package io.intarsia.library.workspace;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.store.crypt.ColumnSeal;
 
-/** The catalog's values under the keys of an encrypted store. */
+/** Encrypts the catalog's values with the keys of an encrypted store. */
 record SealedCatalog(ColumnSeal columns) implements CatalogCipher {
   @Override
   public boolean isPlain() {

@@ -17,15 +17,17 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalog of a store under the store's newest data key. The one class that chooses what keeps
- * catalogs.
+ * Opens a store's catalog with the newest data key. This is the only class that selects the catalog
+ * implementation.
  */
 public final class StoreCatalog {
   private final StoreLocation location;
   private final Catalogs catalogs;
   private final Keys keys;
 
-  /** The data key that the catalog is under; 0 while it is not known. A newer one may be made. */
+  /**
+   * The number of the data key that encrypts the catalog; 0 while unknown. A newer key may exist.
+   */
   private int epoch;
 
   private @Nullable CatalogCipher cipher;
@@ -89,8 +91,8 @@ public final class StoreCatalog {
 
   /** Opens it as it is; closed by the caller. */
   Catalog open(Catalogs.Mode mode) throws IOException {
-    // another process that makes a new data key deletes the catalogs of older ones, perhaps while
-    // one is opened
+    // a concurrent key rotation deletes the catalogs of older keys, possibly while one is being
+    // opened
     while (true) {
       try {
         CatalogKey key = key();
@@ -118,12 +120,12 @@ public final class StoreCatalog {
     return catalogs.openAlone(key());
   }
 
-  /** Makes it anew from the records, under the commit lock. */
+  /** Rebuilds the catalog from the records, under the commit lock. */
   void rebuild(RecordLog records) throws IOException {
     rebuild(records, false);
   }
 
-  /** The same where the records are those of an earlier time, and the catalog is to follow. */
+  /** Rebuilds the catalog from records that were restored to an earlier state. */
   void setBack(RecordLog records) throws IOException {
     rebuild(records, true);
   }
@@ -147,7 +149,10 @@ public final class StoreCatalog {
         });
   }
 
-  /** Deletes those of older keys. Those of newer keys stay: another process may just make one. */
+  /**
+   * Deletes the catalogs of older keys. Those of newer keys are kept, because another process may
+   * be creating one.
+   */
   void deleteOlder() throws IOException {
     catalogs.deleteBefore(epoch());
   }

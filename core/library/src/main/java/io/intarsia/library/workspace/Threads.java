@@ -8,8 +8,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Threads for work that is bound by the processors: one each. Platform threads, since hashing and
- * compressing never wait, and native calls would pin virtual ones.
+ * Threads for CPU-bound work, one per CPU. They are platform threads, because hashing and
+ * compression never block and native calls would pin virtual threads.
  */
 public final class Threads {
   private Threads() {}
@@ -37,8 +37,8 @@ public final class Threads {
   }
 
   /**
-   * Does on a daemon thread of its own what will be needed soon and can be done twice. What fails
-   * there fails again for whoever needs it, who tells.
+   * Runs repeatable warm-up work in a daemon thread. Failures are ignored; they recur and are
+   * reported when the result is needed.
    */
   public static Thread ahead(String name, Runnable work) {
     return Thread.ofPlatform()

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds what a name means. */
+/** Resolves references to images and versions. */
 public final class VersionFinder {
   private VersionFinder() {}
 
@@ -43,7 +43,7 @@ public final class VersionFinder {
     return image;
   }
 
-  /** The same of an image all of whose versions may be removed. */
+  /** Finds an image by name, even if all its versions are removed. */
   public static Image known(ImageRights rights, Catalog catalog, String name) throws IOException {
     Image image = catalog.image(name);
     if (image == null || !rights.mayRead(image)) {
@@ -87,10 +87,10 @@ public final class VersionFinder {
   }
 
   /**
-   * Finds a version; a bare name means the default version, or is the beginning of an id or of a
-   * disk's SHA-256 if no image has it.
+   * Finds a version. A bare name refers to the default version; if there is no such image, it is
+   * tried as a prefix of an id or of a disk's SHA-256.
    *
-   * @throws NoSuchVersionException when there is none, or it was removed
+   * @throws NoSuchVersionException if it does not exist or was removed
    */
   public static Found version(Workspace workspace, Catalog catalog, ImageReference reference)
       throws IOException {
@@ -140,7 +140,7 @@ public final class VersionFinder {
             + "' to list its versions");
   }
 
-  /** The same of a library, from its records where the catalog is damaged. */
+  /** Finds a version, using the records if the catalog is damaged. */
   public static Found version(Workspace workspace, ImageReference reference) throws IOException {
     return workspace.read(catalog -> version(workspace, catalog, reference));
   }

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds versions by the beginning of their id or of the SHA-256 of a disk or image file. An id from
- * before a {@code reindex} is still one of its version. The SHA-256 of a disk is known once it was
- * asked for.
+ * Finds versions by a prefix of their id, or of the SHA-256 of a disk or image file. An id from
+ * before a {@code reindex} still matches its version. A disk's SHA-256 matches only after it has
+ * been computed.
  */
 final class VersionIds {
   private static final Pattern DIGITS = Pattern.compile("[0-9a-fA-F]{8,64}");
@@ -131,7 +131,7 @@ final class VersionIds {
     }
   }
 
-  /** Those that are known of the disks and the image file; a raw file has that of its disk. */
+  /** The known digests of the disks and the image file. A raw file has the digest of its disk. */
   private Set<Fingerprint> digests(Version version) throws IOException {
     Set<Fingerprint> digests = new HashSet<>();
     try {

@@ -49,9 +49,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store's directory with what lies in it, each opened at first use: the catalog for names, the
- * store for bytes. The catalog is brought up to the records whenever it is opened. Used by one
- * thread; {@link Workspaces} lends one to each.
+ * A store's catalog and chunk store, each opened on first use. Pending records are applied whenever
+ * the catalog is opened. Not thread-safe; {@link Workspaces} lends one to each call.
  */
 public final class Workspace implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 4;
@@ -80,7 +79,7 @@ public final class Workspace implements AutoCloseable {
     this(StoreLocation.of(directory), keySource);
   }
 
-  /** The same, on a store that may lie elsewhere than in a directory. */
+  /** Creates a workspace for a store at any location. */
   public Workspace(StoreLocation location, KeySource keySource) {
     this(location, keySource, new ImageRights(Principal.ofProcess()));
   }
@@ -95,7 +94,7 @@ public final class Workspace implements AutoCloseable {
     this(other.location, other.keys, other.rights);
   }
 
-  /** Another one on the same store, with the same keys, for a user with other rights. */
+  /** Creates a workspace with the same store and keys, for a user with different permissions. */
   Workspace(Workspace other, ImageRights rights) {
     this(other.location, other.keys, rights);
   }
@@ -121,7 +120,7 @@ public final class Workspace implements AutoCloseable {
     return rights;
   }
 
-  /** The keys of the store, opened at first use; none for most. */
+  /** The store's keys, unlocked on first use; empty if the store is not encrypted. */
   public StoreKeys keys() throws IOException {
     return keys.get();
   }
@@ -150,14 +149,14 @@ public final class Workspace implements AutoCloseable {
     return storeCatalog.name();
   }
 
-  /** Makes the catalog anew from the records, under the commit lock. */
+  /** Rebuilds the catalog from the records, under the commit lock. */
   public void rebuildCatalog(RecordLog records) throws IOException {
     storeCatalog.rebuild(records);
   }
 
   /**
-   * Changes the keys of the store by an action. Where that makes a new data key, the catalog is
-   * made anew under it.
+   * Runs an action that changes the store's keys. If it creates a new data key, the catalog is
+   * rebuilt with that key.
    */
   public <T extends @Nullable Object> T changeKeys(KeyAction<T> action) throws IOException {
     requireWritable();
@@ -173,11 +172,11 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Makes a new data key, and the catalog anew under it.
+   * Creates a new data key and rebuilds the catalog with it.
    *
    * @return the number of the key
-   * @throws io.intarsia.store.error.DamagedException if a record is damaged or missing: the catalog
-   *     of the key before, which may be the only one that knows what it said, would go
+   * @throws io.intarsia.store.error.DamagedException if a record is damaged or missing, because the
+   *     old catalog may hold its only copy and would be deleted
    */
   public int rotateKey() throws IOException {
     requireWritable();
@@ -201,9 +200,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * To be asked before anything is done that will end in writing.
+   * Must be called before starting any operation that will write.
    *
-   * @throws ReadOnlyStoreException if nothing may be written here
+   * @throws ReadOnlyStoreException if the store is read-only
    */
   public void requireWritable() throws ReadOnlyStoreException {
     if (!isWritable()) {
@@ -220,8 +219,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * The catalog, with all records applied. Where its file is damaged, or cannot take them, or
-   * cannot even be opened because the disk is full, it is one in memory, made of the records.
+   * The catalog with all records applied. If its file is damaged, cannot be updated, or cannot be
+   * opened because the disk is full, an in-memory catalog is built from the records.
    */
   public Catalog catalog() throws IOException {
     if (catalog == null) {
@@ -257,18 +256,18 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Has the next look at the catalog find what others did since the last one. Processes of one host
-   * share a catalog, but other hosts have their own.
+   * Makes the next catalog access pick up changes by others. Processes on one host share a catalog,
+   * but other hosts have their own.
    */
   void beginCall() {
     mayBeBehind = location.host() != null;
   }
 
   /**
-   * The catalog, for who is going to change something by what it says.
+   * The catalog, for callers that will make changes based on it.
    *
-   * @throws CatalogException if its file is damaged, or of a newer Intarsia: it may have known more
-   *     than the records
+   * @throws CatalogException if its file is damaged or was written by a newer Intarsia, because it
+   *     may have contained more than the records
    */
   public Catalog soundCatalog() throws IOException {
     Catalog opened = catalog();
@@ -279,7 +278,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   private Catalog catalogOfRecords(CatalogException found) throws IOException {
-    // what is damaged may be the row of an image that this user may not know of
+    // the damaged row may belong to an image that is hidden from this user
     CatalogException damage =
         rights.seesAll()
             ? found
@@ -302,7 +301,9 @@ public final class Workspace implements AutoCloseable {
     T read(Catalog catalog) throws IOException;
   }
 
-  /** Reads the catalog, and again what the records say where it turns out to be damaged. */
+  /**
+   * Reads from the catalog, and retries from the records if the catalog turns out to be damaged.
+   */
   public <T extends @Nullable Object> T read(CatalogReading<T> reading) throws IOException {
     try {
       return reading.read(catalog());
@@ -315,9 +316,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * What a record says; where it is damaged, as the catalog keeps it.
+   * Reads a record, or the catalog's copy if the record is damaged.
    *
-   * @throws DamagedException if that does not have it either
+   * @throws DamagedException if the catalog has no copy either
    */
   public byte[] readRecord(long number) throws IOException {
     try {
@@ -330,7 +331,7 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
-  /** What is damaged of the files other than packs that was met, and done without. */
+  /** The damage that was encountered and worked around in files other than packs. */
   public List<IOException> damages() {
     List<IOException> damages = new ArrayList<>();
     if (catalogDamage != null) {
@@ -365,10 +366,7 @@ public final class Workspace implements AutoCloseable {
     return made;
   }
 
-  /**
-   * Opens the catalog as its file is, without the records, for who repairs these; closed by the
-   * caller.
-   */
+  /** Opens the catalog file without applying records, for record repair. The caller closes it. */
   public Catalog openCatalog() throws IOException {
     Catalog opened =
         storeCatalog.open(isWritable() ? Catalogs.Mode.READ_WRITE : Catalogs.Mode.READ_ONLY);
@@ -381,11 +379,11 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
-  /** Sets the catalog back where the store of several hosts was restored from a backup. */
+  /** Rolls the catalog back if a shared store was restored from a backup. */
   private void restored(Catalog opened) throws IOException {
     RestoredStore restored = new RestoredStore(location, storeCatalog, opened, records());
     if (location.host() != null && isWritable() && restored.isEarlier()) {
-      // not to be had by a node without its database, which knows fewer records for that time
+      // unavailable to a node without its database, which temporarily sees fewer records
       try (Coordination.Held held = location.coordination().tryLock(Coordination.Lock.COMMIT)) {
         if (held != null) {
           restored.follow();
@@ -400,9 +398,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * The store. Where files other than packs are damaged it can only be read.
+   * The store. It is read-only if files other than packs are damaged.
    *
-   * @throws DamagedException if not even that is possible
+   * @throws DamagedException if it cannot be opened at all
    */
   public Store store() throws IOException {
     if (store == null) {
@@ -436,8 +434,7 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Ends a session that has written packs, after its work: gc leaves alone what is written in a
-   * session that lasts.
+   * Ends a session that has written packs, because gc does not touch packs of an active session.
    */
   void endWriting() throws IOException {
     if (store != null && store.parts().packNumbers().get() > 0) {
@@ -455,8 +452,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Ends the session with the store and begins a new one at the next use, which sees what gc has
-   * condemned. What gc could not delete because of this session alone goes.
+   * Ends the store session. The next use starts a new one, which sees the packs that gc has marked
+   * for deletion. Packs that only this session kept alive are deleted.
    */
   public void reopenStore() throws IOException {
     Store ended = store;
@@ -470,7 +467,7 @@ public final class Workspace implements AutoCloseable {
     }
   }
 
-  /** Where that fails, the next session does it that ends, or the next gc. */
+  /** If this fails, the next session to end or the next gc deletes them. */
   private void deleteCondemned() {
     try {
       Gc.deleteCondemned(location, keys());
@@ -480,17 +477,17 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Begins a new session with the store, which sees what gc has condemned, and ends the present one
-   * then.
+   * Starts a new store session, which sees the packs that gc has marked for deletion, and then ends
+   * the current one.
    *
-   * @param imageManifest of a version that goes on being read
-   * @return false if the version was removed: the present session goes on, and gc keeps what it
-   *     needs
+   * @param imageManifest the version that is still being read
+   * @return false if the version was removed; the current session then continues to protect its
+   *     data
    */
   public boolean renewStore(Fingerprint imageManifest) throws IOException {
     Workspace next = new Workspace(this);
     try {
-      // knows what is condemned before it is asked which versions there are
+      // read the packs marked for deletion before checking which versions exist
       Store begun = next.store();
       if (!next.keptManifests().contains(imageManifest)) {
         return false;
@@ -524,9 +521,9 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Stores a new version. When gc condemns what it references, again, in a new session.
+   * Stores a new version, retrying in a new session if gc marks its data for deletion.
    *
-   * @throws CondemnedException when that happens again and again
+   * @throws CondemnedException if that happens repeatedly
    */
   public <T> T storing(Storing<T> action) throws IOException {
     for (int attempt = 1; ; attempt++) {
@@ -552,10 +549,11 @@ public final class Workspace implements AutoCloseable {
   }
 
   /**
-   * Commits a change: record, then catalog. Its author is the user, unless it names another one.
+   * Commits a change by writing the record and then updating the catalog. The author is the user
+   * unless the change specifies one.
    *
-   * @param sealed what the record references, or null
-   * @throws CondemnedException when gc condemned something of it meanwhile
+   * @param sealed the data that the record refers to, or null
+   * @throws CondemnedException if gc marked some of that data for deletion in the meantime
    */
   public VersionRecord commit(@Nullable Inserter sealed, RecordMaker maker) throws IOException {
     requireWritable();

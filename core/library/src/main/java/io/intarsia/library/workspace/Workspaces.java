@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lends each call to a library a workspace of its own, so that calls share no state. A few are kept
- * open for the next calls. Thread-safe.
+ * Lends a separate workspace to each library call, so that calls share no state. A few are kept
+ * open for reuse. Thread-safe.
  */
 public final class Workspaces implements AutoCloseable {
   /** Each may hold 64 MiB of frames. */
@@ -100,8 +100,8 @@ public final class Workspaces implements AutoCloseable {
   }
 
   /**
-   * Runs a call that changes what open workspaces know, or that their sessions would hinder: the
-   * idle ones are closed. Other calls may run beside it; their workspaces are closed after them.
+   * Runs a call that invalidates open workspaces or that their sessions would block. Idle
+   * workspaces are closed first; those of concurrent calls are closed when the calls finish.
    */
   public <T> T callAlone(Call<T> call) throws IOException {
     Workspace workspace = lend();
@@ -177,7 +177,7 @@ public final class Workspaces implements AutoCloseable {
     return false;
   }
 
-  /** What is damaged of the files other than packs that calls met, and did without. */
+  /** The damage that calls encountered and worked around in files other than packs. */
   public synchronized List<String> damages() {
     Set<String> all = new LinkedHashSet<>(damages);
     idle.forEach(workspace -> all.addAll(messages(workspace)));

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the files that came with an image as a file system of their own. */
+/** Stores an image's attachments as a separate file system. */
 final class AttachmentTree {
   private static final int FILE_MODE = 0644;
   private static final int DIRECTORY_MODE = 0755;
@@ -35,7 +35,7 @@ final class AttachmentTree {
     this.chunkSize = chunkSize;
   }
 
-  /** Plain bytes of chunks that were not stored before. */
+  /** The uncompressed size of the new chunks. */
   long newBytes() {
     return newBytes;
   }

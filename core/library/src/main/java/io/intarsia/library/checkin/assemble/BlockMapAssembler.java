@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the skeleton's chunks and writes the disks' block maps: skeleton pieces as they come,
- * owned ranges where they lie between.
+ * Stores the skeleton's chunks and writes the block maps, interleaving skeleton pieces with the
+ * ranges that files own.
  */
 final class BlockMapAssembler {
   private final Inserter inserter;
@@ -42,7 +42,7 @@ final class BlockMapAssembler {
     this.map = newMap(0);
   }
 
-  /** Plain bytes of chunks that were not stored before. */
+  /** The uncompressed size of the new chunks. */
   long newBytes() {
     return newBytes;
   }
@@ -57,9 +57,9 @@ final class BlockMapAssembler {
   }
 
   /**
-   * Takes the next pieces of the skeleton; the contents that own what lies before are complete.
+   * Adds the next skeleton pieces. The contents that own earlier bytes must be complete.
    *
-   * @param base disk offset of the start of some block there
+   * @param base the disk offset of any block boundary in this range
    */
   void pieces(List<Piece> pieces, byte[] buffer, long base) throws IOException {
     for (Piece piece : pieces) {
@@ -153,7 +153,7 @@ final class BlockMapAssembler {
     }
   }
 
-  /** Goes on with the next disk's map when this one's is complete. */
+  /** Advances to the next disk's map when the current one is complete. */
   private void nextDisk() throws IOException {
     while (nodes.size() + 1 < disks.size() && position() == disks.get(nodes.size()).end()) {
       endMap();

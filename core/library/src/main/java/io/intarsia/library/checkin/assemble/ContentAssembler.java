@@ -17,10 +17,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores the chunks of contents and makes the contents' objects. Takes whole contents, one after
- * the other.
- */
+/** Stores the chunks of contents and creates their objects, one whole content at a time. */
 final class ContentAssembler {
   private final Inserter inserter;
   private final Contents contents;
@@ -49,7 +46,7 @@ final class ContentAssembler {
     return ids;
   }
 
-  /** Plain bytes of chunks that were not stored before. */
+  /** The uncompressed size of the new chunks. */
   long newBytes() {
     return newBytes;
   }

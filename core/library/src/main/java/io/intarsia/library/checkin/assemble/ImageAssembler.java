@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Builds an image from its cut batches, which come in order; used by one thread. */
+/** Builds an image from its chunked batches, which must arrive in order. Not thread-safe. */
 public final class ImageAssembler {
   private final Inserter inserter;
   private final ImagePlan plan;

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts what stands nowhere as a whole chunk into a block map: blocks that stand in other chunks as
- * parts of these, what is left between them as chunks of their own. Used by one thread.
+ * Adds data that matches no whole chunk to a block map. Blocks found inside existing chunks become
+ * references to them, and the rest become new chunks. Not thread-safe.
  */
 final class KnownBlocks {
   private final Inserter inserter;
@@ -33,7 +33,7 @@ final class KnownBlocks {
     this.matcher = inserter.matcher();
   }
 
-  /** Whether looking for a piece that is no chunk is of any use: there is something to be found. */
+  /** Whether it is worth searching for the blocks of a piece that matches no chunk. */
   boolean mayHold(Piece piece) {
     return matcher.isUseful()
         && piece.length() == piece.chunkLength()
@@ -41,10 +41,10 @@ final class KnownBlocks {
   }
 
   /**
-   * Puts a piece that is no chunk so far.
+   * Stores a piece that matches no existing chunk.
    *
-   * @param base disk offset of the start of some block
-   * @return plain bytes of chunks that were not stored before
+   * @param base the disk offset of any block boundary
+   * @return the uncompressed size of the new chunks
    */
   long put(Piece piece, Fingerprint fingerprint, byte[] buffer, long base, BlockMapWriter map)
       throws IOException {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the manifest's entries of places that are no partitions. */
+/** Creates the manifest entries for places other than partitions. */
 record PlaceEntries(List<ImagePlan.Disk> disks) {
 
   PlaceEntry.Volume volume(PlacePlan plan, @Nullable Fingerprint fileSystem) {

@@ -9,15 +9,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a tree on a thread of its own, some steps ahead of the one thread that takes them. That
- * thread is never interrupted: it would close the image's file.
+ * Reads a tree in a background thread, a few steps ahead of its single consumer. The thread is
+ * never interrupted, because that would close the image file.
  */
 final class ReadAhead implements AutoCloseable {
   private static final int STEPS_PER_BATCH = 256;
   private static final int MAX_BATCHES = 16;
   private static final int WAIT_MILLIS = 20;
 
-  /** A batch with more than that in names, attributes and links' targets is handed over early. */
+  /** A batch is handed over early once its names, attributes and link targets exceed this size. */
   private static final int BATCH_BYTES = 1 << 20;
 
   private final ArrayBlockingQueue<List<TreeReader.@Nullable Step>> batches =

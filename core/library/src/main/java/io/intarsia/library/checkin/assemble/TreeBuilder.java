@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
  * reads ahead.
  */
 final class TreeBuilder {
-  /** Real images have less than a megabyte; a hostile one could name each path by gigabytes. */
+  /** Real images need less than a megabyte; a malicious one could have gigabytes of paths. */
   private static final int MAX_LINKED_PATH_BYTES = 32 << 20;
 
   /**
-   * Written entries and attributes of the directories that are open. Real trees have a thousandth;
-   * a hostile one could have the same attributes everywhere.
+   * The limit for buffered entries and attributes of open directories. Real trees need a thousandth
+   * of it; a malicious one could repeat the same attributes everywhere.
    */
   private static final long MAX_OPEN_BYTES = 32 << 20;
 
@@ -54,7 +54,7 @@ final class TreeBuilder {
   private final ContentIds ids;
   private final Problems problems = new Problems();
 
-  /** Of the thread that reads ahead. */
+  /** The problems found by the read-ahead thread. */
   private final Problems unread = new Problems();
 
   private final Map<Long, List<byte[]>> linked = new LinkedHashMap<>();
@@ -143,7 +143,7 @@ final class TreeBuilder {
     return notes;
   }
 
-  /** What was met, in one line; null when there was nothing. */
+  /** A one-line summary of the problems, or null. */
   @Nullable String problems() {
     return problems.summary();
   }
@@ -191,7 +191,7 @@ final class TreeBuilder {
     return found.withoutXattrs();
   }
 
-  /** What the directories that are open take. */
+  /** The memory used by the open directories. */
   private long openBytes() {
     OpenDirectory top = open.peek();
     return top == null ? 0 : top.bytesAround + top.found.heldBytes() + top.writer.unfinishedBytes();

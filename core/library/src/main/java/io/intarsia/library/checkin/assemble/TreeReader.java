@@ -20,16 +20,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the directories of a file system in order of their names, a directory's entries between it
- * and its end, without recursion. What cannot be read is left out and counted; a fault of the file
- * system's reader, which is a RuntimeException, costs no more than damage there would.
+ * Walks a file system's directories depth first in name order, without recursion. Unreadable
+ * entries are skipped and counted. A RuntimeException from the file system reader is treated like
+ * damage.
  */
 final class TreeReader {
   private static final int MAX_DEPTH = 4096;
 
   /**
-   * Names of the directories that are open, with what an entry takes beside its name; a million
-   * files with names of 24 bytes in one directory are within it.
+   * The limit for the entries of open directories, including overhead. It allows one directory with
+   * a million 24-byte names.
    */
   private static final long MAX_NAME_BYTES = 64 << 20;
 
@@ -38,7 +38,7 @@ final class TreeReader {
   /** Attributes of one file; Linux stores values of up to 64 KiB, and real files have few. */
   private static final int MAX_XATTR_BYTES = 1 << 20;
 
-  /** Takes what is met; may block to hold the reader back. */
+  /** Receives the steps; may block to throttle the reader. */
   @FunctionalInterface
   interface Visitor {
     /**
@@ -50,15 +50,15 @@ final class TreeReader {
     void step(@Nullable Step step) throws IOException;
   }
 
-  /** What is met. */
+  /** One step of the walk. */
   sealed interface Step {
     byte[] name();
 
-    /** Bytes of all that has no bound of its own. */
+    /** The size of the fields that have no limit of their own. */
     int heldBytes();
   }
 
-  /** An entry that a stored version has, and that is still true. */
+  /** An unchanged entry from a stored version. */
   record Kept(DirectoryEntry entry) implements Step {
     @Override
     public byte[] name() {
@@ -91,7 +91,7 @@ final class TreeReader {
 
   private record Child(byte[] name, long number) {}
 
-  /** A directory some of whose children were met. */
+  /** A directory that is partly visited. */
   private static final class OpenDirectory {
     private final long number;
     private final List<Child> children;

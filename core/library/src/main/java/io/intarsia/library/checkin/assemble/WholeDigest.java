@@ -7,17 +7,17 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SHA-256 of whole contents, computed only for contents that are new: it lags behind until the
- * first chunk that is not stored, then catches up from the source and stays level. Holes count
- * against budgets, so that no sparse file costs hours.
+ * Computes the SHA-256 of new contents only. Hashing is deferred until the first chunk that is not
+ * already stored, and then catches up by rereading the source. Holes count against a budget, so
+ * that huge sparse files cannot take hours.
  */
 final class WholeDigest {
   private static final long HOLE_BUDGET_PER_CONTENT = 1L << 30;
   private static final long HOLE_BUDGET = 8L << 30;
 
   /**
-   * Of files that changed in part the rest has to be read for this alone: no more of it, lest a
-   * changed block in a large database cost as much as all of it.
+   * The limit on unchanged data that is read only to hash a partly changed file. Without it, one
+   * changed block in a large database would cost a read of the whole file.
    */
   private static final long UNREAD_BUDGET = 256L << 20;
 

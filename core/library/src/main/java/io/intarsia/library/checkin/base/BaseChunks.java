@@ -16,9 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds chunks of contents without reading the disk, for files of which only a part changed: where
- * all bytes of a chunk's place in the file did not change, and are one chunk on the stored disk. Of
- * a place with holes the chunk is looked at in the store, since it has to have zeros there.
+ * Finds the unchanged chunks of partly changed files without reading the disk. A chunk qualifies if
+ * none of its bytes changed and it is a single chunk on the stored disk. If its range contains
+ * holes, the stored chunk is read to confirm that it has zeros there.
  */
 final class BaseChunks {
   /** Chunks that are looked up at once. */
@@ -74,13 +74,13 @@ final class BaseChunks {
     return cells.chunks;
   }
 
-  /** Bytes of the place of a chunk that are no holes. */
+  /** A range within a chunk that is not a hole. */
   private record Part(int from, int to) {}
 
-  /** A chunk that is taken if it has zeros outside of these parts. */
+  /** A chunk that can be reused if it is all zeros outside these parts. */
   private record Holes(int index, Fingerprint chunk, int length, List<Part> parts) {}
 
-  /** Gathers what the stored disk has, one place of a chunk after the other. */
+  /** Collects the stored disk's data, one chunk position at a time. */
   private final class Cells implements BlockMap.Visitor {
     private final List<@Nullable Fingerprint> chunks;
     private final long from;
@@ -153,7 +153,7 @@ final class BaseChunks {
       return place != null && place.length() == length && known.isKnown(found);
     }
 
-    /** Looks into the chunks of places with holes, on all processors. */
+    /** Checks the chunks at positions with holes, using all CPUs. */
     void checkHoles() throws IOException {
       try {
         unsure.parallelStream()

@@ -13,9 +13,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds contents without reading them: where all bytes of a file lie in ranges that did not change,
- * and the stored disk has there one content from its first byte to its last, that is the file's.
- * Names and inodes do not matter.
+ * Identifies unchanged files without reading them. If all of a file's bytes are in unchanged
+ * ranges, and the stored disk has one complete content in those ranges, that is the file's content.
+ * Names and inodes are irrelevant.
  */
 final class BaseContents {
   private final Contents contents;
@@ -67,7 +67,7 @@ final class BaseContents {
     return place == null ? -1 : place.length();
   }
 
-  /** Follows a file through the stored disk for as long as that has one content there. */
+  /** Follows a file through the stored disk as long as its ranges map to a single content. */
   private final class Match implements BlockMap.Visitor {
     private @Nullable ContentId content;
     private long length;

@@ -14,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored disks from which a check-in takes what did not change, without reading it. What gc has
- * retired, and what is damaged as far as that is met, is not taken: it has to be read. Used by one
- * thread.
+ * The stored disks that supply the unchanged data of an incremental check-in. Data that gc has
+ * retired or that is found to be damaged is not reused and must be read from the source. Not
+ * thread-safe.
  */
 public final class BaseDisk {
 
@@ -60,7 +60,7 @@ public final class BaseDisk {
     return ranges;
   }
 
-  /** How far to ask for blocks at once from a place on. */
+  /** The end of the range to query in one step from an offset. */
   public long stepEnd(long offset) {
     return pieces.stepEnd(offset);
   }
@@ -75,7 +75,7 @@ public final class BaseDisk {
     }
   }
 
-  /** Whether the blocks of a range that is the same can be taken. */
+  /** Whether the blocks of an unchanged range can be reused. */
   public boolean hasBlocks(long from, long to) throws IOException {
     Check check = new Check();
     try {
@@ -100,7 +100,7 @@ public final class BaseDisk {
     }
   }
 
-  /** Visits the segments of the first disk's map in a range that begins and ends with some. */
+  /** Visits the segments of the first disk's map in a range that is aligned to segments. */
   public void visitSegments(long from, long to, BlockMap.SegmentVisitor visitor)
       throws IOException {
     maps.at(0).map().visitSegments(from, to, visitor);

@@ -5,7 +5,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The block maps of stored disks, each where its disk begins in the address space of a plan. */
+/** The block maps of stored disks, each at its disk's offset in the plan's address space. */
 public final class BaseMaps {
   private final NavigableMap<Long, Placed> maps = new TreeMap<>();
 
@@ -20,7 +20,7 @@ public final class BaseMaps {
       return start + map.nextStored(offset - start);
     }
 
-    /** Where the segment begins that has a byte. */
+    /** The start of the segment that contains an offset. */
     long segmentStart(long offset) {
       return offset - (offset - start) % BlockMap.SEGMENT_BYTES;
     }
@@ -35,7 +35,7 @@ public final class BaseMaps {
     maps.put(start, new Placed(start, map));
   }
 
-  /** The disk that has a byte, which must be in one. */
+  /** The disk that contains an offset, which must be inside a disk. */
   Placed at(long offset) {
     return Objects.requireNonNull(maps.floorEntry(offset)).getValue();
   }

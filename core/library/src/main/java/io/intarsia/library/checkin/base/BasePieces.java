@@ -11,11 +11,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The pieces of stored disks' block maps; segments that were read last are kept. */
+/** The pieces of the stored disks' block maps, with a cache of recent segments. */
 final class BasePieces {
   private static final int KEPT_SEGMENTS = 64;
 
-  /** The list of a large file is needed again for each range that did not change. */
+  /** The chunk list of a large file is needed again for each unchanged range. */
   private static final int KEPT_OBJECTS = 8;
 
   private final BaseMaps maps;
@@ -28,7 +28,7 @@ final class BasePieces {
     this.objects = id -> kept.get(id, () -> objects.get(id));
   }
 
-  /** How far a step from a place goes that costs at most one segment. */
+  /** The end of a step from an offset that reads at most one segment. */
   long stepEnd(long offset) {
     if (!maps.has(offset)) {
       return Long.MAX_VALUE;
@@ -59,8 +59,8 @@ final class BasePieces {
   }
 
   /**
-   * The same, with contents as their chunks: as a whole they would stay stored for the blocks that
-   * are left of a deleted file.
+   * Like {@link #visit}, but resolves contents to chunks. Otherwise the few remaining blocks of a
+   * deleted file would keep its whole content in the store.
    */
   void visitChunks(long from, long to, BlockMap.Visitor visitor) throws IOException {
     visit(from, to, new Chunks(visitor));
@@ -76,7 +76,7 @@ final class BasePieces {
         });
   }
 
-  /** A step of a map: a piece, or what is said of the pieces that follow. */
+  /** One element of a map: a piece, or a mark that describes the following pieces. */
   private sealed interface Step {
     long disk();
 

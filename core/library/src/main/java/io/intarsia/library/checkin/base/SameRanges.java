@@ -4,8 +4,8 @@ import io.intarsia.library.checkin.plan.ImagePlan;
 import java.io.IOException;
 
 /**
- * Where a disk is known to have the bytes of a stored one. The last range of each kind is
- * remembered, since files are asked for in the order of the disk. Used by one thread.
+ * The ranges in which a disk is known to match a stored disk. It caches the last range of each
+ * kind, since files are queried in disk order. Not thread-safe.
  */
 public final class SameRanges {
 

@@ -2,5 +2,5 @@ package io.intarsia.library.checkin.cut;
 
 import java.util.List;
 
-/** Runs that one thread reads and cuts together, in order of the disk. */
+/** Runs that one thread reads and chunks together, in disk order. */
 public record Batch(List<Run> runs) {}

@@ -16,21 +16,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a plan into batches in disk order: each content where its first owned byte lies, the
- * skeleton between. When a batch reaches a place of the disk, all contents that own bytes before it
- * have been passed. Contents that own nothing come last.
+ * Turns a plan into batches in disk order. Each content is placed at its first owned byte, with the
+ * skeleton in between. So when a batch reaches a disk offset, all contents that own earlier bytes
+ * have been processed. Contents that own no bytes come last.
  */
 public final class BatchPlanner {
   private static final int MAX_RUNS = 2048;
 
   /**
-   * Where another version had a chunk, all of it is read and fingerprinted; that is done only if at
-   * least this part of its place lies in the gap. Otherwise, where small files took the place of a
-   * large one, the same chunk would be looked at for the slack behind each of them.
+   * A guide's chunk is read and fingerprinted in full, so it is tried only if at least this
+   * fraction (1/n) of it falls in the gap. Otherwise, where small files replaced a large one, the
+   * same chunk would be checked for the slack space after each of them.
    */
   private static final int MIN_PART_OF_GUIDE = 4;
 
-  /** Takes batches; may block to hold the planner back. */
+  /** Receives batches; may block to throttle the planner. */
   @FunctionalInterface
   public interface BatchConsumer {
     void batch(Batch batch) throws IOException;
@@ -47,7 +47,7 @@ public final class BatchPlanner {
   private List<Run> runs = new ArrayList<>();
   private int bytes;
 
-  /** Plans to read all. */
+  /** Plans to read everything. */
   public BatchPlanner(
       ImagePlan plan, Guide guide, int chunkSize, int batchBytes, BatchConsumer consumer) {
     this(plan, guide, null, chunkSize, batchBytes, consumer);
@@ -165,8 +165,8 @@ public final class BatchPlanner {
   }
 
   /**
-   * Cuts a gap so that it does not matter which zeros are holes: a cell of the grid is a hole only
-   * as a whole.
+   * Splits a gap so that the result does not depend on which zeros are holes: only whole grid cells
+   * count as holes.
    */
   private void gap(long from, long to) throws IOException {
     ByteSource disk = plan.bytes();

@@ -3,9 +3,9 @@ package io.intarsia.library.checkin.cut;
 import java.util.List;
 
 /**
- * A batch that was read and cut.
+ * A batch that was read and chunked.
  *
- * @param pieces of each run of the batch, in the same order
- * @param buffer the bytes of all chunks; belongs to whoever has this
+ * @param pieces the pieces of each run, in the order of the runs
+ * @param buffer the data of all chunks; owned by the holder of this object
  */
 public record CutBatch(Batch batch, List<List<Piece>> pieces, byte[] buffer) {}

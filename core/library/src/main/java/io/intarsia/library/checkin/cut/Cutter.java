@@ -14,7 +14,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads runs and cuts them. Safe for several threads at once. */
+/** Reads runs and splits them into chunks. Thread-safe. */
 public final class Cutter {
   private final ByteSource disk;
   private final Contents contents;
@@ -106,7 +106,10 @@ public final class Cutter {
     return pieces;
   }
 
-  /** Reads a content; one that its file system cannot read is noted, and is left to the blocks. */
+  /**
+   * Reads a content through its file system. If that fails, it is recorded and stored as blocks
+   * only.
+   */
   private boolean readElsewhere(Run.ContentRun run, byte[] buffer, int at) throws IOException {
     try {
       contents.read(run.content(), run.offset(), buffer, at, run.length());
@@ -124,8 +127,8 @@ public final class Cutter {
   }
 
   /**
-   * A content that is one chunk is known by its SHA-256, which a keyed fingerprint does not say. Of
-   * a longer one the SHA-256 is begun here, lest the same bytes go through it twice.
+   * A single-chunk content is identified by its SHA-256, which a keyed fingerprint does not reveal.
+   * For a longer content, the SHA-256 is started here to avoid hashing the same bytes twice.
    */
   private Piece firstPiece(long size, int length, byte[] buffer, int at) {
     boolean isOnly = length == size;

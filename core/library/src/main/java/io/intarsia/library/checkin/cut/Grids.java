@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which grid the skeleton is cut on at each place: one of chunk size, counted from the start of the
- * partition or volume, since file systems count their blocks from there. No zone belongs to two
- * disks.
+ * The chunk boundaries of the skeleton. Each grid has a spacing of one chunk and starts at the
+ * beginning of a partition or volume, because file systems align their blocks to it. No zone spans
+ * two disks.
  */
 final class Grids {
   /** A range with its grid. */

@@ -5,15 +5,18 @@ import io.intarsia.library.checkin.base.SameRanges;
 import java.io.IOException;
 
 /**
- * Tells cells of the skeleton that are taken from the stored disk from those that are read. A cell
- * in which anything may differ is read as a whole, so that it is cut as it would be in any case.
+ * Distinguishes skeleton cells that are reused from the stored disk from those that must be read. A
+ * cell with any change is read whole, so that it is chunked as in a full check-in.
  *
- * @param end where they end
- * @param known whether they are taken
+ * @param end the end of these cells
+ * @param known whether they are reused
  */
 record KnownCells(long end, boolean known) {
 
-  /** Those that begin at a place of a gap that ends at {@code to}; at least one, or its rest. */
+  /**
+   * The cells that start at an offset in a gap ending at {@code to}: at least one cell, or the rest
+   * of it.
+   */
   static KnownCells at(BaseDisk base, long from, long to, Run.Grid grid) throws IOException {
     SameRanges ranges = base.ranges();
     long limit = Math.min(to, base.stepEnd(from));
@@ -27,8 +30,8 @@ record KnownCells(long end, boolean known) {
   }
 
   /**
-   * The same where the files are not listed that did not change: only what differs is read, since a
-   * cell may have bytes of these.
+   * Like {@link #at}, for plans that omit unchanged files. Only changed bytes are read, because a
+   * cell may contain parts of those files.
    */
   static KnownCells exactlyAt(BaseDisk base, long from, long to) throws IOException {
     SameRanges ranges = base.ranges();

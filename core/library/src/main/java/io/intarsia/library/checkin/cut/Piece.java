@@ -5,17 +5,17 @@ import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of a run, cut and fingerprinted.
+ * A fingerprinted piece of a run.
  *
- * @param offset first byte, in the content or on the disk
- * @param length bytes that it covers there
- * @param fingerprint of the chunk; null for zeros
- * @param from first byte in the chunk that it covers
- * @param bufferOffset where the chunk's bytes begin in the batch's buffer
- * @param chunkLength of the whole chunk
- * @param sha256 of the first chunk of a content, in a store where that is not its fingerprint
- * @param begun the SHA-256 of a content after its first chunk, if others follow; for whoever goes
- *     on with it
+ * @param offset its offset in the content or on the disk
+ * @param length the number of bytes that it covers there
+ * @param fingerprint the chunk's fingerprint; null for zeros
+ * @param from its offset in the chunk
+ * @param bufferOffset the chunk's offset in the batch's buffer
+ * @param chunkLength the length of the whole chunk
+ * @param sha256 the SHA-256 of a content's first chunk, in stores where that differs from its
+ *     fingerprint
+ * @param begun the content's SHA-256 state after its first chunk, if more chunks follow
  */
 public record Piece(
     long offset,

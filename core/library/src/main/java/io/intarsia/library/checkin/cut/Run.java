@@ -5,7 +5,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.store.chunk.Fingerprint;
 import java.util.List;
 
-/** A stretch of bytes that is read and cut as one. */
+/** A byte range that is read and chunked as a unit. */
 public sealed interface Run {
 
   /** Bytes of buffer that reading it takes. */
@@ -54,13 +54,13 @@ public sealed interface Run {
   }
 
   /**
-   * Skeleton where another version had a chunk: if the bytes are still that chunk, what of it lies
-   * in {@code [from, to)} is stored as its part; all else is cut on the grid. The end lies on a
-   * line of the grid where it can, so that bytes that are not that chunk are cut as they would be
-   * without it.
+   * A skeleton range where another version had a chunk. If the data still matches that chunk, its
+   * overlap with {@code [from, to)} is stored as a reference into it; everything else is split on
+   * the grid. The end is aligned to the grid where possible, so that non-matching data is split as
+   * it would be without the guide.
    *
-   * @param from first byte on the disk, inside the chunk's place
-   * @param to byte after the last, perhaps past the chunk's end
+   * @param from the start on the disk, inside the chunk's range
+   * @param to the exclusive end, possibly past the end of the chunk
    */
   record GuidedRun(GuideChunk chunk, long from, long to, Grid grid) implements Run {
     @Override
@@ -99,7 +99,7 @@ public sealed interface Run {
     }
   }
 
-  /** Whole segments of the stored disk's map that hold as they are. */
+  /** Whole segments of the stored disk's map that are reused unchanged. */
   record KeptSegments(long disk, long length) implements Run {
     @Override
     public int bufferBytes() {

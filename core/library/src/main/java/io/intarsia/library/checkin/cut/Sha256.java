@@ -4,11 +4,11 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** SHA-256 of a content, which is taken once after its first chunk and once at its end. */
+/** The SHA-256 of a content, sampled after its first chunk and at its end. */
 public final class Sha256 {
   private Sha256() {}
 
-  /** A digest of nothing so far. */
+  /** Returns an empty digest. */
   public static MessageDigest begin() {
     try {
       return MessageDigest.getInstance("SHA-256");
@@ -17,7 +17,7 @@ public final class Sha256 {
     }
   }
 
-  /** The SHA-256 of what the digest was given; it can be given more. */
+  /** The SHA-256 of the data so far. The digest remains usable. */
   static Fingerprint soFar(MessageDigest digest) {
     try {
       return Fingerprint.ofSha256(((MessageDigest) digest.clone()).digest());

@@ -14,17 +14,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which chunks the files of an image resemble: those that stood at the same offset of the
- * file of the same path in a stored version, or of a path that differs in numbers only. Used by one
- * thread.
+ * Suggests similar stored chunks for an image's files: the chunks at the same offset of a stored
+ * file whose path is the same or differs only in digits. Not thread-safe.
  */
 public final class FileGuide {
   private static final int MAX_DEPTH = 64;
 
-  /** Entries of directories that are kept; then all are forgotten. */
+  /** The limit for cached directory entries. The cache is cleared when it is reached. */
   private static final int MAX_ENTRIES = 1 << 16;
 
-  /** Entries that are read, some of them again: after that nothing is known. */
+  /** The limit for entries read, including rereads. After that, the guide gives no more hints. */
   private static final int MAX_READ = 1 << 22;
 
   /** Chunks of a file that are looked up at once. */
@@ -83,7 +82,7 @@ public final class FileGuide {
     this.chunkSize = chunkSize;
   }
 
-  /** Knows nothing. */
+  /** A guide without hints. */
   public static FileGuide none() {
     return new FileGuide(
         fingerprint -> {

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Knows where chunks once were. Asked in ascending order of places; used by one thread. */
+/**
+ * Reports where another version had its chunks. Must be queried in ascending order of offset. Not
+ * thread-safe.
+ */
 public interface Guide {
 
   /**
@@ -17,16 +20,16 @@ public interface Guide {
   @Nullable GuideChunk next(long from, long to) throws IOException;
 
   /**
-   * How bytes that are no chunk stood in parts of chunks, in order; null if that is not known. Only
-   * what stood near the places last asked for is remembered.
+   * The chunk parts, in order, that made up data that was not a chunk itself; null if unknown. Only
+   * cells near the most recent queries are remembered.
    *
-   * @param fingerprint that a chunk of these bytes would have
+   * @param fingerprint the fingerprint that this data would have as a chunk
    */
   default @Nullable List<GuidePart> parts(Fingerprint fingerprint) {
     return null;
   }
 
-  /** Knows nothing. */
+  /** A guide without hints. */
   static Guide none() {
     return (from, to) -> null;
   }

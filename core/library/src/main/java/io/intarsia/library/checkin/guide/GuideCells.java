@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The cells of a block map that were met last, each with its parts. */
+/** The most recently visited cells of a block map, with their parts. */
 final class GuideCells {
-  /** More than the batches that are cut ahead of the one that is stored can hold. */
+  /** More than can occur in the batches that are chunked ahead of the one being stored. */
   private static final int MAX_CELLS = 4096;
 
   private final LinkedHashMap<Fingerprint, List<GuidePart>> cells = new LinkedHashMap<>();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of a cell.
  *
- * @param chunk that has the bytes; null for zeros
- * @param from first byte in the chunk
+ * @param chunk the chunk that contains the bytes; null for zeros
+ * @param from the offset in that chunk
  */
 public record GuidePart(@Nullable Fingerprint chunk, long from, long length) {}

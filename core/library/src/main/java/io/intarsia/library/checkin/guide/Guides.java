@@ -1,13 +1,13 @@
 package io.intarsia.library.checkin.guide;
 
 /**
- * What a stored version tells about an image that probably came from it.
+ * Hints from a stored version for an image that is probably derived from it.
  *
- * @param blocks where chunks lay on its disks
- * @param files which chunks its files had
+ * @param blocks the positions of chunks on its disks
+ * @param files the chunks of its files
  */
 public record Guides(Guide blocks, FileGuide files) {
-  /** They know nothing. */
+  /** Guides without hints. */
   public static Guides none() {
     return new Guides(Guide.none(), FileGuide.none());
   }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The guides of several disks that stand one after the other. */
+/** The guides of several concatenated disks. */
 public final class JoinedGuide implements Guide {
   private final List<Part> parts;
   private int current;

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the chunks of a stored version's disk, at the places where it had them, as far as a chunk
- * lay in one piece; and cells that were stored in parts. Pieces that the grid cuts the same way
- * anyhow are passed over, where partitions begin at multiples of the cell.
+ * A guide based on a stored disk: its contiguous chunks at their offsets, and its cells that were
+ * stored in parts. If partitions are aligned to cells, it skips pieces that the grid would produce
+ * anyway.
  */
 public final class VersionGuide implements Guide {
   private final ObjectSource objects;
@@ -80,7 +80,8 @@ public final class VersionGuide implements Guide {
   }
 
   /**
-   * Passes over segments that nobody asks for, less one: a chunk may begin in the segment before.
+   * Skips the segments that are not queried, except the last: a chunk may begin in the previous
+   * segment.
    */
   private void skipTo(long from) {
     long wanted = Math.max(0, from - from % BlockMap.SEGMENT_BYTES - BlockMap.SEGMENT_BYTES);
@@ -166,7 +167,7 @@ public final class VersionGuide implements Guide {
     @Override
     public void place(long diskOffset, ContentId id, long from, long length) throws IOException {
       if (cells.take(id, from, length)) {
-        return; // cut as a whole: there is no chunk to be met
+        return; // a whole cell contains no chunk to report
       }
       if (id.equals(content)
           && from == contentFrom + contentLength

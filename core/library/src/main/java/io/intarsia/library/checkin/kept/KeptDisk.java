@@ -32,8 +32,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the file systems of a disk with those of the stored one from which it differs only in
- * some ranges. Whatever is unusual is listed anew: this saves time, and decides nothing.
+ * Compares the file systems of an incrementally checked-in disk with those of its base. This is
+ * only an optimization: in any unusual case, the files are listed again.
  */
 public final class KeptDisk implements Keeping {
   private final ObjectSource objects;
@@ -42,7 +42,7 @@ public final class KeptDisk implements Keeping {
   private final RangeList changed;
   private final RangeGathering renewed = new RangeGathering();
 
-  /** Where files were that changed. */
+  /** The previous ranges of changed files. */
   private final RangeGathering old = new RangeGathering();
 
   /**
@@ -58,7 +58,7 @@ public final class KeptDisk implements Keeping {
     this.changed = changed;
   }
 
-  /** Once: closes the stored disk. */
+  /** May be called only once, because it closes the stored disk. */
   @Override
   public @Nullable Kept of(List<PlacePlan> places) throws IOException {
     try (stored) {
@@ -110,7 +110,7 @@ public final class KeptDisk implements Keeping {
         return kept;
       }
     } catch (MalformedException | UnsupportedException | OutOfRangeException | StoreException e) {
-      // It is listed as a whole, which finds out what is wrong.
+      // List the whole file system, which will report the problem.
     }
     renewed.add(partition.offset(), end);
     return null;

@@ -24,11 +24,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks a stored tree as far as something below changed, and keeps the entries that still say what
- * is on the disk: those whose name leads to the inode that it led to, which did not change.
+ * Walks the changed subtrees of a stored tree and keeps the entries that are still valid: those
+ * whose name still refers to the same, unchanged inode.
  */
 final class KeptTree {
-  /** Entries of the directories in which something changed; with more of them all is listed. */
+  /** The limit for entries in changed directories. Beyond it, everything is listed again. */
   private static final int MAX_ENTRIES = 1 << 20;
 
   private final ObjectSource objects;
@@ -42,7 +42,7 @@ final class KeptTree {
   private long directories;
   private int entries;
 
-  /** A directory that was there, and something of it or below it changed. */
+  /** A directory that exists in both versions and has changes in or below it. */
   private record Both(Inode now, Inode before, Fingerprint stored) {}
 
   KeptTree(
@@ -61,9 +61,9 @@ final class KeptTree {
   }
 
   /**
-   * Finds what is kept.
+   * Finds the unchanged entries.
    *
-   * @return null when that is too much, or cannot be told for hard links
+   * @return null if there are too many, or if hard links make the result uncertain
    */
   @Nullable KeptFiles find() throws IOException {
     enter(new Both(now.root(), before.root(), stored.root().requireDirectory()));
@@ -128,7 +128,7 @@ final class KeptTree {
     }
   }
 
-  /** Whether an entry says all that there is to be said. */
+  /** Whether a stored entry has complete information. */
   private static boolean isKnown(DirectoryEntry entry) {
     return entry.type() != FileType.FILE || entry.content().kind() != ContentId.Kind.UNKNOWN;
   }
@@ -138,7 +138,7 @@ final class KeptTree {
     return inode.type() == FileType.DIRECTORY ? inode : null;
   }
 
-  /** Counts what is in a stored directory that is no longer there, or elsewhere. */
+  /** Counts the contents of a stored directory that was deleted or moved. */
   private void leaveOut(Fingerprint directory) throws IOException {
     ArrayDeque<Fingerprint> gone = new ArrayDeque<>();
     gone.push(directory);

@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a disk with a stored one of the same size. What is stored is not read but where a
- * stretch is a part of a chunk: whole chunks are known by their hashes. Used by one thread.
+ * Compares a disk with a stored disk of the same size. Whole chunks are compared by hash; stored
+ * data is read only for partial chunks. Not thread-safe.
  */
 public final class DiskMatch {
   private static final int BATCH_BYTES = 1 << 20;
@@ -57,10 +57,10 @@ public final class DiskMatch {
   }
 
   /**
-   * Compares one run, the first that holds a byte at or after an offset; none in the segment around
-   * the offset is taken for equal.
+   * Compares the first run at or after an offset. If the offset's segment has none, that counts as
+   * a match.
    *
-   * @throws io.intarsia.store.error.StoreException when the stored disk cannot be read there
+   * @throws io.intarsia.store.error.StoreException if the stored disk cannot be read there
    */
   public boolean matchesAt(long offset) throws IOException {
     List<Stretch.Run> found = new ArrayList<>(1);
@@ -109,11 +109,11 @@ public final class DiskMatch {
   }
 
   /**
-   * The ranges of {@code [from, to)} that may have other bytes, found on several threads. All else
-   * is the same. Nothing of the store is read but maps, so that a range may hold equal bytes where
-   * only a part of a chunk lies on the disk.
+   * Finds the ranges of {@code [from, to)} that may differ, using several threads. Only maps are
+   * read from the store, so a range with a partial chunk may be reported although it is equal.
    *
-   * @param from a multiple of {@link BlockMap#SEGMENT_BYTES}, as {@code to} is before the end
+   * @param from a multiple of {@link BlockMap#SEGMENT_BYTES}; so is {@code to}, except at the end
+   *     of the disk
    */
   public RangeList differences(ExecutorService threads, long from, long to) throws IOException {
     RangeList ranges = new RangeList();
@@ -211,8 +211,9 @@ public final class DiskMatch {
   }
 
   /**
-   * Compares pieces of a chunk. What is missing of it is mostly a hole of its file: then it can be
-   * put together and hashed, in a hundredth of the time that reading its frame takes.
+   * Compares the pieces of a chunk. The missing parts are usually holes in its file. In that case
+   * the chunk can be reassembled and hashed, which is a hundred times faster than reading its
+   * frame.
    */
   private boolean matches(Stretch.Parts parts, boolean readsChunk) throws IOException {
     byte[] found = new byte[parts.chunkLength()];

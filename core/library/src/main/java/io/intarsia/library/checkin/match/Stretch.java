@@ -3,7 +3,7 @@ package io.intarsia.library.checkin.match;
 import io.intarsia.store.chunk.Fingerprint;
 import java.util.List;
 
-/** What a stored disk has in some of its bytes. */
+/** The content of one range of a stored disk. */
 sealed interface Stretch {
   /** In bytes, more than 0. */
   long length();

@@ -14,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes stretches of a block map's pieces, in order of the disk. Pieces of a chunk that follow each
- * other are joined, since segments and extents cut them: a chunk that lies whole on the disk is one
- * run. One thread.
+ * Converts a block map's pieces to stretches in disk order. Consecutive pieces of one chunk, which
+ * segments and extents may have split, are merged so that a contiguous chunk is one run. Not
+ * thread-safe.
  */
 final class Stretches implements BlockMap.Visitor {
   private final ChunkReader reader;
@@ -39,10 +39,10 @@ final class Stretches implements BlockMap.Visitor {
   }
 
   /**
-   * Ends the last stretch.
+   * Ends the last stretch. Like all other methods, it may throw the following.
    *
-   * @throws MissingChunkException when the store has not the chunk, as each method does
-   * @throws InvalidObjectException when a piece cannot be in its chunk, as each method does
+   * @throws MissingChunkException if the chunk is not in the store
+   * @throws InvalidObjectException if a piece does not fit its chunk
    */
   void end() throws IOException {
     Fingerprint ended = chunk;
@@ -82,8 +82,8 @@ final class Stretches implements BlockMap.Visitor {
   }
 
   /**
-   * The pieces of a cell, which are of chunks, must be stored, and are not read: their bytes were
-   * compared when it was stored.
+   * The chunks of a cell's pieces must exist but are not read: their data was compared when the
+   * cell was stored.
    */
   @Override
   public void cell(long diskOffset, long length, Fingerprint fingerprint) throws IOException {

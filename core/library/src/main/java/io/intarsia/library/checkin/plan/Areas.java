@@ -2,7 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.formats.partition.VolumeMap;
 
-/** Whether places lie on the same bytes of the disks. */
+/** Detects places that overlap on the disks. */
 final class Areas {
   private Areas() {}
 
@@ -17,7 +17,7 @@ final class Areas {
     return false;
   }
 
-  /** Whether a volume has bytes of the disks twice. */
+  /** Whether a volume maps the same disk bytes twice. */
   static boolean overlapsItself(VolumeMap map) {
     for (int i = 0; i < map.segments().size(); i++) {
       VolumeMap.Segment segment = map.segments().get(i);

@@ -3,8 +3,8 @@ package io.intarsia.library.checkin.plan;
 import java.util.Arrays;
 
 /**
- * Which disk ranges contents say are theirs, in columns: 28 bytes a claim. The claims of one
- * content stand together, in order of file offset.
+ * The disk ranges that contents claim, stored in columns at 28 bytes per claim. The claims of each
+ * content are adjacent and sorted by file offset.
  */
 final class Claims {
   private long[] disk = new long[1024];
@@ -47,7 +47,7 @@ final class Claims {
     return content[i];
   }
 
-  /** Whether two claims say the same, whosever they are. */
+  /** Whether two claims are equal, regardless of their contents. */
   boolean same(int a, int b) {
     return disk[a] == disk[b] && file[a] == file[b] && length[a] == length[b];
   }

@@ -3,12 +3,14 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.formats.filesystem.Absence;
 import org.jspecify.annotations.Nullable;
 
-/** Content numbers by inode number, of one file system, and where its names begin. */
+/**
+ * Maps the inode numbers of one file system to content numbers, and records where its names begin.
+ */
 public final class ContentOfInode {
   /** What {@link #get} returns for an inode whose bytes could not be planned. */
   public static final int NONE = LongIntMap.ABSENT;
 
-  /** Below {@link #NONE}, numbers stand for the reasons why there is no content. */
+  /** Values below {@link #NONE} encode the reason why there is no content. */
   private static final int FIRST_ABSENCE = NONE - 1;
 
   private static final Absence[] ABSENCES = Absence.values();

@@ -16,8 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The regular files of a disk, numbered from 0, and how to read them. About 24 bytes each beside
- * their claims. Reading is safe for several threads once the plan is made.
+ * The regular files of a disk, numbered from 0, and how to read them. Each takes about 24 bytes
+ * plus its claims. Reading is thread-safe once the plan is complete.
  */
 public final class Contents {
   private final ByteSource disk;
@@ -30,7 +30,7 @@ public final class Contents {
   private boolean[] elsewhere = new boolean[1024];
   private int count;
 
-  /** The content that has its first claim at a place; later ones there replace earlier ones. */
+  /** Maps a disk offset to the latest content whose first claim starts there. */
   private final LongIntMap atPlace = new LongIntMap();
 
   private final FileNames names = new FileNames();
@@ -154,7 +154,7 @@ public final class Contents {
     return claim < firstClaim[content + 1] ? Math.max(offset, claims.file(claim)) : size[content];
   }
 
-  /** What cannot be opened here is found to be so again when it is read. */
+  /** If the file cannot be opened here, the failure is reported later, when it is read. */
   private long nextElsewhere(int content, long offset) throws IOException {
     try {
       return Math.clamp(open(content).nextData(offset), offset, size[content]);
@@ -163,7 +163,7 @@ public final class Contents {
     }
   }
 
-  /** Notes that a content cannot be read, so that only the blocks hold it. */
+  /** Records that a content is unreadable, so that it is stored as blocks only. */
   public void fail(int content, Exception problem) {
     String message = problem.getMessage();
     failures.putIfAbsent(content, message == null ? problem.getClass().getSimpleName() : message);

@@ -6,10 +6,10 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory on a walk.
+ * A directory visited by a walk.
  *
  * @param parent null for the root
- * @param number in {@link FileNames}
+ * @param number its number in {@link FileNames}
  */
 record Directory(@Nullable Directory parent, byte[] name, Inode inode, int number) {
 

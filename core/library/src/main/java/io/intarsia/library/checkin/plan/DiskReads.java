@@ -5,9 +5,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Reads ranges of a disk into a buffer. Ranges that follow one another on the disk and in the
- * buffer are read as one: a file's end, the slack behind it and the next file mostly do. Holes are
- * not touched.
+ * Reads disk ranges into a buffer, merging ranges that are adjacent both on the disk and in the
+ * buffer. The end of a file, its slack space and the next file usually are. Holes are not read.
  */
 public final class DiskReads {
   private final ByteSource disk;
@@ -32,12 +31,12 @@ public final class DiskReads {
     pendingLength += length;
   }
 
-  /** Adds what stands on no disk. */
+  /** Adds a range of zeros that is not on any disk. */
   void addZeros(int from, int to) {
     Arrays.fill(buffer, from, to, (byte) 0);
   }
 
-  /** Reads all that was added and is not here yet. */
+  /** Reads all pending ranges. */
   public void finish() throws IOException {
     int length = pendingLength;
     pendingLength = 0;

@@ -12,10 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the bytes that may become zeros: blocks that a sound allocation map calls free, of file
- * systems that were understood without problems and whose map agrees with the files that were
- * found; and swap spaces and files that nobody needs. What shares bytes with another place or file
- * keeps them.
+ * Collects the ranges that may be stored as zeros: swap space, disposable files and free blocks.
+ * Free blocks qualify only if the file system was read without problems and its allocation map is
+ * consistent with the files found. Ranges shared with another place or file are kept.
  */
 final class Drops {
   private static final String FREE_SPACE = "free space";
@@ -27,14 +26,14 @@ final class Drops {
   private final HiddenRanges hidden;
   private final List<Dropped> dropped = new ArrayList<>();
 
-  /** Hides ranges, or says why it does not. */
+  /** Hides ranges, or throws with the reason why it cannot. */
   @FunctionalInterface
   private interface Hiding {
     void hide() throws IOException;
   }
 
   /**
-   * @param places replaced by ones that say the reason where something is kept for one
+   * @param places updated with the reason whenever data cannot be dropped
    */
   Drops(
       ByteSource disk,
@@ -78,7 +77,7 @@ final class Drops {
     }
   }
 
-  /** Drops the pages of a swap space but its first; what lies behind its last one stays. */
+  /** Drops all pages of a swap area except the first. Data after its last page is kept. */
   void swapSpace(int number, SwapSpace swap) throws IOException {
     Place place = places.get(number).place();
     VolumeMap map = place.map();
@@ -143,7 +142,7 @@ final class Drops {
     }
   }
 
-  /** Physical volumes hold the logical ones, and are not beside them. */
+  /** Physical volumes contain the logical volumes, so that overlap does not count. */
   private void requireAlone(Place place, VolumeMap map) throws MalformedException {
     if (Areas.overlapsItself(map)) {
       throw new MalformedException(place.name(), "it has some bytes twice");

@@ -8,8 +8,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns one file's extents into claims on the disks, through the map of the place that its file
- * system stands in. A file in a place without a map is read through its file system.
+ * Converts a file's extents into claims on the disks, using the map of the partition or volume. If
+ * there is no such map, the file is read through its file system.
  */
 final class ExtentClaims {
   private final String type;

@@ -3,9 +3,9 @@ package io.intarsia.library.checkin.plan;
 import java.util.Arrays;
 
 /**
- * Where contents have their names, each the first that a walk met: enough to look for the same path
- * in another version. Of names only hashes are kept, so what is found may be another file's. 12
- * bytes for each content and each directory.
+ * The first path found for each content, used to look up the same path in another version. Only
+ * hashes of names are kept, so a lookup may return a different file. Takes 12 bytes per content and
+ * directory.
  */
 public final class FileNames {
   /** No directory: where a content has no name, and above roots. */
@@ -24,7 +24,7 @@ public final class FileNames {
     return Arrays.hashCode(name);
   }
 
-  /** A hash that names have in common which differ in numbers only: those of versions. */
+  /** A hash that is equal for names that differ only in digits, such as version numbers. */
   public static int kin(byte[] name) {
     int hash = 1;
     boolean inNumber = false;

@@ -17,10 +17,10 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits all inodes of a file system that have a name and claims the disk ranges of its regular
- * files. What cannot be read is counted and left to the skeleton. Inodes are read on other threads,
- * some batches ahead; what comes of them depends on no timing (but on volumes of FAT whose hostile
- * chains use up the reader's budget).
+ * Visits all linked inodes of a file system and claims the disk ranges of its regular files.
+ * Unreadable files are counted and left to the skeleton. Other threads read inodes a few batches
+ * ahead. The result is deterministic, except on FAT volumes whose malicious chains exhaust the
+ * reader's budget.
  */
 final class FileSystemWalk {
   private static final int ENTRIES_PER_BATCH = 128;
@@ -67,9 +67,9 @@ final class FileSystemWalk {
   }
 
   /**
-   * Walks; a root that cannot be read is an error, all else is a problem.
+   * Runs the walk. An unreadable root is an error; other failures are recorded as problems.
    *
-   * @throws TooLargeException when the file system is past {@link PlanLimits}
+   * @throws TooLargeException if the file system exceeds {@link PlanLimits}
    */
   ContentOfInode walk() throws IOException {
     Inode root = fs.root();

@@ -6,7 +6,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.partition.VolumeMap;
 import java.io.IOException;
 
-/** Hides the free ranges of one file system, wherever its place's bytes lie. */
+/** Hides the free ranges of one file system, mapping them to disk offsets. */
 final class FreeRanges implements FileSystem.RangeVisitor {
   private final Place place;
   private final VolumeMap map;

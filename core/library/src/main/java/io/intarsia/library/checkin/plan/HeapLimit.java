@@ -4,30 +4,32 @@ import com.sun.management.OperatingSystemMXBean;
 import io.intarsia.library.error.MoreHeapException;
 import java.lang.management.ManagementFactory;
 
-/** How many files fit into the heap, and whether the machine has memory for a larger one. */
+/**
+ * Estimates how many files fit into the heap, and whether the host has memory for a larger heap.
+ */
 final class HeapLimit {
-  /** What every JVM that this runs in has; enough for a million files. */
+  /** The minimum heap of any supported JVM; enough for a million files. */
   private static final long ORDINARY_HEAP = 420L << 20;
 
   private static final int ORDINARY_INODES = 1_000_000;
 
-  /** What another file takes until its image is stored. */
+  /** The memory that each file needs until its image is stored. */
   private static final int BYTES_PER_INODE = 320;
 
   private static final int MAX_INODES = 64_000_000;
 
-  /** Up to here references take four bytes, with room to spare. */
+  /** Up to this size, the JVM uses compressed four-byte references, with a safety margin. */
   private static final long MAX_HEAP = 24L << 30;
 
   private HeapLimit() {}
 
-  /** Files and directories for which a heap of that size has room. */
+  /** The number of files and directories that fit into a heap of the given size. */
   static int inodes(long heapBytes) {
     long more = Math.max(0, heapBytes - ORDINARY_HEAP) / BYTES_PER_INODE;
     return (int) Math.min(MAX_INODES, ORDINARY_INODES + more);
   }
 
-  /** Asks for another process where that could take half of the machine's memory as its heap. */
+  /** Requests a restart with a larger heap, if half of the host's memory would provide one. */
   static void askForMore() throws MoreHeapException {
     if (Boolean.getBoolean(MoreHeapException.ALLOWED)) {
       OperatingSystemMXBean machine =

@@ -4,13 +4,13 @@ import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Ranges that are to read as zeros: collected in any order, then settled. */
+/** Ranges that must read as zeros. They are collected in any order and then settled. */
 final class HiddenRanges {
   private long[] start = new long[64];
   private long[] end = new long[64];
   private int size;
 
-  /** Adds a range; it stays one of its own, so that {@link #truncate} can take it back. */
+  /** Adds a range without merging it, so that {@link #truncate} can remove it. */
   void add(long from, long to) {
     if (size == start.length) {
       start = Arrays.copyOf(start, size * 2);

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * A disk some of whose ranges are holes, whatever it holds there. The ranges are settled before
- * anything is read through this.
+ * A disk that reports some ranges as holes, regardless of their content. The ranges must be settled
+ * before the first read.
  */
 final class HidingSource implements ByteSource {
   private final ByteSource disk;

@@ -8,17 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns which bytes of an image's disks. All offsets are those of one address space, in which
- * the disks stand one after the other.
+ * The assignment of an image's bytes to files. All offsets refer to one address space in which the
+ * disks are concatenated.
  *
- * @param bytes the bytes to be stored; where some are dropped, zeros stand in their place
- * @param disks in order; they cover the address space
- * @param places partitions in the order of their tables, then volumes, then file systems in files
- * @param contents regular files whose bytes are stored as contents
- * @param owned ranges that belong to contents
+ * @param bytes the bytes to store, with dropped ranges replaced by zeros
+ * @param disks in order, covering the address space
+ * @param places partitions in table order, then volumes, then file systems inside files
+ * @param contents the regular files that are stored as contents
+ * @param owned the ranges that belong to contents
  * @param dropped what {@code bytes} hides
- * @param droppedBytes bytes that it hides, without holes
- * @param renewed where the one disk is mapped anew; null when all of it is planned
+ * @param droppedBytes the number of hidden bytes, excluding holes
+ * @param renewed the parts of a single disk that are mapped again; null if the whole disk is
+ *     planned
  */
 public record ImagePlan(
     ByteSource bytes,
@@ -45,7 +46,7 @@ public record ImagePlan(
     return bytes instanceof HidingSource hiding ? hiding.nextShown(offset) : offset;
   }
 
-  /** The same plan of disks whose sectors have these sizes, 0 for what is usual; one each. */
+  /** Returns a copy with the given sector size for each disk; 0 means the default. */
   public ImagePlan withSectorBytes(List<Integer> sizes) {
     List<Disk> sized = new ArrayList<>();
     for (Disk disk : disks) {

@@ -17,15 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * ISO images that have a partition table too, so that they start from USB sticks. Such an image is
- * an ISO image first: its file system is place {@code p0}, the disk, with or without a table.
- * Partitions that show the same file system once more, by the same descriptors or by descriptors of
- * their own, are places without files.
+ * Handles hybrid ISO images, which also have a partition table so that they boot from USB drives.
+ * The ISO file system takes precedence and is always place {@code p0}. Partitions that expose the
+ * same file system again, through the same or separate descriptors, become places without files.
  */
 final class IsoDisks {
   static final String ISO = "iso9660";
 
-  /** What is said of a partition that shows the disk's file system. */
+  /** The problem text for a partition that exposes the whole disk's file system. */
   static final String LISTED_ON_THE_DISK =
       "shows the file system of the whole disk, whose files p0 lists";
 

@@ -1,8 +1,8 @@
 package io.intarsia.library.checkin.plan;
 
-/** What a system writes only for itself until it stops, and what a check-in may leave out. */
+/** Temporary system data, such as swap, that a check-in may drop. */
 public enum Junk {
-  /** Linux swap spaces and swap files; their first page, which names them, stays. */
+  /** Linux swap areas and swap files. Their first page, which identifies them, is kept. */
   SWAP("swap"),
   /** Windows' {@code pagefile.sys} and {@code swapfile.sys}. */
   PAGEFILE("pagefile"),
@@ -15,7 +15,7 @@ public enum Junk {
     this.label = label;
   }
 
-  /** The word for it in options and reports. */
+  /** Its name in options and reports. */
   public String label() {
     return label;
   }

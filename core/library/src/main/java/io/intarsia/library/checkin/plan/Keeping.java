@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what a plan need not list, since a stored version has it. */
+/** Determines which files a plan need not list because a stored version already has them. */
 @FunctionalInterface
 public interface Keeping {
 

@@ -9,8 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a stored version knows of a file system and what is still true: the plan lists the other
- * files only.
+ * The part of a stored file system tree that is still valid. The plan lists only the other files.
  */
 public final class KeptFiles {
   private final @Nullable Fingerprint whole;
@@ -24,7 +23,7 @@ public final class KeptFiles {
     this.whole = whole;
   }
 
-  /** Begins with nothing. */
+  /** Starts with no kept files. */
   public static KeptFiles some() {
     return new KeptFiles(null);
   }
@@ -59,11 +58,11 @@ public final class KeptFiles {
   }
 
   /**
-   * Says how much is kept.
+   * Sets the counts of kept entries.
    *
    * @param fileNames names of regular files
    * @param directoryCount directories
-   * @param linked paths of kept files that have several
+   * @param linked the paths of kept files with several hard links
    */
   public void count(long fileNames, long directoryCount, List<List<byte[]>> linked) {
     files = fileNames;
@@ -86,7 +85,7 @@ public final class KeptFiles {
     return contents;
   }
 
-  /** Paths of kept files that have several. */
+  /** The paths of kept files with several hard links. */
   public List<List<byte[]>> hardLinks() {
     return hardLinks;
   }

@@ -3,7 +3,8 @@ package io.intarsia.library.checkin.plan;
 import java.util.Arrays;
 
 /**
- * A map from non-negative longs to ints without boxes: open addressing, at most two thirds full.
+ * A map from non-negative longs to ints without boxing. It uses open addressing and is at most two
+ * thirds full.
  */
 public final class LongIntMap {
   public static final int ABSENT = -1;

@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A disk that goes by its name in the image. What is wrong in it is stored with the image, and
- * would else say in which file of this machine it lay, and make equal images differ.
+ * A disk described by its name in the image, not by its host path. Problems are stored in the
+ * manifest, so a host path in them would make identical images differ.
  *
- * @param description {@code d0} is the first
+ * @param description {@code d0} for the first disk
  */
 record NamedDisk(String description, ByteSource disk) implements ByteSource {
   static List<ByteSource> all(List<ByteSource> disks) {

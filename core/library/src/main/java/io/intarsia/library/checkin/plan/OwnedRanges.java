@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Disk ranges that belong to contents: ascending, disjoint, each with its place in one content.
- * What is not here belongs to the skeleton. In columns, 28 bytes a range.
+ * The disk ranges that belong to contents: ascending, disjoint, and each with its offset in one
+ * content. Everything else belongs to the skeleton. Stored in columns at 28 bytes per range.
  */
 public final class OwnedRanges {
   private long[] disk;
@@ -45,7 +45,7 @@ public final class OwnedRanges {
     return owned;
   }
 
-  /** What of these ranges lies in others. */
+  /** The intersection of these ranges with others. */
   OwnedRanges within(RangeList ranges) {
     OwnedRanges inside = new OwnedRanges(Math.max(16, size));
     for (int i = 0; i < size; i++) {

@@ -6,7 +6,7 @@ import io.intarsia.formats.partition.lvm.LogicalVolume;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A stretch of bytes in an image where a file system may be. */
+/** A range of an image that may contain a file system. */
 public sealed interface Place {
   /** The name by which paths and {@code show} call it. */
   String name();

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was found in one place.
  *
- * @param signature type by its signature, as {@code blkid} names it, or null
- * @param files what was read of its file system, or null when none could be
- * @param problem why it was not, or not wholly, understood; null when it was
+ * @param signature the type according to its signature, as {@code blkid} names it, or null
+ * @param files its file system's files, or null if it could not be read
+ * @param problem why it could not be read completely, or null
  */
 public record PlacePlan(
     Place place, @Nullable String signature, @Nullable FilePlan files, @Nullable String problem) {

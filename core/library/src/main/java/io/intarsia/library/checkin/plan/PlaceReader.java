@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into one place after the other; one that fails costs only itself. */
+/** Reads the places one by one. A failure in one does not affect the others. */
 final class PlaceReader {
   private final PlanState state;
   private final Set<Junk> wanted;

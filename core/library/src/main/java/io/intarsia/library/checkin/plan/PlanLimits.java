@@ -1,12 +1,15 @@
 package io.intarsia.library.checkin.plan;
 
 /**
- * Bounds on what planning one image may hold in memory, and on what its file systems may make of
- * its bytes. Past them a file or a file system is stored as blocks, which costs deduplication and
- * never correctness.
+ * Limits on the memory used to plan one image, and on how much data its file systems may claim. A
+ * file or file system that exceeds them is stored as blocks, which reduces deduplication but is
+ * still correct.
  */
 final class PlanLimits {
-  /** Files and directories of an image: a million in the usual heap, more in a larger one. */
+  /**
+   * The limit for files and directories in an image: a million with the default heap, more with a
+   * larger one.
+   */
   static final int MAX_INODES = HeapLimit.inodes(Runtime.getRuntime().maxMemory());
 
   /** Claims of an image; about 60 bytes each while they are settled. */
@@ -19,8 +22,8 @@ final class PlanLimits {
   static final int MAX_NESTED = 64;
 
   /**
-   * Logical size of a file whose chunks are listed; a larger one, all but its end a hole, would
-   * have too many holes to list.
+   * The maximum logical size of a file whose chunks are listed. A larger sparse file would have too
+   * many holes to list.
    */
   static final long MAX_CONTENT_BYTES = 1L << 47;
 
@@ -31,16 +34,16 @@ final class PlanLimits {
   private PlanLimits() {}
 
   /**
-   * Bytes that contents may claim in so many bytes of disk, those that several files have in common
-   * without being equal counted for each (hostile overlaps).
+   * The limit for bytes that contents may claim on a disk of this size. Bytes shared by different
+   * files count once per file, which bounds malicious overlaps.
    */
   static long claimable(long bytes) {
     return bytes * CLAIMED_RATIO;
   }
 
   /**
-   * Bytes of contents that may be made of so many bytes of disk (compression bombs); file systems
-   * of a few blocks may hold many times their size in zeros.
+   * The limit for content bytes that may be decompressed from a disk of this size, which bounds
+   * compression bombs. Tiny file systems may legitimately hold many times their size in zeros.
    */
   static long makeable(long bytes) {
     return bytes * MADE_RATIO + MADE_BASE;

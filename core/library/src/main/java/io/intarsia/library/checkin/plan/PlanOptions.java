@@ -3,11 +3,11 @@ package io.intarsia.library.checkin.plan;
 import java.util.Set;
 
 /**
- * How to plan.
+ * Options for planning.
  *
- * @param index whether to look for file systems at all
- * @param dropFreeSpace whether blocks that nobody uses become zeros
- * @param dropJunk what else becomes zeros
+ * @param index whether to look for file systems
+ * @param dropFreeSpace whether to store free blocks as zeros
+ * @param dropJunk additional data to store as zeros
  */
 public record PlanOptions(boolean index, boolean dropFreeSpace, Set<Junk> dropJunk) {
   public PlanOptions {

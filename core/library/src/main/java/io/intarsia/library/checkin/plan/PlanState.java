@@ -1,4 +1,4 @@
 package io.intarsia.library.checkin.plan;
 
-/** What the file systems of an image add to. */
+/** The state that all file systems of an image contribute to. */
 record PlanState(Contents contents, Claims claims, PlanTotals totals) {}

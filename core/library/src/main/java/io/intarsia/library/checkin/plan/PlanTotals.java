@@ -3,8 +3,8 @@ package io.intarsia.library.checkin.plan;
 import java.io.IOException;
 
 /**
- * What the file systems of one image have taken together of {@link PlanLimits}; nothing more once
- * it is stopped.
+ * Tracks the combined usage of {@link PlanLimits} by an image's file systems. Rejects further usage
+ * once planning is stopped.
  */
 final class PlanTotals {
   private final long imageBytes;
@@ -17,12 +17,12 @@ final class PlanTotals {
     this.imageBytes = imageBytes;
   }
 
-  /** Gives out no more inodes. Any thread. */
+  /** Rejects all further inodes. May be called from any thread. */
   void stop() {
     stopped = true;
   }
 
-  /** Throws once this was stopped. */
+  /** Throws if planning was stopped. */
   void requireWanted() throws PlanStoppedException {
     if (stopped) {
       throw new PlanStoppedException();
@@ -47,7 +47,7 @@ final class PlanTotals {
     return true;
   }
 
-  /** Counts bytes of a file that are made when it is read; false when they are too many. */
+  /** Counts bytes that are generated when a file is read; false if the limit is exceeded. */
   boolean make(long bytes) {
     if (bytes > PlanLimits.makeable(imageBytes) - madeBytes) {
       return false;

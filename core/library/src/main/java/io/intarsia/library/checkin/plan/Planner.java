@@ -22,9 +22,9 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the partitions, volumes and file systems of an image's disks and plans who owns their
- * bytes. Nothing that is wrong inside a disk is an error here: what cannot be understood stays with
- * the skeleton, and the plan says why.
+ * Reads the partitions, volumes and file systems of an image and assigns their bytes to files.
+ * Damage inside a disk is not an error: unrecognized data stays in the skeleton, and the plan
+ * records the reason.
  */
 public final class Planner {
   /** What {@link Signatures} calls a physical volume of LVM. */
@@ -65,10 +65,10 @@ public final class Planner {
   }
 
   /**
-   * Looks which partitions and volumes there are and what they hold, and lists no files yet: the
-   * files of each place are none so far, and file systems in files are not found. Once, first.
+   * Identifies the partitions, volumes and their file systems without listing files, so file
+   * systems inside files are not found yet. Call it once, before planning.
    *
-   * @throws IOException when a disk's medium cannot be read
+   * @throws IOException if a disk cannot be read
    */
   public List<PlacePlan> survey() throws IOException {
     long start = 0;
@@ -83,19 +83,19 @@ public final class Planner {
   }
 
   /**
-   * Plans what the survey has found. Once, after it.
+   * Plans what the survey found. Call it once, after {@link #survey}.
    *
-   * @throws IOException when a disk's medium cannot be read
-   * @throws PlanStoppedException when it was stopped
+   * @throws IOException if a disk cannot be read
+   * @throws PlanStoppedException if planning was stopped
    */
   public ImagePlan plan() throws IOException {
     return plan(_ -> null);
   }
 
   /**
-   * The same, without what need not be listed.
+   * Like {@link #plan()}, but skips files that need not be listed.
    *
-   * @param keeping asked where nothing is to be dropped
+   * @param keeping consulted only if nothing is dropped
    */
   public ImagePlan plan(Keeping keeping) throws IOException {
     Keeping.Kept kept = options.equals(PlanOptions.exact()) ? keeping.of(places) : null;
@@ -120,7 +120,7 @@ public final class Planner {
         shown, disks, places, contents, owned, dropped, hidden.dataBytes(space, 0), renewed);
   }
 
-  /** Nobody wants this plan any more: what is under way ends soon. Any thread. */
+  /** Cancels planning; running work ends soon. May be called from any thread. */
   public void stop() {
     totals.stop();
   }
@@ -186,8 +186,9 @@ public final class Planner {
   }
 
   /**
-   * A volume whose name another place has already gets one that LVM does not allow: groups on two
-   * disks may have the same name, and that of one may be {@code d1}.
+   * A volume whose name is already taken gets a name that LVM does not allow. Collisions occur
+   * because volume groups on two disks may have the same name, and a group may be called {@code
+   * d1}.
    */
   private void addVolumes() throws IOException {
     List<PhysicalVolume> physical = new ArrayList<>();

@@ -2,7 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import org.jspecify.annotations.Nullable;
 
-/** Counts what went wrong and keeps the first of it, for one line to people. */
+/** Counts problems and keeps the first one for a one-line message. */
 public final class Problems {
   private int count;
   private @Nullable String first;

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What is read of the inode that an entry names, on another thread than the one that claims. */
+/** The data of an inode, read by a different thread than the one that makes the claims. */
 final class ReadInode {
-  /** A file of more is read once more by the one that claims, so that few are kept. */
+  /** To bound memory, a file with more extents is read again by the claiming thread. */
   private static final int MAX_EXTENTS = 64;
 
   private final Entry entry;
@@ -32,7 +32,7 @@ final class ReadInode {
     this.entry = entry;
   }
 
-  /** Reads an inode, and the extents of a regular file; what goes wrong is told when asked. */
+  /** Reads an inode and the extents of a regular file. Errors are deferred to the accessors. */
   static ReadInode read(FileSystem fs, Entry entry) {
     ReadInode read = new ReadInode(entry);
     try {
@@ -63,7 +63,7 @@ final class ReadInode {
   /**
    * The inode.
    *
-   * @throws IOException what its reading met
+   * @throws IOException if reading it failed
    */
   Inode inode() throws IOException {
     Inode known = inode;
@@ -75,9 +75,9 @@ final class ReadInode {
   }
 
   /**
-   * Hands out the extents, as {@link FileSystem#extents} does.
+   * Visits the extents, as {@link FileSystem#extents} does.
    *
-   * @throws IOException what their reading met, after those before
+   * @throws IOException if reading failed, after visiting the extents read until then
    */
   void extents(FileSystem fs, FileSystem.ExtentVisitor visitor) throws IOException {
     if (manyExtents) {

@@ -3,10 +3,10 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.bytes.RangeList;
 
 /**
- * Where a stored disk's block map is written anew, although most of the disk is the same.
+ * The parts of a stored disk's block map that an incremental check-in rewrites.
  *
- * @param ranges whole segments of the map; others hold as they are
- * @param left bytes of files that changed or are gone: as a whole, what these were would stay
- *     stored for the blocks that are left of them
+ * @param ranges whole segments of the map; all others are reused
+ * @param left the bytes of changed or deleted files; without remapping, their few remaining blocks
+ *     would keep the whole old contents in the store
  */
 public record Renewed(RangeList ranges, RangeList left) {}

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Picks files out of a walk: those that hold a squashfs file system, and those that may be dropped.
- * Names are asked first, so that almost no file is opened.
+ * Picks out squashfs files and droppable files during a walk. It checks names first, so that almost
+ * no file has to be opened.
  */
 final class SpecialFiles {
   private static final long SQUASHFS_MAGIC = 0x73717368L;
@@ -28,7 +28,7 @@ final class SpecialFiles {
           ascii(".snap"),
           ascii(".raw"));
 
-  /** What Linux's swapon wants at least: ten pages. */
+  /** The minimum size that swapon accepts: ten pages. */
   private static final int MIN_SWAP_BYTES = 40_960;
 
   private final Place place;
@@ -114,7 +114,7 @@ final class SpecialFiles {
     };
   }
 
-  /** A swap file is one that only its owner reads, or is named so. */
+  /** A possible swap file is readable only by its owner, or has a typical name. */
   private static boolean mayBeSwap(byte[] name, Inode inode) {
     return inode.size() >= MIN_SWAP_BYTES
         && inode.size() % 4096 == 0

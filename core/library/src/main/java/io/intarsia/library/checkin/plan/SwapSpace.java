@@ -8,18 +8,18 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Linux swap space, told by the magic that ends its first page.
+ * A Linux swap area, identified by the magic at the end of its first page.
  *
- * @param kind plain swap, or one that holds the memory of a system that sleeps
- * @param pageBytes page size of the machine that made it
- * @param lastPage number of its last page ({@code last_page} of {@code swap_header}), the first
- *     being 0; 0 when the header does not say it or is not sound
+ * @param kind plain swap or a hibernation image
+ * @param pageBytes the page size of the system that created it
+ * @param lastPage the zero-based number of its last page ({@code last_page} of {@code
+ *     swap_header}); 0 if the header lacks it or is invalid
  */
 record SwapSpace(Junk kind, int pageBytes, long lastPage) {
   private static final int[] PAGE_SIZES = {4096, 8192, 16384, 65536};
   private static final int MAGIC_BYTES = 10;
 
-  /** The header begins behind room for a boot loader. */
+  /** The header follows the space reserved for a boot loader. */
   private static final int HEADER = 1024;
 
   private static final int LAST_PAGE = HEADER + 4;
