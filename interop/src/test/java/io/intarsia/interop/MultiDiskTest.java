@@ -98,7 +98,7 @@ class MultiDiskTest {
     Tool.run("qemu-img", "compare", "-f", "qcow2", "-F", "raw", over + ".1", second);
     assertThat(Tool.run("qemu-img", "info", over + ".1").text()).contains("backing file: out.1");
     cli.refused(
-        "no disk d1 in second@1",
+        "second@1 has no disk d1",
         "checkout",
         "app",
         over,

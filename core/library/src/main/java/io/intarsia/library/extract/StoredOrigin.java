@@ -8,7 +8,7 @@ import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.util.List;
 
-/** A file or tree in a store of this machine. */
+/** A file or tree in a local store. */
 record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin {
 
   @Override

@@ -103,7 +103,7 @@ final class TarExtraction {
     }
   }
 
-  /** Writes a regular file; false when its data cannot be had. */
+  /** Writes a regular file; false if its data is unavailable. */
   private boolean data(MountedPath item, byte[] name) throws IOException {
     DirectoryEntry entry = item.entry();
     if (entry.content().kind() == ContentId.Kind.UNKNOWN) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Finishing(
     Workspace workspace, Quarantine quarantine, SharedNames names, SentVersion sent, String name) {
-  /** Of more than these, numbers are given anew, so that an image never runs out of them. */
+  /** Higher version numbers are reassigned, so that an image never runs out of numbers. */
   private static final long MAX_NUMBER = 1_000_000_000;
 
   /** Another call has added the version while this one checked it. */

@@ -121,7 +121,7 @@ class OpenDiskTest {
     try (Library library = Libraries.open(store)) {
       assertThatThrownBy(() -> library.openDisk(new ImageReference("image", 1), 1))
           .isInstanceOf(LibraryException.class)
-          .hasMessageContaining("it has 1 from d0");
+          .hasMessageContaining("it has 1, numbered from d0");
       assertThatThrownBy(() -> library.openDisk(new ImageReference("other", null), 0))
           .isInstanceOf(NoSuchVersionException.class);
     }
