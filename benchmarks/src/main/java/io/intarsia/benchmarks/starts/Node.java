@@ -157,7 +157,7 @@ final class Node {
         return;
       }
       FetchStep ask = order.get(mine - 1);
-      world.events.after(ask.patienceNanos(), () -> nextAfter(mine));
+      world.events.after(ask.timeoutNanos(), () -> nextAfter(mine));
       ask(ask.peer(), ask.fetches(), () -> nextAfter(mine));
     }
 

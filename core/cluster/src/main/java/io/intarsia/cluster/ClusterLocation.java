@@ -34,7 +34,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
   private final ClusterSettings settings;
-  private final @Nullable Consumer<String> people;
+  private final @Nullable Consumer<String> warnings;
   private final Database database;
   private final Bucket bucket;
   private final ClusterCoordination coordination;
@@ -53,14 +53,14 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   /**
    * The same.
    *
-   * @param people are told when database or bucket do not answer for some seconds, and what is
-   *     wrong with a new store
+   * @param warnings is told when the database or bucket does not respond for some seconds, and what
+   *     is wrong with a new store
    */
-  public ClusterLocation(ClusterSettings settings, @Nullable Consumer<String> people)
+  public ClusterLocation(ClusterSettings settings, @Nullable Consumer<String> warnings)
       throws IOException {
-    Outages outages = new Outages(settings.patience(), people);
+    Outages outages = new Outages(settings.timeout(), warnings);
     this.settings = settings;
-    this.people = people;
+    this.warnings = warnings;
     this.database = Database.of(settings.database(), settings.user(), settings.password(), outages);
     this.bucket =
         Bucket.of(
@@ -121,8 +121,8 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
           "the database already contains a store: use that store, or specify another database");
     }
     HostStore.requireNone(directory());
-    if (people != null && bucket.keepsDeleted()) {
-      people.accept(
+    if (warnings != null && bucket.keepsDeleted()) {
+      warnings.accept(
           "the bucket has versioning enabled, so gc cannot free space in it: add a lifecycle"
               + " rule that deletes noncurrent versions");
     }

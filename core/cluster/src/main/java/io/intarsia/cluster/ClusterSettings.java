@@ -29,7 +29,7 @@ import org.tomlj.TomlParseResult;
  * @param database a JDBC address
  * @param directory what this host keeps: caches, and what is written to its live images
  * @param cacheBytes most bytes of blobs that are kept there
- * @param patience how long an operation waits for a database or S3 that does not answer
+ * @param timeout how long an operation waits for a database or S3 that does not answer
  */
 public record ClusterSettings(
     @Nullable URI endpoint,
@@ -45,7 +45,7 @@ public record ClusterSettings(
     String password,
     Path directory,
     long cacheBytes,
-    Duration patience) {
+    Duration timeout) {
 
   /** For a service of one's own, and keys that do not end. */
   public ClusterSettings(
@@ -60,7 +60,7 @@ public record ClusterSettings(
       String password,
       Path directory,
       long cacheBytes,
-      Duration patience) {
+      Duration timeout) {
     this(
         endpoint,
         true,
@@ -75,7 +75,7 @@ public record ClusterSettings(
         password,
         directory,
         cacheBytes,
-        patience);
+        timeout);
   }
 
   private static final long DEFAULT_CACHE_BYTES = 10L << 30;
@@ -84,11 +84,11 @@ public record ClusterSettings(
   /**
    * Reads a file. Secrets that are not in it come from the environment.
    *
-   * @param people are told of entries that mean nothing
+   * @param warnings receives warnings about unknown settings
    * @throws ClusterException if something is missing or no TOML
    */
   public static ClusterSettings read(
-      Path file, Map<String, String> environment, Consumer<String> people) throws IOException {
+      Path file, Map<String, String> environment, Consumer<String> warnings) throws IOException {
     TomlParseResult toml = Toml.parse(WrittenText.read(file));
     if (toml.hasErrors()) {
       throw new ClusterException(file + ": " + reason(toml.errors().getFirst()));
@@ -96,7 +96,7 @@ public record ClusterSettings(
     Entries entries = new Entries(file, toml, environment, new HashSet<>());
     ClusterSettings settings = of(entries);
     for (String unknown : entries.unknown()) {
-      people.accept(
+      warnings.accept(
           file + ": unknown setting " + unknown + "; docs/guides/cluster.md lists all settings");
     }
     return settings;
@@ -156,7 +156,7 @@ public record ClusterSettings(
         password,
         directory,
         bytes,
-        patience);
+        timeout);
   }
 
   /** Beside the file, if it does not say another one: it is found again then. */

@@ -20,7 +20,7 @@ final class ReconnectingClient implements Closeable {
   private static final long RECONNECT_MILLIS = 250;
 
   private final NbdAddress address;
-  private final Patience patience;
+  private final Timeout timeout;
   private final Agreed agreed;
   private volatile ClientConnection connection;
   private volatile @Nullable IOException gone;
@@ -31,9 +31,9 @@ final class ReconnectingClient implements Closeable {
    * @param silence for a server that owes an answer and sends nothing
    * @param restart for a new connection after one broke; zero where none is made
    */
-  record Patience(Duration silence, Duration restart) {
-    static final Patience USUAL = new Patience(Duration.ofMinutes(2), Duration.ofMinutes(1));
-    static final Patience ONE_CONNECTION = new Patience(USUAL.silence, Duration.ZERO);
+  record Timeout(Duration silence, Duration restart) {
+    static final Timeout USUAL = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
+    static final Timeout ONE_CONNECTION = new Timeout(USUAL.silence, Duration.ZERO);
   }
 
   /** A request, and the wait for its answer. */
@@ -48,12 +48,12 @@ final class ReconnectingClient implements Closeable {
    * @param bitmap see {@link ClientHandshake#choose}; only with one connection
    * @throws LibraryException if the server cannot be reached, or refuses the export
    */
-  ReconnectingClient(NbdAddress address, @Nullable String bitmap, Patience patience)
+  ReconnectingClient(NbdAddress address, @Nullable String bitmap, Timeout timeout)
       throws IOException {
     this.address = address;
-    this.patience = patience;
+    this.timeout = timeout;
     try {
-      this.connection = ClientConnection.open(address, bitmap, patience.silence);
+      this.connection = ClientConnection.open(address, bitmap, timeout.silence);
     } catch (LibraryException e) {
       throw e;
     } catch (SSLException e) {
@@ -83,7 +83,7 @@ final class ReconnectingClient implements Closeable {
     return gone != null;
   }
 
-  /** Asks until there is an answer, or patience ends. */
+  /** Retries until there is a reply or the timeout expires. */
   <T> T answer(Question<T> question) throws IOException {
     int errors = 0;
     Long brokenSince = null;
@@ -110,7 +110,7 @@ final class ReconnectingClient implements Closeable {
       throws IOException {
     IOException problem = cause;
     while (gone == null && connection == broken) {
-      if (System.nanoTime() - sinceNanos >= patience.restart.toNanos()) {
+      if (System.nanoTime() - sinceNanos >= timeout.restart.toNanos()) {
         gone =
             new LibraryException(
                 "lost the connection to the NBD server at "
@@ -137,7 +137,7 @@ final class ReconnectingClient implements Closeable {
   }
 
   private ClientConnection connectAgain() throws IOException {
-    ClientConnection again = ClientConnection.open(address, null, patience.silence);
+    ClientConnection again = ClientConnection.open(address, null, timeout.silence);
     long size = again.agreed().size();
     if (size != agreed.size()) {
       again.close();

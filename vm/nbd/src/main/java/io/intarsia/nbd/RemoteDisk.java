@@ -7,7 +7,7 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.ReadAhead;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.nbd.ReconnectingClient.Patience;
+import io.intarsia.nbd.ReconnectingClient.Timeout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ public final class RemoteDisk implements ByteSource {
    * @throws LibraryException if the server cannot be reached, or refuses it
    */
   public static RemoteDisk open(NbdAddress address) throws IOException {
-    return open(address, null, Patience.USUAL);
+    return open(address, null, Timeout.USUAL);
   }
 
   /**
@@ -54,12 +54,12 @@ public final class RemoteDisk implements ByteSource {
    */
   public static RemoteDisk openSnapshot(NbdAddress address, @Nullable String bitmap)
       throws IOException {
-    return open(address, bitmap, Patience.ONE_CONNECTION);
+    return open(address, bitmap, Timeout.ONE_CONNECTION);
   }
 
-  static RemoteDisk open(NbdAddress address, @Nullable String bitmap, Patience patience)
+  static RemoteDisk open(NbdAddress address, @Nullable String bitmap, Timeout timeout)
       throws IOException {
-    ReconnectingClient server = new ReconnectingClient(address, bitmap, patience);
+    ReconnectingClient server = new ReconnectingClient(address, bitmap, timeout);
     try {
       return new RemoteDisk(address, server, RemoteMap.of(server));
     } catch (IOException | RuntimeException e) {

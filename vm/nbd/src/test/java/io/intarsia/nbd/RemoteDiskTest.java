@@ -7,7 +7,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.OverlaySource;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.nbd.ReconnectingClient.Patience;
+import io.intarsia.nbd.ReconnectingClient.Timeout;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class RemoteDiskTest {
   @Test
   void aSilentServerIsAnError(@TempDir Path directory) throws IOException {
     NbdAddress address = NbdAddress.parse(address("disk", directory));
-    Patience little = new Patience(Duration.ofSeconds(1), Duration.ofMillis(1));
+    Timeout little = new Timeout(Duration.ofSeconds(1), Duration.ofMillis(1));
     try (ServerSocketChannel listener =
         ListenAddress.ofSocket(directory.resolve("socket")).bind()) {
       assertThatThrownBy(() -> RemoteDisk.open(address, null, little))

@@ -32,7 +32,7 @@ public final class Database implements AutoCloseable {
           "(?:create table if not exists|alter table) (\\w+)(?: add column if not exists (\\w+))?");
   private static final String MISSING_TABLE = "42P01";
 
-  /** A host that froze is given up after this part of the patience: another one may be primary. */
+  /** A host that froze is given up after this part of the timeout: another one may be primary. */
   private static final int FROZEN_PART = 3;
 
   /** Classes of states in which the database may do the same later, or another host does it. */
@@ -68,7 +68,7 @@ public final class Database implements AutoCloseable {
    * @param outages how long a database that does not answer is waited for
    */
   public static Database of(String url, String user, String password, Outages outages) {
-    long frozenSeconds = Math.max(1, outages.patience().toSeconds() / FROZEN_PART);
+    long frozenSeconds = Math.max(1, outages.timeout().toSeconds() / FROZEN_PART);
     HikariConfig config = new HikariConfig();
     config.setJdbcUrl(url);
     config.setUsername(user);
@@ -203,7 +203,7 @@ public final class Database implements AutoCloseable {
    * their leases.
    */
   boolean answersSteadily() {
-    return System.nanoTime() - answersSince > outages.patience().toNanos() / STEADY_PART;
+    return System.nanoTime() - answersSince > outages.timeout().toNanos() / STEADY_PART;
   }
 
   @Override

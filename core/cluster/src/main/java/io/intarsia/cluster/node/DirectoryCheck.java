@@ -14,13 +14,13 @@ final class DirectoryCheck {
 
   private final Path directory;
   private final RangeCache cache;
-  private final Consumer<String> people;
+  private final Consumer<String> warnings;
   private @Nullable Long toldNanos;
 
-  DirectoryCheck(Path directory, RangeCache cache, Consumer<String> people) {
+  DirectoryCheck(Path directory, RangeCache cache, Consumer<String> warnings) {
     this.directory = directory;
     this.cache = cache;
-    this.people = people;
+    this.warnings = warnings;
   }
 
   /** Looks, and says at most one thing an hour. */
@@ -43,7 +43,7 @@ final class DirectoryCheck {
     long now = System.nanoTime();
     if (message != null && (toldNanos == null || now - toldNanos > REPEAT_INTERVAL_NANOS)) {
       toldNanos = now;
-      people.accept(message);
+      warnings.accept(message);
     }
   }
 }

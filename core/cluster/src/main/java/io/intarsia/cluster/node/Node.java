@@ -69,14 +69,14 @@ public final class Node implements AutoCloseable {
   /**
    * The same.
    *
-   * @param people are told what they can mend
+   * @param warnings receives problems that an operator can fix
    */
-  public Node(ClusterSettings settings, Consumer<String> people) throws IOException {
-    this.cluster = new ClusterLocation(settings, people);
+  public Node(ClusterSettings settings, Consumer<String> warnings) throws IOException {
+    this.cluster = new ClusterLocation(settings, warnings);
     this.id = cluster.hostId();
-    this.directory = new DirectoryCheck(cluster.directory(), cluster.parts().cache(), people);
+    this.directory = new DirectoryCheck(cluster.directory(), cluster.parts().cache(), warnings);
     this.known = new DatabaseMirror(settings.directory());
-    this.reach = new Reachability(READ_TIMEOUT, settings.patience());
+    this.reach = new Reachability(READ_TIMEOUT, settings.timeout());
     ClusterLocation.Parts parts = cluster.parts();
     this.rows = new NodeRows(parts.database());
     this.changes = new Changes(parts.database());

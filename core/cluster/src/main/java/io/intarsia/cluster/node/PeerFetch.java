@@ -125,12 +125,12 @@ final class PeerFetch implements Ranges.Fetching {
       byte[] given =
           search.run(
               () -> ask(ask.peer(), range, ask.fetches()),
-              ask.patienceNanos(),
+              ask.timeoutNanos(),
               busy -> order.addAll(next, peers.instead(busy.receivers(), System.nanoTime())));
       if (given != null) {
         return given;
       }
-      if (System.nanoTime() - began >= ask.patienceNanos()) {
+      if (System.nanoTime() - began >= ask.timeoutNanos()) {
         doubt(ask.peer());
       }
     }

@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
 final class Reachability {
   private static final Duration INITIAL_TIMEOUT = Duration.ofSeconds(10);
 
-  private final Duration patience;
-  private final Duration writePatience;
+  private final Duration timeout;
+  private final Duration writeTimeout;
   private volatile boolean away;
   private volatile long awaySince;
 
   /**
-   * @param patience how long a read waits for the database
-   * @param writePatience how long the database waits for itself before it gives up a write
+   * @param timeout how long a read waits for the database
+   * @param writeTimeout how long the database waits for itself before it gives up a write
    */
-  Reachability(Duration patience, Duration writePatience) {
-    this.patience = patience;
-    this.writePatience = writePatience;
+  Reachability(Duration timeout, Duration writeTimeout) {
+    this.timeout = timeout;
+    this.writeTimeout = writeTimeout;
   }
 
   /** What is asked of the database, or of what this host knows. */
@@ -56,7 +56,7 @@ final class Reachability {
 
   /** Asks the database, and where it does not answer soon what this host knows. */
   <T> T read(Ask<T> database, Ask<T> known) throws IOException {
-    return read(patience, database, known);
+    return read(timeout, database, known);
   }
 
   /** The same before anybody waits for this host. */
@@ -64,10 +64,10 @@ final class Reachability {
     return read(INITIAL_TIMEOUT, database, known);
   }
 
-  private <T> T read(Duration patience, Ask<T> database, Ask<T> known) throws IOException {
+  private <T> T read(Duration timeout, Ask<T> database, Ask<T> known) throws IOException {
     if (!away) {
       try {
-        return soon(patience, database);
+        return soon(timeout, database);
       } catch (ClusterException e) {
         gone();
       }
@@ -75,11 +75,11 @@ final class Reachability {
     return known.run();
   }
 
-  private static <T> T soon(Duration patience, Ask<T> database) throws IOException {
+  private static <T> T soon(Duration timeout, Ask<T> database) throws IOException {
     FutureTask<T> task = new FutureTask<>(database::run);
     Thread.ofVirtual().name("database-read").start(task);
     try {
-      return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new ClusterException("the database is not responding", e);
     } catch (InterruptedException e) {
@@ -100,7 +100,7 @@ final class Reachability {
    * for.
    */
   <T> T write(Ask<T> database) throws IOException {
-    if (away && System.nanoTime() - awaySince > writePatience.toNanos()) {
+    if (away && System.nanoTime() - awaySince > writeTimeout.toNanos()) {
       throw unwritable(null);
     }
     try {

@@ -37,10 +37,10 @@ final class Search {
    * @param busy is told of peers that have no time
    * @return what this step or an earlier one gave
    */
-  byte @Nullable [] run(Step step, long patienceNanos, Consumer<BusyException> busy)
+  byte @Nullable [] run(Step step, long timeoutNanos, Consumer<BusyException> busy)
       throws IOException {
     start(step);
-    long end = System.nanoTime() + patienceNanos;
+    long end = System.nanoTime() + timeoutNanos;
     while (true) {
       Outcome outcome = next(end - System.nanoTime());
       if (outcome == null || outcome.bytes != null) {
@@ -56,9 +56,9 @@ final class Search {
   }
 
   /** Takes steps at once, and waits until one has the range, or all that are open have ended. */
-  byte @Nullable [] runAll(List<Step> steps, long patienceNanos) throws IOException {
+  byte @Nullable [] runAll(List<Step> steps, long timeoutNanos) throws IOException {
     steps.forEach(this::start);
-    long end = System.nanoTime() + patienceNanos;
+    long end = System.nanoTime() + timeoutNanos;
     while (open > 0) {
       Outcome outcome = next(end - System.nanoTime());
       if (outcome == null || outcome.bytes != null) {

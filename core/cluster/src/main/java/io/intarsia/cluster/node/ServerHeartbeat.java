@@ -32,7 +32,7 @@ public final class ServerHeartbeat implements AutoCloseable {
       throws IOException {
     this.cluster = new ClusterLocation(settings);
     String address = address(cluster.host().name(), listen);
-    this.reach = new Reachability(TIMEOUT, settings.patience());
+    this.reach = new Reachability(TIMEOUT, settings.timeout());
     this.rows = new NodeRows(cluster.parts().database());
     long id =
         UUID.nameUUIDFromBytes(("server " + address).getBytes(StandardCharsets.UTF_8))

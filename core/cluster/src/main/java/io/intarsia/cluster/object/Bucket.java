@@ -116,7 +116,7 @@ public final class Bucket implements AutoCloseable {
                 sessionToken == null
                     ? AwsBasicCredentials.create(accessKey, secretKey)
                     : AwsSessionCredentials.create(accessKey, secretKey, sessionToken),
-                outages.patience()),
+                outages.timeout()),
         name,
         prefix,
         outages);
@@ -127,7 +127,7 @@ public final class Bucket implements AutoCloseable {
       boolean pathStyle,
       String region,
       AwsCredentials keys,
-      Duration patience) {
+      Duration timeout) {
     ProfileFile none = ProfileFile.aggregator().build();
     boolean isPlain = endpoint != null && "http".equals(endpoint.getScheme());
     return S3Client.builder()
@@ -145,7 +145,7 @@ public final class Bucket implements AutoCloseable {
             UrlConnectionHttpClient.builder()
                 .connectionTimeout(Duration.ofSeconds(5))
                 .tlsTrustManagersProvider(isPlain ? null : Bucket::trustManagers)
-                .socketTimeout(patience.dividedBy(ATTEMPTS))
+                .socketTimeout(timeout.dividedBy(ATTEMPTS))
                 .build())
         .build();
   }
@@ -228,7 +228,7 @@ public final class Bucket implements AutoCloseable {
                             .key(prefix + object)
                             .contentMD5(digest)
                             .overrideConfiguration(settings ->
-                                settings.apiCallAttemptTimeout(outages.patience().plus(work))),
+                                settings.apiCallAttemptTimeout(outages.timeout().plus(work))),
                     RequestBody.fromFile(file)));
   }
 

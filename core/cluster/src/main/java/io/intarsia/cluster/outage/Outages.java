@@ -17,9 +17,9 @@ public final class Outages {
   private static final Duration QUIET = Duration.ofSeconds(10);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  private final Duration patience;
+  private final Duration timeout;
   private final long quietNanos;
-  private final @Nullable Consumer<String> people;
+  private final @Nullable Consumer<String> warnings;
   private final Set<Waiting> underWay = ConcurrentHashMap.newKeySet();
 
   /** Parts that people were told of, with the time since which they have not answered. */
@@ -28,22 +28,22 @@ public final class Outages {
   private boolean watching;
 
   /**
-   * @param patience how long an operation waits
-   * @param people are told when it has waited for 10 seconds; null to tell nobody
+   * @param timeout how long an operation waits
+   * @param warnings is notified after 10 seconds of waiting; may be null
    */
-  public Outages(Duration patience, @Nullable Consumer<String> people) {
-    this(patience, QUIET, people);
+  public Outages(Duration timeout, @Nullable Consumer<String> warnings) {
+    this(timeout, QUIET, warnings);
   }
 
   /** The same where people are told earlier or later. */
-  Outages(Duration patience, Duration quiet, @Nullable Consumer<String> people) {
-    this.patience = patience;
+  Outages(Duration timeout, Duration quiet, @Nullable Consumer<String> warnings) {
+    this.timeout = timeout;
     this.quietNanos = quiet.toNanos();
-    this.people = people;
+    this.warnings = warnings;
   }
 
-  public Duration patience() {
-    return patience;
+  public Duration timeout() {
+    return timeout;
   }
 
   /**
@@ -54,7 +54,7 @@ public final class Outages {
    */
   public Waiting begin(String part, Duration work) {
     Waiting waiting = new Waiting(part, System.nanoTime() + work.toNanos());
-    if (people != null) {
+    if (warnings != null) {
       underWay.add(waiting);
       watch();
     }
@@ -74,15 +74,15 @@ public final class Outages {
       long now = System.nanoTime();
       for (Waiting waiting : underWay) {
         if (now - waiting.due > quietNanos && told.putIfAbsent(waiting.part, waiting.due) == null) {
-          tell(waiting.part + " is not responding; waiting up to " + patience.toSeconds() + " s");
+          tell(waiting.part + " is not responding; waiting up to " + timeout.toSeconds() + " s");
         }
       }
     }
   }
 
   private void tell(String message) {
-    if (people != null) {
-      people.accept(message);
+    if (warnings != null) {
+      warnings.accept(message);
     }
   }
 
@@ -98,7 +98,7 @@ public final class Outages {
 
     /** Waits a moment after a failure that may pass; false if it was waited for long enough. */
     public boolean again() {
-      if (System.nanoTime() - due > patience.toNanos() || Thread.currentThread().isInterrupted()) {
+      if (System.nanoTime() - due > timeout.toNanos() || Thread.currentThread().isInterrupted()) {
         return false;
       }
       LockSupport.parkNanos(PAUSE_NANOS);

@@ -6,6 +6,6 @@ package io.intarsia.cluster.peer;
  * @param peer who is asked
  * @param fetches whether it shall fetch the range if it does not have it, or wait for it if it is
  *     under way
- * @param patienceNanos after so long without an answer, the next step begins as well
+ * @param timeoutNanos after so long without an answer, the next step begins as well
  */
-public record FetchStep(String peer, boolean fetches, long patienceNanos) {}
+public record FetchStep(String peer, boolean fetches, long timeoutNanos) {}

@@ -87,7 +87,7 @@ public record PeerHistory(
   }
 
   /** After so long without an answer, another peer is asked as well. */
-  public long patienceNanos(int length) {
+  public long timeoutNanos(int length) {
     return meanNanos == 0
         ? INITIAL_TIMEOUT_NANOS
         : Math.clamp(

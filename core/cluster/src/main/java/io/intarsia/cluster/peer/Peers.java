@@ -134,7 +134,7 @@ public final class Peers {
 
   /**
    * Whom to ask for a range, one after the other: the next one if the last one does not have it, is
-   * busy, fails, or takes longer than its patience. After the last one, this node asks the store.
+   * busy, fails, or takes longer than its timeout. After the last one, this node asks the store.
    *
    * @param fetches whether a peer wants this node to fetch the range. It then asks no peer to do so
    * @param now on the clock of the reports, in nanoseconds
@@ -142,19 +142,19 @@ public final class Peers {
   public List<FetchStep> order(
       ObjectRange range, boolean fetches, long now, RandomGenerator random) {
     List<FetchStep> order = new ArrayList<>();
-    long patience = usual.patienceNanos(range.length());
+    long timeout = usual.timeoutNanos(range.length());
     for (String peer :
         PeerChoice.of(filters.holders(range), peer -> seen(peer, now), now, HOLDERS, random)) {
-      order.add(new FetchStep(peer, false, patience));
+      order.add(new FetchStep(peer, false, timeout));
     }
     if (!fetches) {
-      long fetchPatience = FETCH_TIMEOUT_NANOS;
+      long fetchTimeout = FETCH_TIMEOUT_NANOS;
       for (String owner : owners.of(range, OWNERS, peer -> !seen(peer, now).isFailing(now))) {
         if (owner.equals(self)) {
           break; // this node is the one that asks the store
         }
-        order.add(new FetchStep(owner, true, fetchPatience));
-        fetchPatience = FINAL_TIMEOUT_NANOS;
+        order.add(new FetchStep(owner, true, fetchTimeout));
+        fetchTimeout = FINAL_TIMEOUT_NANOS;
       }
     }
     return order;

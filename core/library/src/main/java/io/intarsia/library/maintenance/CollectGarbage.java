@@ -38,7 +38,7 @@ public final class CollectGarbage {
           Gc.run(
               workspace.store(),
               new VersionRoots(workspace),
-              GcSignal.patience(workspace.location()),
+              GcSignal.timeout(workspace.location()),
               position);
     }
     forgetRemoved();

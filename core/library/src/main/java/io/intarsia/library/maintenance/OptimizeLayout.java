@@ -47,11 +47,7 @@ public final class OptimizeLayout {
     try (Position position = new Position(progress, "optimizing")) {
       io.intarsia.store.gc.OptimizeResult done =
           Gc.optimize(
-              workspace.store(),
-              roots,
-              favoured,
-              GcSignal.patience(workspace.location()),
-              position);
+              workspace.store(), roots, favoured, GcSignal.timeout(workspace.location()), position);
       return result(done, room.after(done.gc()));
     }
   }

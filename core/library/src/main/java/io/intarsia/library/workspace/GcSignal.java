@@ -26,7 +26,7 @@ public final class GcSignal {
   }
 
   /** How long gc waits for sessions that heed this. */
-  public static Duration patience(StoreLocation location) {
+  public static Duration timeout(StoreLocation location) {
     return location.host() == null ? TIMEOUT : Duration.ZERO;
   }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Disks stay open for long while others change the store. */
 class DiskSessionTest {
   private static final Duration MINUTE = Duration.ofMillis(20);
-  private static final long PATIENCE_NANOS = 20_000_000_000L;
+  private static final long TIMEOUT_NANOS = 20_000_000_000L;
   private static final int SIZE = 2_000_000;
   private static final int IMAGES = 3;
   private static final int ROUNDS = 4;
@@ -85,7 +85,7 @@ class DiskSessionTest {
   }
 
   private void awaitPackBytes(long atMost) throws Exception {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (packBytes() > atMost) {
       assertThat(System.nanoTime()).as("%s > %s", packBytes(), atMost).isLessThan(end);
       Thread.sleep(10);

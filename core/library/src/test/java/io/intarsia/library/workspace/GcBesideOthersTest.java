@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One gc frees all room, whatever has the store open. */
 class GcBesideOthersTest {
   /** Long before the session of an idle library ends by itself. */
-  private static final long PATIENCE_NANOS = 30_000_000_000L;
+  private static final long TIMEOUT_NANOS = 30_000_000_000L;
 
   @TempDir private Path temporary;
   private final Random random = Seeded.random();
@@ -52,7 +52,7 @@ class GcBesideOthersTest {
   }
 
   private void awaitPacks(long count) throws Exception {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (packs() != count) {
       assertThat(System.nanoTime()).isLessThan(end);
       Thread.sleep(10);

@@ -57,12 +57,12 @@ final class CondemnedFiles {
   /**
    * Deletes them, and waits for sessions that are going to be renewed or to end.
    *
-   * @param patience for which to wait at most
+   * @param timeout for which to wait at most
    * @return their bytes
    */
-  long delete(Duration patience) throws IOException {
+  long delete(Duration timeout) throws IOException {
     long freed = delete();
-    for (long left = patience.toMillis(); left > 0 && waitingBytes() > 0; left -= PAUSE_MILLIS) {
+    for (long left = timeout.toMillis(); left > 0 && waitingBytes() > 0; left -= PAUSE_MILLIS) {
       try {
         Thread.sleep(PAUSE_MILLIS);
       } catch (InterruptedException e) {

@@ -23,17 +23,17 @@ public final class Gc {
    * own. Ended at any moment, it leaves a valid store, and the next one goes on.
    *
    * @param store open for writing
-   * @param patience how long to wait, twice at most, for sessions that may still read what goes
+   * @param timeout how long to wait, twice at most, for sessions that may still read what goes
    * @param progress receives the bytes of packs rewritten
    * @throws io.intarsia.store.error.StoreException if something that a version needs cannot be
    *     read; nothing was condemned then
    */
-  public static GcResult run(Store store, RootsSource roots, Duration patience, Progress progress)
+  public static GcResult run(Store store, RootsSource roots, Duration timeout, Progress progress)
       throws IOException {
-    return optimize(store, roots, RootsSource.NONE, patience, progress).gc();
+    return optimize(store, roots, RootsSource.NONE, timeout, progress).gc();
   }
 
-  /** The same without patience and progress. */
+  /** Runs without waiting for sessions and without progress reports. */
   public static GcResult run(Store store, RootsSource roots) throws IOException {
     return run(store, roots, Duration.ZERO, (_, _) -> {});
   }
@@ -46,9 +46,9 @@ public final class Gc {
    * @param progress receives the bytes of packs rewritten
    */
   public static OptimizeResult optimize(
-      Store store, RootsSource roots, RootsSource favoured, Duration patience, Progress progress)
+      Store store, RootsSource roots, RootsSource favoured, Duration timeout, Progress progress)
       throws IOException {
-    return run(store, roots, favoured, _ -> true, patience, progress).orElseThrow();
+    return run(store, roots, favoured, _ -> true, timeout, progress).orElseThrow();
   }
 
   /**
@@ -119,7 +119,7 @@ public final class Gc {
       RootsSource roots,
       RootsSource favoured,
       Predicate<GcPlan> isDue,
-      Duration patience,
+      Duration timeout,
       Progress progress)
       throws IOException {
     store.requireWritable();
@@ -134,7 +134,7 @@ public final class Gc {
       parts.reserve().release();
       store.files().postpone();
       try {
-        return new GcRun(store, patience).run(durable, favoured, isDue, progress);
+        return new GcRun(store, timeout).run(durable, favoured, isDue, progress);
       } finally {
         parts.reserve().restore();
         store.files().catchUp();

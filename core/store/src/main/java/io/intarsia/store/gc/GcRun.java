@@ -25,7 +25,7 @@ final class GcRun {
   private final Store store;
   private final StoreParts parts;
   private final CondemnedFiles files;
-  private final Duration patience;
+  private final Duration timeout;
   private final Set<PackId> rewritten = new HashSet<>();
 
   /** Packs that were live when this run began to retire them. */
@@ -34,11 +34,11 @@ final class GcRun {
   private long freedBytes;
 
   /**
-   * @param patience for sessions that still use what is to be deleted
+   * @param timeout for sessions that still use what is to be deleted
    */
-  GcRun(Store store, Duration patience) {
+  GcRun(Store store, Duration timeout) {
     this.store = store;
-    this.patience = patience;
+    this.timeout = timeout;
     this.parts = store.parts();
     this.files = new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
   }
@@ -100,7 +100,7 @@ final class GcRun {
   private OptimizeResult finish(GcPlan plan, GcPlanning planning, Progress progress)
       throws IOException {
     parts.index().refresh();
-    freedBytes += files.delete(patience); // a full disk needs it for what is rewritten
+    freedBytes += files.delete(timeout); // a full disk needs it for what is rewritten
     Layout layout = planning.layout();
     Rewriting rewriting =
         new Rewriting(store, planning.marks(), layout::isWanted, new Publishing());
@@ -109,7 +109,7 @@ final class GcRun {
     freedBytes -= rewriting.storedBytes();
     reviveBlocked(blocked);
     if (!rewritten.isEmpty()) {
-      freedBytes += files.delete(patience);
+      freedBytes += files.delete(timeout);
     }
     DeletedPacks.forget(parts, files.deleted());
     compact();

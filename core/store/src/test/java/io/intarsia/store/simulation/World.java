@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * changes hands at operations of the file system only, so a seed decides everything.
  */
 final class World {
-  private static final long PATIENCE_MILLIS = 120_000;
+  private static final long TIMEOUT_MILLIS = 120_000;
 
   private final Random random;
   private final Defect defect;
@@ -86,7 +86,7 @@ final class World {
       Actor actor = actors.get(i);
       threads.add(Thread.ofVirtual().start(() -> act(actor, task)));
     }
-    long end = System.nanoTime() + PATIENCE_MILLIS * 1_000_000;
+    long end = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000;
     for (Thread thread : threads) {
       thread.join(Math.max(1, (end - System.nanoTime()) / 1_000_000));
       if (thread.isAlive()) {
