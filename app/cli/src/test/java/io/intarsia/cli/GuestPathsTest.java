@@ -257,6 +257,15 @@ class GuestPathsTest {
   }
 
   @Test
+  void anOverlayIsNotBasedOnAnotherDisk() throws IOException {
+    checkIn("fewer", DOMAIN, backup("vda", "vdd"), "vda", "vdd");
+    String file = target.resolve("overlay").toString();
+    Run run =
+        run(false, "checkout", "fewer", file, "--disk=vdd", "--format=qcow2", "--backing=web");
+    assertThat(run.err()).contains("vdd has a different number in web");
+  }
+
+  @Test
   void serversAcceptDiskNames() throws Exception {
     assertThat(visitor.page("/api/images/web/1/disks/vdd"))
         .isEqualTo(visitor.page("/api/images/web/1/disks/2"));

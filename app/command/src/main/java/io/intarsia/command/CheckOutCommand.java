@@ -15,6 +15,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.checkout.Qcow2Options;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.file.WriteFile;
 import io.intarsia.library.layers.Layer;
 import io.intarsia.library.layers.WriteLayers;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 final class CheckOutCommand extends LibraryCommand {
@@ -214,6 +216,16 @@ final class CheckOutCommand extends LibraryCommand {
 
   private int write(Library library) throws IOException {
     ChosenDisk chosen = ChosenDisk.of(library, image.get(), disk.orNull());
+    if (!backing.isAbsent()
+        && !Objects.equals(
+            chosen.number(), ChosenDisk.of(library, backing.get(), disk.orNull()).number())) {
+      throw new LibraryException(
+          "the disk "
+              + disk.get()
+              + " has a different number in "
+              + backing.get()
+              + "; check it out without --backing");
+    }
     CheckOutRequest request =
         new CheckOutRequest(
             chosen.image(),
