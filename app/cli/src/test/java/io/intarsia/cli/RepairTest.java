@@ -2,7 +2,11 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.WritableDisk;
 import io.intarsia.command.ExitStatus;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -104,6 +108,30 @@ class RepairTest {
     Run.good(home, "checkout", "disk", out.toString());
     assertThat(Files.mismatch(out, image)).isEqualTo(-1);
     assertThat(Run.good(home, "cat", "disk:/etc/noise").out()).isEqualTo(content);
+  }
+
+  @Test
+  void aCommitOnADamagedBaseExitsWith3UntilACheckInRepairsIt() throws IOException {
+    Run.good(home, "clone", "disk", "vm");
+    byte[] written = Files.readAllBytes(image);
+    written[written.length - 1] = 7;
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        LiveImages images = new LiveImages(library);
+        WritableDisk disk = images.open("vm")) {
+      disk.write(written.length - 1, written, written.length - 1, 1);
+    }
+    flip(dataPack(), 400_000);
+    damaged("verify");
+
+    Run commit = Run.at(home, "commit", "vm");
+    assertThat(commit.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    assertThat(commit.err()).contains("disk@2 is damaged");
+
+    assertThat(Run.good(home, "checkin", image.toString(), "disk").err()).contains("repaired");
+    assertWhole();
+    Path out = home.resolve("committed.raw");
+    Run.good(home, "checkout", "disk@2", out.toString());
+    assertThat(out).hasBinaryContent(written);
   }
 
   @Test

@@ -158,7 +158,7 @@ class MachineThroughServerTest {
       deletePacks(1 << 20);
       local.verify(VerifyRequest.full(), Progress.none());
       Disk unchanged =
-          new Disk(source, 512, new Changes(0, ChangedRanges.of(new RangeList(), SIZE)));
+          new Disk(source, 512, new Changes(0, ChangedRanges.of(new RangeList(), SIZE), true));
       remote.checkIn(
           new GivenMachine(List.of(unchanged), List.of(), base), REQUEST, Progress.none());
       assertIntact(remote, bytes);

@@ -115,7 +115,7 @@ public interface Library extends AutoCloseable {
 
   /**
    * Checks in the disks of a VM as one version. If a disk has a list of changed ranges, only those
-   * ranges are read.
+   * ranges are read, unless the base is damaged (see {@link GivenMachine.Changes}).
    *
    * @param request must not specify a file or a format
    */

@@ -67,7 +67,7 @@ public final class ReadMachine {
           new GivenMachine.Disk(
               new Disk(disk, data.get(i), (at, to, from, n) -> bytes.read(start + at, to, from, n)),
               disk.sectorBytes(),
-              base == null ? null : new GivenMachine.Changes(base, changes, true)));
+              base == null ? null : new GivenMachine.Changes(base, changes)));
     }
     return new GivenMachine(disks, files, sent.base());
   }

@@ -133,7 +133,7 @@ public final class CheckIn {
           }
           if (!machine.canBeReadInFull()) {
             throw new DamagedVersionException(
-                "the base version", new LibraryException("its lost data is not among the changes"));
+                "the base version", new LibraryException("it is damaged"));
           }
           return store(machine.inFull(), quarantine).withNote(GivenMachine.READ_IN_FULL);
         });

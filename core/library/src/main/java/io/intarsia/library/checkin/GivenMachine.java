@@ -38,7 +38,7 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
 
   /** Whether the unchanged bytes of all disks are available. */
   public boolean canBeReadInFull() {
-    return disks.stream().allMatch(disk -> disk.changes == null || !disk.changes.onlyChanges);
+    return disks.stream().allMatch(disk -> disk.changes == null || disk.changes.wholeDisk);
   }
 
   /** The same machine without a base; requires {@link #canBeReadInFull}. */
@@ -77,15 +77,14 @@ public record GivenMachine(List<Disk> disks, List<Attachment> files, @Nullable S
   public record Disk(ByteSource bytes, int sectorBytes, @Nullable Changes changes) {}
 
   /**
-   * The ranges in which a disk may differ from a stored disk of the same size. Nothing else is read
-   * unless the stored disk is damaged.
+   * The ranges in which a disk may differ from a stored disk of the same size.
    *
    * @param baseDisk the number of the stored disk in the base version, starting at 0
-   * @param onlyChanges whether the given disk is valid only in these ranges. If so, the check-in
-   *     fails if the stored disk is damaged
+   * @param wholeDisk whether the given disk is also valid outside these ranges. It is then read in
+   *     full if the stored disk is damaged; otherwise such a check-in fails
    */
-  public record Changes(int baseDisk, ChangedRanges ranges, boolean onlyChanges) {
-    /** The changes of a disk that can be read in full. */
+  public record Changes(int baseDisk, ChangedRanges ranges, boolean wholeDisk) {
+    /** Changes outside of which the disk is never read. */
     public Changes(int baseDisk, ChangedRanges ranges) {
       this(baseDisk, ranges, false);
     }

@@ -147,7 +147,7 @@ class GivenMachineTest {
 
   /** The packs with the data are unreadable: they are not needed until a change lies in a chunk. */
   @Test
-  void unchangedDataIsNotReadUntilDamageIsFound() throws IOException {
+  void unchangedDataIsNotReadAndDamageIsAnError() throws IOException {
     byte[] first = new byte[(1 << 20) + 512];
     byte[] second = new byte[40 << 20];
     System.arraycopy(noise(8 << 20), 0, second, 16 << 20, 8 << 20);
@@ -159,9 +159,8 @@ class GivenMachineTest {
     try (Library library = Libraries.open(store)) {
       checkIn(library, List.of(whole(first), withChange(second, 8 << 20)), base);
       List<Disk> inDamage = List.of(whole(first), withChange(second, 20 << 20));
-      assertThat(checkIn(library, inDamage, base).notes()).contains(GivenMachine.READ_IN_FULL);
-      assertHas(library, List.of(first, second));
-      assertThat(library.versions("vm")).hasSize(3).allMatch(version -> version.lost() == 0);
+      assertThatThrownBy(() -> checkIn(library, inDamage, base)).hasMessageContaining("damaged");
+      assertThat(library.versions("vm")).hasSize(2).allMatch(version -> version.lost() > 0);
     }
   }
 

@@ -111,9 +111,9 @@ class QuarantineTest {
     return changed;
   }
 
-  private CheckInResult backUp(String base, RangeList changed, boolean onlyChanges)
+  private CheckInResult backUp(String base, RangeList changed, boolean wholeDisk)
       throws IOException {
-    var changes = new GivenMachine.Changes(0, ChangedRanges.of(changed, disk.length), onlyChanges);
+    var changes = new GivenMachine.Changes(0, ChangedRanges.of(changed, disk.length), wholeDisk);
     var given = new GivenMachine.Disk(new MemorySource("disk", disk), 512, changes);
     return library.checkIn(new GivenMachine(List.of(given), List.of(), base), request("vm"), NONE);
   }
@@ -221,7 +221,7 @@ class QuarantineTest {
   @Test
   void aFailedReadMarksEveryAffectedVersion() throws IOException {
     String base = checkIn("vm").id();
-    backUp(base, write(5 * MIB), false);
+    backUp(base, write(5 * MIB), true);
     damage();
     assertThat(damaged()).containsOnly(false);
     assertThatThrownBy(() -> checkOut("vm@1")).isInstanceOf(DamagedVersionException.class);
@@ -277,7 +277,7 @@ class QuarantineTest {
     String base = checkIn("vm").id();
     overwrite(packs().getFirst(), 100_000, 101_000);
     assertHas("vm", disk);
-    assertThat(backUp(base, write(5 * MIB), true).newBytes()).isLessThan(100_000);
+    assertThat(backUp(base, write(5 * MIB), false).newBytes()).isLessThan(100_000);
     assertRepaired();
   }
 
@@ -288,9 +288,9 @@ class QuarantineTest {
     damage();
     assertThat(verifies()).isFalse();
     RangeList changed = write(5 * MIB);
-    assertThatThrownBy(() -> backUp(base, changed, true))
+    assertThatThrownBy(() -> backUp(base, changed, false))
         .isInstanceOf(DamagedVersionException.class);
-    assertThat(backUp(base, changed, false).notes()).contains(GivenMachine.READ_IN_FULL);
+    assertThat(backUp(base, changed, true).notes()).contains(GivenMachine.READ_IN_FULL);
     assertHas("vm@1", first);
     assertHas("vm@2", disk);
     assertRepaired();
