@@ -30,7 +30,6 @@ final class ChangeTracking {
   private final String newBitmap;
   private final Map<VmDisk, DiskPlan> plans = new HashMap<>();
   private final Map<VmDisk, DiskFiles> files = new HashMap<>();
-  private final Map<VmDisk, String> fingerprints = new HashMap<>();
   private final Map<VmDisk, String> oldBitmaps = new HashMap<>();
   private List<VmDisk> inNewCheckpoint;
   private List<VmDisk> withNewBitmap = List.of();
@@ -109,7 +108,6 @@ final class ChangeTracking {
         DiskFiles chain =
             DiskFiles.of(vm.virsh(), vm.element(disk), bitmaps.topNode(disk).at("image"));
         files.put(disk, chain);
-        fingerprints.put(disk, chain.fingerprint());
       }
       plans.put(disk, choose(disk));
       if (plan(disk) instanceof DiskPlan.Bitmap(String name) && policy.names().isBitmap(name)) {
@@ -130,14 +128,14 @@ final class ChangeTracking {
             vm.isRunning(),
             disk.source(),
             disk.whyUntrackable(),
-            conclusiveFingerprint(disk),
+            fingerprint(disk),
             ours,
             policy.existing()));
   }
 
-  private String conclusiveFingerprint(VmDisk disk) {
+  private String fingerprint(VmDisk disk) {
     DiskFiles chain = files.get(disk);
-    return chain != null && chain.conclusive() ? fingerprints.getOrDefault(disk, "") : "";
+    return chain == null ? "" : chain.fingerprint();
   }
 
   DiskPlan plan(VmDisk disk) {
@@ -216,7 +214,7 @@ final class ChangeTracking {
               disk.source(),
               inNewCheckpoint.contains(disk) || keepsOldCheckpoint(disk),
               withNewBitmap.contains(disk) ? newBitmap : "",
-              conclusiveFingerprint(disk)));
+              fingerprint(disk)));
     }
     return stored;
   }
@@ -224,7 +222,7 @@ final class ChangeTracking {
   /** A disk of a stopped VM whose files have changed since {@link #start}, or null. */
   @Nullable VmDisk modifiedMeanwhile() throws IOException {
     for (Map.Entry<VmDisk, DiskFiles> each : files.entrySet()) {
-      if (!each.getValue().fingerprint().equals(fingerprints.get(each.getKey()))) {
+      if (each.getValue().wereWritten()) {
         return each.getKey();
       }
     }

@@ -17,10 +17,11 @@ import java.util.UUID;
  * The files of a stopped VM's disk, whose metadata shows whether the disk has been written to.
  *
  * @param files the regular files of its backing chain
- * @param layout how QEMU interprets them
- * @param conclusive whether these files hold all of the disk's data, on local file systems
+ * @param fingerprint a digest of their format, identity, size, mtime and ctime; empty unless they
+ *     hold all of the disk's data, on local file systems
+ * @param written their identity, size and mtime
  */
-record DiskFiles(List<Path> files, String layout, boolean conclusive) {
+record DiskFiles(List<Path> files, String fingerprint, String written) {
   /** File systems that only this host writes to, and that keep a reliable ctime. */
   private static final Set<String> LOCAL =
       Set.of(
@@ -36,6 +37,8 @@ record DiskFiles(List<Path> files, String layout, boolean conclusive) {
           "reiserfs",
           "tmpfs",
           "overlay");
+
+  private static final String WRITE_ATTRIBUTES = "unix:dev,ino,size,lastModifiedTime";
 
   static boolean isLocal(Path file) {
     try {
@@ -68,16 +71,25 @@ record DiskFiles(List<Path> files, String layout, boolean conclusive) {
       layout.append(layer.get("driver", "type")).append(layer.get("format", "type"));
       layout.append(layer.all("source/slices")).append(layer.all("source/encryption"));
     }
-    return new DiskFiles(files, layout.toString(), conclusive);
+    String written = attributes(files, WRITE_ATTRIBUTES);
+    byte[] all =
+        (layout + written + attributes(files, "unix:ctime")).getBytes(StandardCharsets.UTF_8);
+    return new DiskFiles(files, conclusive ? UUID.nameUUIDFromBytes(all).toString() : "", written);
   }
 
-  /** A digest of the files' current identity, size, mtime and ctime. */
-  String fingerprint() throws IOException {
-    StringBuilder text = new StringBuilder(layout);
+  /**
+   * Whether a file has been written to since it was listed. The ctime does not count here: a failed
+   * attempt to start the VM changes it.
+   */
+  boolean wereWritten() throws IOException {
+    return !attributes(files, WRITE_ATTRIBUTES).equals(written);
+  }
+
+  private static String attributes(List<Path> files, String names) throws IOException {
+    StringBuilder text = new StringBuilder();
     for (Path file : files) {
-      text.append(
-          new TreeMap<>(Files.readAttributes(file, "unix:dev,ino,size,lastModifiedTime,ctime")));
+      text.append(new TreeMap<>(Files.readAttributes(file, names)));
     }
-    return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
+    return text.toString();
   }
 }
