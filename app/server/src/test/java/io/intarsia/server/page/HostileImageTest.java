@@ -118,7 +118,9 @@ class HostileImageTest {
     library.label("odd", List.of(new ImageLabel("x", "<script>")));
     library
         .backups()
-        .report(new BackupAttempt(MARKUP, new UUID(0, 1) + "", MARKUP, "odd", null, MARKUP));
+        .report(
+            new BackupAttempt(
+                MARKUP, new UUID(0, 1) + "", MARKUP, "odd", null, MARKUP, List.of(MARKUP), MARKUP));
     library.reportScan(
         "<script>",
         List.of(ScanOutcome.of(new ImageReference("odd", 1), true, List.of(MARKUP + "\u0007"))));
