@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts lose nothing while the database of their cluster fails; the script judges. */
+@Tag("daemon")
 class ClusterFailuresTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final int HOSTS = LONG ? 4 : 2;

@@ -14,11 +14,13 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A check-in that is killed leaves a sound store, and what it stored is not stored again. */
+@Tag("kill")
 class CrashTest {
   private static final long SEED = 20260106;
   private static final int KILLS = Sample.count(2, 8);

@@ -10,6 +10,7 @@ import io.intarsia.interop.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class FullDiskTest {
    * check-out.
    */
   @Test
+  @Tag("root")
   void fileSystemThatIsFull() throws IOException {
     if (!Kernel.mounts()) {
       assertCheckOutRefused();
@@ -72,6 +74,7 @@ class FullDiskTest {
 
   /** Not one byte is left, again and again: reading works, and removing with gc makes room. */
   @Test
+  @Tag("root")
   void nothingIsLeft() throws IOException {
     Kernel.required();
     Path disk = directory.resolve("disk");

@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A garbage collection, a merge of the index and a change of keys that are killed at any moment
  * leave a sound store with all its versions, and run again they succeed.
  */
+@Tag("kill")
 class KilledMaintenanceTest {
   private static final long SEED = 20261122;
   private static final int KILLS = Sample.count(1, 3);

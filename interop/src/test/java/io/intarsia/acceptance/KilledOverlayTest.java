@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What was written to a live image is there after the death of its process, and what was flushed
  * after a power failure. Every other block is old or new.
  */
+@Tag("kill")
 class KilledOverlayTest {
   private static final int KILLS = Sample.count(4, 200);
   private static final int MAX_MILLIS = 250;
@@ -67,6 +69,7 @@ class KilledOverlayTest {
   /** The kernel drops what was not synced, as a host does that loses power. */
   @ParameterizedTest
   @ValueSource(strings = {"mkfs.xfs -q", "mke2fs -q -F -t ext4"})
+  @Tag("root")
   void powerFails(String format) throws IOException {
     Kernel.required();
     Path disk = directory.resolve("disk");

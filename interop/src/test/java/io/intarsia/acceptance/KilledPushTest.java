@@ -8,10 +8,12 @@ import io.intarsia.store.crypt.KeySource;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A push that is killed at any moment leaves a sound store, and run again it succeeds. */
+@Tag("kill")
 class KilledPushTest {
   private static final long SEED = 20261220;
   private static final int KILLS = Sample.count(4, 20);

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that connects again after the death of its server finds all that was confirmed. */
+@Tag("kill")
 class KilledServerTest {
   private static final int KILLS = Sample.count(3, 100);
   private static final int MAX_MILLIS = 500;

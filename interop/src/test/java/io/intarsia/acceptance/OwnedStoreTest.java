@@ -9,10 +9,12 @@ import io.intarsia.interop.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What root does in the store of another user, as with sudo. */
+@Tag("root")
 class OwnedStoreTest {
   @TempDir Path directory = Path.of("");
 

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A repair that is killed can be run again, and what it had not repaired is not worse off. */
+@Tag("kill")
 class RepairKillTest {
   private static final long SEED = 20_261_121;
   private static final int KILLS = Sample.count(1, 6);

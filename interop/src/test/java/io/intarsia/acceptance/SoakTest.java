@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
  * -Dintarsia.soak=20} lasts 20 minutes, with four processes, on an encrypted store and one that is
  * not in turn.
  */
+@Tag("kill")
 class SoakTest {
   private static final int MINUTES = Integer.getInteger("intarsia.soak", 0);
   private static final int ROUNDS = MINUTES >= 20 ? 4 : MINUTES >= 2 ? 2 : 1;

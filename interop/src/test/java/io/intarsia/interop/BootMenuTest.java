@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Menus that GRUB's own scripts make inside an image: they start the machine, or no version is. */
+@Tag("root")
 class BootMenuTest {
   /** A system that can run GRUB's scripts; its kernel is a file of that name. */
   private static final String SYSTEM =

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** What {@code --free-space drop} leaves out of btrfs is nothing that anybody can see. */
+@Tag("root")
 class BtrfsFreeSpaceTest {
   private static final long SEED = 20260110;
   private static final int DELETED_BYTES = 3_000_000;

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stores has the disk and the directory trees of a check-in of the whole disk. {@code
  * -Dintarsia.seed=N} replays one file system, {@code -Dintarsia.runs=N} takes more.
  */
+@Tag("root")
 class ChangedDisksTest {
   private static final @Nullable Long SEED = Long.getLong("intarsia.seed");
   private static final int RUNS = Integer.getInteger("intarsia.runs", SEED != null ? 1 : 3);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -59,6 +60,7 @@ class DeployTest {
 
   /** A process that is killed at some moment, and the same command again. */
   @Test
+  @Tag("kill")
   void survivesItsDeath() throws IOException, InterruptedException {
     deploy("disk@1", before);
     for (int i = 1; i <= KILLS; i++) {
@@ -76,6 +78,7 @@ class DeployTest {
 
   /** A file system that shares blocks has hardly less free space after it. Needs root. */
   @Test
+  @Tag("root")
   void equalRangesAreCloned() throws IOException {
     Kernel.required();
     Path image = directory.resolve("xfs");
@@ -96,6 +99,7 @@ class DeployTest {
   }
 
   @Test
+  @Tag("root")
   void devicesAreUpdatedInPlace() throws IOException {
     Kernel.required();
     Files.copy(before, file);

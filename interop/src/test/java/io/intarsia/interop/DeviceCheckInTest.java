@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Check-ins of block devices: what is only mounted read only is a consistent image. Needs root and
  * loop devices.
  */
+@Tag("root")
 class DeviceCheckInTest {
   @TempDir Path directory = Path.of("");
   private Cli cli = Cli.at(Path.of(""));

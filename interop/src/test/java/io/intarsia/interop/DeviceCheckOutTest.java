@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Check-outs to block devices: what somebody uses is refused. Needs root and loop devices. */
+@Tag("root")
 class DeviceCheckOutTest {
   @TempDir Path directory = Path.of("");
   private Path image = Path.of("");

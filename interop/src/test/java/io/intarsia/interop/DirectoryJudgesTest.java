@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The live directory behaves as a file system: what the scripts in {@code directory} say of it. */
+@Tag("root")
 class DirectoryJudgesTest {
   private static final boolean ALL = Boolean.getBoolean("intarsia.long");
 

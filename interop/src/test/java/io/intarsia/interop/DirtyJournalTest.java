@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class DirtyJournalTest {
    */
   @ParameterizedTest
   @ValueSource(strings = {"data=ordered", "data=journal", "data=writeback,journal_async_commit"})
+  @Tag("root")
   void journalOfRunningMachine(String options) throws IOException {
     if (!Kernel.mounts()) {
       assertReplayed("-t ext4 -b 2048 -J size=4");

@@ -9,12 +9,14 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code ls -R --json} of exFAT says what a mount by exfat-fuse shows; only free space drops. */
+@Tag("root")
 class ExfatListingTest {
   private static final String TYPE = "exfat-fuse";
   private static final int DELETED_BYTES = 1_000_000;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class ExtListingTest {
 
   @ParameterizedTest
   @MethodSource("kinds")
+  @Tag("root")
   void listsWhatTheJudgesSee(String options) throws IOException {
     Path image = make(options);
     Debugfs.change(
@@ -153,6 +155,7 @@ class ExtListingTest {
   /** Made by mke2fs and, where the kernel may, by truncate: sizes beyond what is kept inline. */
   @ParameterizedTest
   @ValueSource(strings = {"-b 1024", "-b 4096 -I 1024"})
+  @Tag("root")
   void inlineDataMayBeShorterThanTheFile(String options) throws IOException {
     Path holes = Files.createTempDirectory(directory, "holes");
     Tool.script(holes, "truncate -s 100 h100; truncate -s 1M hole; printf short > short");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ class ExtractTarTest {
 
   /** Needs root, to mount the image that the kernel fills and reads. */
   @Test
+  @Tag("root")
   void tarUnpacksWhatWasStored() throws IOException {
     Kernel.required();
     Path tree = Images.tree(directory.resolve("tree"), 8);

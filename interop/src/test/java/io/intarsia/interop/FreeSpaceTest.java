@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class FreeSpaceTest {
         "-t ext4 -b 4096 -O bigalloc -C 16384",
         "-t ext4 -b 4096 -O inline_data",
       })
+  @Tag("root")
   void onlyUnusedBlocksBecomeZeros(String options) throws IOException {
     Path image = withDeletedFile(options);
     Cli cli = Cli.create(directory.resolve("store"));

@@ -15,10 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code mount} shows, beside the kernel's own mount of the same disk. */
+@Tag("root")
 class MountTest {
   private static final int STEPS = 300;
   private static final int LONGEST = 300_000;

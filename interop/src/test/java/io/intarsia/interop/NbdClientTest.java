@@ -16,12 +16,14 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that the servers of QEMU and nbdkit export, and this program's own. */
+@Tag("daemon")
 class NbdClientTest {
   private static final int CLUSTER = 64 << 10;
   private static final String NBDKIT = "nbdkit -U socket -P pid ";

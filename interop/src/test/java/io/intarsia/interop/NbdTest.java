@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports as the clients of libnbd, nbdkit and QEMU see them. */
+@Tag("daemon")
 class NbdTest {
   /** No multiple of a block. */
   private static final long SIZE = (40 << 20) + 512;

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class NtfsListingTest {
         "-c 4096 -s 4096",
         "-c 65536",
       })
+  @Tag("root")
   void listsWhatNtfs3gShows(String options) throws IOException {
     Path image = Ntfs.make(directory.resolve("volume" + options.replace(' ', '_')), options, "64M");
     String name = image.getFileName().toString();
@@ -139,6 +141,7 @@ class NtfsListingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"-c 512", "-c 4096"})
+  @Tag("root")
   void dropsOnlyFreeSpace(String options) throws IOException {
     Path image = Ntfs.make(directory.resolve("dropped"), options, "32M");
     Path deleted = Images.random(directory.resolve("deleted"), 11, DELETED_BYTES);

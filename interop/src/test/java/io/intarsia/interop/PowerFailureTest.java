@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * file empty that was not synced, also where an older file had the name. Needs root and loop
  * devices.
  */
+@Tag("root")
 class PowerFailureTest {
   @TempDir Path directory = Path.of("");
 

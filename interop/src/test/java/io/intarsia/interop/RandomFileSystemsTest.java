@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dintarsia.long=true} takes other seeds each time, and many; {@code -Dintarsia.seed=N}
  * replays one.
  */
+@Tag("root")
 class RandomFileSystemsTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final @Nullable Long SEED = Long.getLong("intarsia.seed");

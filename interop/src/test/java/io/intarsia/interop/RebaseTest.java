@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Images that get what changed in their bases, with dpkg as the judge of their packages. */
+@Tag("root")
 class RebaseTest {
   /** A system that can run apt, dpkg and the scripts of packages. */
   private static final String SYSTEM =

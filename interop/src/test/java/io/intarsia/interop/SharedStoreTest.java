@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A store that several hosts can reach. ntfs-3g stands for such a file system: on an image file it
  * looks to the kernel like any other driver in FUSE. Needs root.
  */
+@Tag("root")
 class SharedStoreTest {
   @TempDir Path directory = Path.of("");
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class SquashfsListingTest {
         "-comp zstd -b 1M -always-use-fragments",
         "-noI -noD -noF -noX -no-duplicates",
       })
+  @Tag("root")
   void listsWhatTheJudgesSee(String options) throws IOException {
     Path image = make(options);
     Map<String, Entry> listed = listed(image);

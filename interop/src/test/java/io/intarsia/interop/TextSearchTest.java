@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +76,7 @@ class TextSearchTest {
   }
 
   @Test
+  @Tag("root")
   void wordsAreThoseOfGrep() throws IOException {
     Kernel.required();
     Path image = Images.ext(tmp.resolve("image"), "-t ext4", oddFiles(tmp.resolve("tree")), "32M");

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import tools.jackson.databind.JsonNode;
  * directories and attributes, shared extents by the thousand, and sparse inode chunks. The judge is
  * the kernel; xfs_db says that those forms are there.
  */
+@Tag("root")
 class XfsFragmentedTest {
   private static final long MEBIBYTE = 1 << 20;
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import tools.jackson.databind.JsonNode;
  * {@code ls -R --json} of XFS of many kinds says what the kernel says, and before it had the image,
  * what went in.
  */
+@Tag("root")
 class XfsListingTest {
   private static final String READ_ONLY = "ro,loop,norecovery,nouuid";
   private static final long MEBIBYTE = 1 << 20;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -202,6 +203,7 @@ class CacheTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("daemon")
   void aNodeReadsFromItsFilledCache(boolean isEncrypted) throws IOException {
     try (TestCluster cluster = new TestCluster()) {
       String database = cluster.create();

@@ -27,10 +27,12 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users of two hosts share a store for a day, and others come through a server on one of them. */
+@Tag("daemon")
 class ClusterTest {
   private static final String KEY = "correct horse battery staple";
   private static TestCluster cluster;

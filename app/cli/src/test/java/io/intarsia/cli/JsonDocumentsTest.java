@@ -29,6 +29,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -39,6 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
  * What the commands print is what docs/reference/json.md says: each key, its type, and no other
  * key.
  */
+@Tag("daemon")
 class JsonDocumentsTest {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final Pattern LINK = Pattern.compile("\\[[^]]+]\\(#([^)]+)\\)");

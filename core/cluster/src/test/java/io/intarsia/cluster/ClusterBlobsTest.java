@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("daemon")
 class ClusterBlobsTest extends BlobStoreContract {
   @TempDir static Path directory = Path.of("");
   private static final AtomicInteger SCHEMAS = new AtomicInteger();

@@ -29,10 +29,12 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster whose database goes back to an earlier time, as docs/guides/backup-library.md says. */
+@Tag("daemon")
 class RestoredDatabaseTest {
   private static final int DISK_BYTES = 3 << 20;
   private static final String IMAGE = "image";

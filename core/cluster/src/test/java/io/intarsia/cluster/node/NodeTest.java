@@ -34,9 +34,11 @@ import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("daemon")
 class NodeTest {
   private static final int DISK_BYTES = 24 << 20;
   private static final int RANGE_BYTES = 1 << 20;
