@@ -1,0 +1,144 @@
+package io.intarsia.maintain.rebase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.library.error.LibraryException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The three-way merge of file trees that a rebase plans. */
+class TreeMergeTest {
+  @TempDir Path directory = Path.of("");
+
+  private MergePlan merge(String common, String ours, String theirs) throws Exception {
+    try (StoredSystems systems = new StoredSystems(directory, common, ours, theirs)) {
+      return systems.merge(false);
+    }
+  }
+
+  private static List<String> paths(List<? extends Change> changes) {
+    return changes.stream().map(Change::path).toList();
+  }
+
+  @Test
+  void appliesWhatOnlyTheParentChanged() throws Exception {
+    MergePlan plan =
+        merge(
+            "for name in content mode time ours both gone old/file; do put srv/$name 1; done",
+            "put srv/ours 2; put srv/both 2; put srv/own 1",
+            """
+            put srv/content 22; put srv/both 2; put srv/new 1; rm -r srv/gone srv/old
+            chmod 600 srv/mode; touch -d @1000 srv/time
+            """);
+    assertThat(paths(plan.changes())).containsExactly("/srv/content", "/srv/mode", "/srv/new");
+    assertThat(((Change.Taking) plan.changes().getFirst()).entry().size()).isEqualTo(3);
+    assertThat(paths(plan.removals())).containsExactly("/srv/gone", "/srv/old/file", "/srv/old");
+    assertThat(plan.clashes()).isEmpty();
+  }
+
+  @Test
+  void reportsConflictsAndTakesTheParentsSideOnlyOnRequest() throws Exception {
+    try (StoredSystems systems =
+        new StoredSystems(
+            directory,
+            "put changed 1; put deleted 1",
+            "put changed 2; put deleted 2; put added 2",
+            "put changed 3; rm deleted; put added 3")) {
+      MergePlan kept = systems.merge(false);
+      assertThat(kept.clashes()).map(Clash::path).containsExactly("/added", "/changed", "/deleted");
+      assertThat(kept.clashes()).map(Clash::winner).containsOnlyNulls();
+      assertThat(kept.changes()).isEmpty();
+      assertThat(kept.removals()).isEmpty();
+
+      MergePlan taken = systems.merge(true);
+      assertThat(taken.clashes())
+          .hasSize(3)
+          .allMatch(clash -> clash.winner() == Conflict.Resolution.THEIRS);
+      assertThat(paths(taken.changes())).containsExactly("/added", "/changed");
+      assertThat(paths(taken.removals())).containsExactly("/deleted");
+    }
+  }
+
+  @Test
+  void keepsTheImagesIdentityAndCaches() throws Exception {
+    MergePlan plan =
+        merge(
+            "put etc/machine-id 1; put var/log/syslog 1; put var/cache/index 1",
+            "put var/cache/index 2",
+            "put etc/machine-id 3; rm var/log/syslog; put var/cache/index 3");
+    assertThat(plan).isEqualTo(new MergePlan(List.of(), List.of(), List.of()));
+  }
+
+  @Test
+  void replacesADirectoryWithAFileOnlyIfTheImageLeftItAlone() throws Exception {
+    MergePlan plan =
+        merge(
+            "put unused/file 1; put used/file 1; put grown 1",
+            "put used/own 1",
+            "rm -r unused used grown; put unused 2; put used 2; put grown/file 2");
+    assertThat(paths(plan.removals())).containsExactly("/grown", "/unused/file", "/unused");
+    assertThat(paths(plan.changes())).containsExactly("/grown", "/grown/file", "/unused");
+    assertThat(plan.clashes()).containsExactly(new Clash("/used", Set.of(), null));
+  }
+
+  @Test
+  void recreatesRemovedDirectoriesForNewFiles() throws Exception {
+    MergePlan plan = merge("put a/b/old 1", "rm -r a", "put a/b/new 1");
+    assertThat(paths(plan.changes())).containsExactly("/a", "/a/b", "/a/b/new");
+    assertThat(plan.clashes()).isEmpty();
+  }
+
+  @Test
+  void mergesAccountsByRecordAndRenumbersCollisions() throws Exception {
+    MergePlan plan =
+        merge(
+            "put etc/passwd root:x:0:0::/:",
+            "echo anna:x:1000:0::/: >>etc/passwd",
+            "echo bert:x:1000:0::/: >>etc/passwd");
+    assertThat(paths(plan.changes())).containsExactly("/etc/passwd");
+    assertThat(((Change.Writing) plan.changes().getFirst()).text().lines())
+        .containsExactlyInAnyOrder("root:x:0:0::/:", "anna:x:1000:0::/:", "bert:x:1001:0::/:");
+    assertThat(plan.clashes()).isEmpty();
+  }
+
+  @Test
+  void leavesUpgradedPackagesToDpkg() throws Exception {
+    MergePlan plan =
+        merge(
+            "package upgraded 1; package patched 1",
+            "",
+            "package upgraded 2; put usr/bin/patched edited");
+    assertThat(paths(plan.changes())).containsExactly("/usr/bin/patched");
+    assertThat(plan.removals()).isEmpty();
+    assertThat(plan.clashes()).isEmpty();
+  }
+
+  @Test
+  void aConfigurationFileConflictsOnlyIfBothSidesChangedIt() throws Exception {
+    String configured =
+        """
+        configured() {
+          put etc/$1 "default $2"
+          package $1 $2 install "Conffiles:\\n /etc/$1 $(md5sum <etc/$1 | cut -c -32)"
+          echo /etc/$1 >>var/lib/dpkg/info/$1.list
+        }
+        configured edited 1; configured untouched 1
+        """;
+    MergePlan plan =
+        merge(configured, "put etc/edited own", "configured edited 2; configured untouched 2");
+    assertThat(plan.clashes()).map(Clash::path).containsExactly("/etc/edited");
+    assertThat(plan.changes()).isEmpty();
+  }
+
+  @Test
+  void refusesRpmDatabasesThatBothSidesChanged() {
+    String put = "put var/lib/rpm/rpmdb.sqlite ";
+    assertThatThrownBy(() -> merge(put + 1, put + 2, put + 3))
+        .isInstanceOf(LibraryException.class)
+        .hasMessageContaining("/var/lib/rpm/rpmdb.sqlite");
+  }
+}
