@@ -18,18 +18,42 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real images of a directory that {@code INTARSIA_CORPUS} names; see interop/README.md. */
+/**
+ * The images of a corpus are restored exactly and listed as their manifests say. {@code
+ * INTARSIA_CORPUS} names a directory of real images (see interop/README.md); the default is a
+ * generated corpus with one small disk.
+ */
 class CorpusTest {
   private static final @Nullable String CORPUS = System.getenv("INTARSIA_CORPUS");
+
+  private static final String GENERATE =
+      """
+      mkdir raw fmt truth
+      chmod 755 tree
+      find tree -exec touch -h -d @1700000000 {} +
+      truncate -s 16M raw/small.raw
+      echo 'start=2048, size=28672' | sfdisk -q raw/small.raw
+      mke2fs -q -F -t ext4 -d tree -E offset=1048576,root_owner=$(id -u):$(id -g) raw/small.raw 14M
+      printf 'rmdir lost+found\\nsif / mtime @1700000000\\n' |
+        debugfs -w -f - 'raw/small.raw?offset=1048576'
+      for format in qcow2 vmdk vdi vhdx; do
+        qemu-img convert -f raw -O $format raw/small.raw fmt/small.$format
+      done
+      sum() { sha256sum <"$1" | cut -c -64; }
+      printf 'small\\t16777216\\t0\\t%s\\n' $(sum raw/small.raw) >truth/images.tsv
+      printf 'small\\tp1\\text4\\t1048576\\t14680064\\n' >truth/layout.tsv
+      cd tree
+      find . | while read -r path; do
+        digest=$([ ! -f $path ] || sum $path)
+        find $path -prune -printf "%y\\t%m\\t%U\\t%G\\t%s\\t%T@\\t%n\\t$digest\\t${path#./}\\t%l\\n"
+      done >../truth/small.p1.files.tsv
+      """;
 
   @TempDir Path directory = Path.of("");
 
   @TestFactory
   Stream<DynamicTest> images() throws IOException {
-    if (CORPUS == null) {
-      return Stream.empty();
-    }
-    Path corpus = Path.of(CORPUS);
+    Path corpus = CORPUS == null ? generate() : Path.of(CORPUS);
     Cli cli = Cli.create(directory.resolve("store"));
     List<DynamicTest> tests = new ArrayList<>();
     for (String[] row : rows(corpus.resolve("truth/images.tsv"))) {
@@ -52,7 +76,15 @@ class CorpusTest {
         }
       }
     }
+    assertThat(tests).as("cases in %s", corpus).isNotEmpty();
     return tests.stream();
+  }
+
+  private Path generate() throws IOException {
+    Path corpus = directory.resolve("corpus");
+    Images.tree(corpus.resolve("tree"), 1);
+    Tool.script(corpus, GENERATE);
+    return corpus;
   }
 
   private static List<String[]> rows(Path file) throws IOException {

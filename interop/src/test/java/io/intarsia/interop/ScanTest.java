@@ -1,7 +1,6 @@
 package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -68,10 +67,11 @@ class ScanTest {
 
   @Test
   void clamAv() throws IOException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/clamscan")), "needs ClamAV");
     String mark = HexFormat.of().formatHex(MARK.getBytes(StandardCharsets.UTF_8));
     Path signatures = Files.writeString(tmp.resolve("test.ndb"), "Test.Mark:0:*:" + mark + "\n");
-    assertThat(scan("clamscan -d " + signatures)).hasSize(3);
+    assertThat(scan("clamscan -d " + signatures))
+        .containsExactly(
+            "/deep/deeper/-rf", "/deep/deeper/a copy\nof it: OK", "/deep/deeper/marked");
     cli.refused("exited with status 2", "scan", "disk", "--with", "clamscan -d /none");
   }
 

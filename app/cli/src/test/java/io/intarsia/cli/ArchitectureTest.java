@@ -151,6 +151,7 @@ class ArchitectureTest {
         "(io.intarsia.library..)",
         "(io.intarsia.live..)",
         "(io.intarsia.nbd..)",
+        "(io.intarsia.backup..)",
         "(io.intarsia.fuse..)",
         "(io.intarsia.directory..)",
         "(io.intarsia.pictures..)",

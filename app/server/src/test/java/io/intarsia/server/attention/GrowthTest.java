@@ -27,6 +27,8 @@ class GrowthTest {
 
   @Test
   void aStoreThatDoesNotGrowIsNeverFull() {
-    assertThat(Growth.of(List.of(), NOW).full(0)).isNull();
+    Growth growth = Growth.of(List.of(version(29, 1_000_000), version(300, 1_000_000)), NOW);
+    assertThat(growth.bytesPerDay()).isZero();
+    assertThat(growth.full(1)).isNull();
   }
 }
