@@ -38,6 +38,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
+    <forkCount>1</forkCount>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -166,6 +168,7 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              <arg>-XDprocloader=SharedPluginLoader</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -XepOpt:NullAway:ExcludedClassAnnotations=org.openjdk.jmh.annotations.State -Xep:StringConcatToTextBlock:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR</arg>
             </compilerArgs>
             <annotationProcessorPaths>
@@ -180,9 +183,12 @@
           <configuration>
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-            <!-- Two processes share the test classes of a module: most tests have one thread, and some wait for the disk or for a tool. -->
-            <forkCount>2</forkCount>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <environmentVariables>
+              <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
+              <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
+              <MALLOC_MMAP_THRESHOLD_>67108864</MALLOC_MMAP_THRESHOLD_>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -200,7 +206,6 @@
           <configuration>
             <java>
               <googleJavaFormat><version>2.0.0</version></googleJavaFormat>
-              <removeUnusedImports/>
             </java>
           </configuration>
         </plugin>

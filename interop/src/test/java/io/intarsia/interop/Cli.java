@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,10 @@ public final class Cli {
 
   /** Longer than anything takes, also where others have nearly all of the machine. */
   private static final long LIMIT_MINUTES = 20;
+
+  /** What starts a command in its own process. */
+  private static final @Nullable String PROGRAM =
+      COMMAND == null && Boolean.getBoolean("intarsia.assemble") ? assemble() : COMMAND;
 
   private static final long DUMP_SECONDS = 10;
   private static final String SQLITE = "libsqlitejdbc.so";
@@ -139,7 +144,7 @@ public final class Cli {
    */
   public Running start(List<String> wrapper, Object... args) {
     List<String> words = new ArrayList<>(wrapper);
-    words.addAll(COMMAND == null ? jvm() : List.of(COMMAND));
+    words.addAll(PROGRAM == null ? jvm() : List.of(PROGRAM));
     words.addAll(words(args));
     try {
       Path out = Files.createTempFile("intarsia-out", "");
@@ -152,6 +157,21 @@ public final class Cli {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Assembles this build's jars into a launcher with AOT caches, once for all test JVMs. That takes
+   * up to a minute and halves the CPU time of each process, so it suits only the complete suite.
+   */
+  private static String assemble() {
+    Path directory = Path.of("target/launcher").toAbsolutePath();
+    String jdk = "JAVA_HOME=" + System.getProperty("java.home", "");
+    Tool done =
+        Tool.start(Duration.ofMinutes(LIMIT_MINUTES), true, "env", jdk, "./launcher.sh", directory);
+    if (done.status() != 0) {
+      throw new AssertionError("cannot assemble the launcher: " + done.text());
+    }
+    return directory.resolve("intarsia").toString();
   }
 
   /** Unpacks SQLite once: a process that unpacks it itself leaves it behind when it is killed. */
@@ -173,7 +193,7 @@ public final class Cli {
    * @param directory takes it
    */
   public static Path program(Path directory) throws IOException {
-    String words = COMMAND == null ? "'" + String.join("' '", jvm()) + "'" : COMMAND;
+    String words = "'" + (PROGRAM == null ? String.join("' '", jvm()) : PROGRAM) + "'";
     Path program = directory.resolve("intarsia");
     Files.writeString(program, "#!/bin/sh\nexport LC_ALL=C.UTF-8\nexec " + words + " \"$@\"\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
