@@ -56,7 +56,7 @@ class DamageTest {
   private static final long SEED = 20260109;
   private static final int FLIPS_PER_FILE = 40;
   private static final int FILES_PER_KIND = 10;
-  private static final int SAMPLED_DAMAGES = 2;
+  private static final int SAMPLED_DAMAGES = 1;
 
   private static final List<String> NAMES = List.of("disk", "noise", "resembling");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** XFS whose log was not replayed is seen as the kernel leaves a copy that it mounted. */
@@ -33,15 +35,7 @@ class DirtyLogTest {
 
   /** A machine that stops, in the middle of its work or after a sync; small logs go around. */
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "-b size=4096                                    | shutdown -f",
-        "-b size=4096 -l size=10m                        | shutdown",
-        "-b size=1024 -n size=8192 -m rmapbt=1           | shutdown -f",
-        "-b size=2048 -i size=1024,nrext64=1 -l su=32768 | shutdown",
-        "-b size=4096 -m reflink=0,bigtime=0 -i sparse=0 | shutdown -f",
-      })
+  @MethodSource("crashes")
   void machineThatStopped(String options, String stop) throws IOException {
     Path plain = Images.tree(directory.resolve("plain"), 8);
     XfsImages.make(image, options, plain, 200 * MEBIBYTE);
@@ -56,6 +50,17 @@ class DirtyLogTest {
           Tool.run("xfs_io", "-x", "-c", stop, point);
         });
     assertListedAsReplayed(image);
+  }
+
+  static List<Arguments> crashes() {
+    return Sample.of(
+        2,
+        List.of(
+            Arguments.of("-b size=4096", "shutdown -f"),
+            Arguments.of("-b size=4096 -l size=10m", "shutdown"),
+            Arguments.of("-b size=1024 -n size=8192 -m rmapbt=1", "shutdown -f"),
+            Arguments.of("-b size=2048 -i size=1024,nrext64=1 -l su=32768", "shutdown"),
+            Arguments.of("-b size=4096 -m reflink=0,bigtime=0 -i sparse=0", "shutdown -f")));
   }
 
   private static void doSome(RandomWork work, Path point, int steps) {

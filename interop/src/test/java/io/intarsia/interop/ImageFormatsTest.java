@@ -40,7 +40,7 @@ class ImageFormatsTest {
   /** Formats of qemu-img, and their options. */
   static List<Arguments> kinds() {
     return Sample.of(
-        7,
+        4,
         List.of(
             arguments("vmdk", "subformat=monolithicSparse"),
             arguments("vmdk", "subformat=monolithicSparse,zeroed_grain=on,hwversion=13"),

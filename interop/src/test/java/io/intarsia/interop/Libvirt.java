@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,8 @@ import java.util.stream.Stream;
  * takes the processor: {@link #write} writes in the guest's place.
  */
 final class Libvirt implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
   private final Path home;
   private Process daemon;
 
@@ -45,6 +48,7 @@ final class Libvirt implements AutoCloseable {
       if (!started.isAlive()) {
         throw new AssertionError(Files.readString(home.resolve("log")));
       }
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
     return started;
   }
@@ -122,7 +126,7 @@ final class Libvirt implements AutoCloseable {
     String pid = Files.readString(home.resolve("run/libvirt/qemu/run/" + vm + ".pid")).strip();
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
     while (!virsh("domstate", vm).equals("shut off")) {
-      Thread.onSpinWait();
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
   }
 

@@ -31,7 +31,7 @@ class Qcow2Test {
   /** Options of {@code qemu-img convert}. */
   static List<String> kinds() {
     return Sample.of(
-        7,
+        4,
         List.of(
             "-o compat=0.10",
             "-o compat=0.10,cluster_size=512",

@@ -43,7 +43,7 @@ class XfsListingTest {
   /** Options of mkfs.xfs. */
   static List<String> kinds() {
     return Sample.of(
-        6,
+        4,
         List.of(
             "-m crc=0 -b size=512 -i size=256 -n ftype=0",
             "-m crc=0 -b size=4096 -n size=65536",

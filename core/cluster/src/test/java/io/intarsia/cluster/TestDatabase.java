@@ -33,7 +33,16 @@ public final class TestDatabase implements AutoCloseable {
     if (isRoot()) {
       run(List.of("chown", "postgres", directory.toString()));
     }
-    postgres("initdb", "-D", data.toString(), "-U", "intarsia", "-E", "UTF8", "--locale=C.UTF-8");
+    postgres(
+        "initdb",
+        "--no-sync",
+        "-D",
+        data.toString(),
+        "-U",
+        "intarsia",
+        "-E",
+        "UTF8",
+        "--locale=C.UTF-8");
     postgres(
         "pg_ctl",
         "-D",
