@@ -20,7 +20,7 @@ record ChosenDisk(ImageReference image, @Nullable Integer number) {
 
   /** Checks the value of the option. */
   static String parse(String text) {
-    if (text.isEmpty() || text.startsWith("-")) {
+    if (!DiskNames.isValid(text)) {
       throw new TypeConversionException("invalid disk '" + text + "': expected " + FORMS);
     }
     return text;

@@ -8,6 +8,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.tree.OpenTrees;
+import io.intarsia.library.view.DiskNames;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.pictures.PictureException;
 import io.intarsia.pictures.Solver;
@@ -23,9 +24,14 @@ final class ByteEndpoints {
               null)) {
         @Override
         void run(ApiRequest request, Library library) throws IOException {
+          String name = request.part("disk");
+          if (!DiskNames.isValid(name)) {
+            throw new MalformedMessageException(
+                "invalid disk '" + name + "': expected a number, or a name such as d1 or vdb");
+          }
           VersionDetails version = details(request, library);
           String id = version.summary().id();
-          try (ByteSource disk = library.openDisk(id, version.diskNumber(request.part("disk")))) {
+          try (ByteSource disk = library.openDisk(id, version.diskNumber(name))) {
             ByteAnswer.send(request, disk, id);
           }
         }

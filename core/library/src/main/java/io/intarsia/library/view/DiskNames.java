@@ -27,9 +27,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DiskNames {
   private static final Pattern NUMBER = Pattern.compile("[d+]?\\d{1,9}");
-  private static final Pattern TARGET = Pattern.compile("[a-z]{2}[a-z0-9_]{1,30}");
+  private static final Pattern TARGET = Pattern.compile("(?:[fhsv]d|xvd|ubd|nvme)\\w{1,30}");
 
   private DiskNames() {}
+
+  /** Whether a disk could have that name or number. */
+  public static boolean isValid(String name) {
+    return number(name) != null || TARGET.matcher(name).matches();
+  }
 
   /** The disk that {@code 1} or {@code d1} refers to; null for any other name. */
   public static @Nullable Integer number(String name) {
