@@ -11,20 +11,15 @@ import org.jspecify.annotations.Nullable;
  * io.intarsia.store.error.DamagedException} when the bytes read are not those written.
  */
 public interface ChunkReader {
-  /** How the store names what is read here. */
   Fingerprints fingerprints();
 
-  /** Where the chunk or object lies; null if the store does not have it. */
+  /** Returns null if the store does not have the chunk or object. */
   @Nullable Place locate(Fingerprint fingerprint) throws IOException;
 
   /** The plain bytes of a frame, its checksum verified; not cached. */
   byte[] readFrame(FrameId frame) throws IOException;
 
-  /**
-   * The same into {@code into}, which has at least {@link FrameId#plainLength} bytes.
-   *
-   * @return the number of plain bytes
-   */
+  /** Reads into a buffer of at least {@link FrameId#plainLength} bytes; returns the length. */
   int readFrame(FrameId frame, byte[] into) throws IOException;
 
   /**
@@ -35,19 +30,11 @@ public interface ChunkReader {
    */
   byte[] readChunk(Fingerprint fingerprint) throws IOException;
 
-  /**
-   * Copies bytes of a chunk, as {@link #readChunk} without an array of its own.
-   *
-   * @param from first byte in the chunk
-   * @param length how many; the chunk has at least {@code from + length} bytes
-   */
+  /** Like {@link #readChunk}, but copies the range at {@code from}, which must be in the chunk. */
   void readChunk(Fingerprint fingerprint, int from, byte[] into, int offset, int length)
       throws IOException;
 
-  /**
-   * Loads into the cache what a chunk that is going to be read soon needs. Does nothing where there
-   * is no cache, or another thread does it.
-   */
+  /** Prefetches a chunk, unless there is no cache or another thread is loading it. */
   default void expect(Fingerprint fingerprint) throws IOException {}
 
   /** Records that a frame has a valid checksum but the wrong contents. */

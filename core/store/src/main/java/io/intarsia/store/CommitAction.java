@@ -3,7 +3,7 @@ package io.intarsia.store;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What is done under the commit lock: version records appended, the catalog brought up to them. */
+/** Runs under the commit lock to append version records and update the catalog. */
 @FunctionalInterface
 public interface CommitAction<T extends @Nullable Object> {
   /**

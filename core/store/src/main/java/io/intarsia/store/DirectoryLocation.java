@@ -55,12 +55,12 @@ final class DirectoryLocation implements StoreLocation {
     }
   }
 
-  /** What an interrupted creation left does not count. */
+  /** Ignores files left by an interrupted creation. */
   private void checkEmpty() throws IOException {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
       for (Path entry : entries) {
         String name = String.valueOf(entry.getFileName());
-        boolean isData = DATA.contains(name) && hasEntries(name); // of a store without header
+        boolean isData = DATA.contains(name) && hasEntries(name); // the store has no header
         boolean isLeftOver =
             DIRECTORIES.contains(name) || name.equals("reserve") || isUnusedKey(name);
         if (isData || !isLeftOver) {
@@ -79,7 +79,7 @@ final class DirectoryLocation implements StoreLocation {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root.resolve(directory))) {
       return entries.iterator().hasNext();
     } catch (NoSuchFileException e) {
-      return true; // nothing that a creation would have left
+      return true; // not left by an interrupted creation
     }
   }
 
@@ -115,7 +115,7 @@ final class DirectoryLocation implements StoreLocation {
     Files.walkFileTree(
         root.resolve(folder),
         new SimpleFileVisitor<>() {
-          // what was written to live images is not stored yet
+          // it may hold uncommitted writes to live images
           @Override
           public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
             return folder.equals(root.resolve("live"))

@@ -13,12 +13,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.SplittableRandom;
 
-/** A reserve in a file. */
 final class FileReserve implements Reserve {
-  /** Bytes that removals leave to gc. */
+  /** Bytes that removals must leave for gc. */
   private static final int PART = LENGTH / 2;
 
-  /** Bytes written at a time, so that a nearly full disk gives what it has. */
+  /** Bytes per write; small, so that a nearly full disk can be filled completely. */
   private static final int STEP = 4 << 10;
 
   static final String FILE = "reserve";

@@ -1,14 +1,12 @@
 package io.intarsia.store;
 
 /**
- * Where a frame lies, and all that is needed to read it. Ordered by pack, then offset: the order in
- * which a disk likes to read. Two are equal when pack and offset are.
+ * The location of a frame. Compared by pack, then offset, which is the sequential read order.
  *
- * @param pack the pack
  * @param offset of the stored bytes in the pack file
  * @param storedLength bytes in the pack
  * @param plainLength bytes after decompression
- * @param codec 0 stored, 1 zstd, 2 zstd after a prefix
+ * @param codec 0 stored, 1 zstd, 2 zstd with a prefix
  * @param checksum {@link io.intarsia.store.frame.TwinCrc} of the stored bytes
  */
 public record FrameId(

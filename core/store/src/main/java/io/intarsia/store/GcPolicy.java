@@ -1,15 +1,13 @@
 package io.intarsia.store;
 
 /**
- * How much dead data gc leaves, so that it does not copy much to free little. In percent.
+ * How much garbage gc tolerates, in percent, to avoid copying a lot to free a little.
  *
- * @param rewriteBelow a pack of which less than this is live is rewritten in any case, 0 to 100
- * @param slack packs are rewritten, those with the largest dead share first, until what is left of
- *     dead bytes is at most this much of the live ones, 0 to 1000
- * @param auto gc runs by itself after a removal once this much of the store is dead, 1 to 100; 0:
- *     never
- * @param keepDays how long a cluster keeps the objects of deleted blobs, so that backups of its
- *     database find them, 0 to 3650
+ * @param rewriteBelow packs with a smaller live share are always rewritten, 0 to 100
+ * @param slack packs are rewritten, largest dead share first, until the dead bytes are at most this
+ *     share of the live bytes, 0 to 1000
+ * @param auto dead share of the store at which a removal triggers gc, 1 to 100; 0 for never
+ * @param keepDays how long a cluster retains deleted blobs for its database backups, 0 to 3650
  */
 public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
   private static final int MAX_KEEP_DAYS = 3650;
@@ -38,7 +36,7 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
     }
   }
 
-  /** A policy with the usual time for which deleted objects are kept. */
+  /** Uses the default retention of deleted objects. */
   public GcPolicy(int rewriteBelow, int slack, int auto) {
     this(rewriteBelow, slack, auto, DEFAULT.keepDays);
   }

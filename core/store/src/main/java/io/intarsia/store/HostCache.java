@@ -3,26 +3,26 @@ package io.intarsia.store;
 import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
 
-/** What this host keeps of a store that lies elsewhere. */
+/** This host's cache of a remote store. */
 public interface HostCache {
-  /** Bytes that a filling may take; the rest stays for what is read. */
+  /** The most bytes that a prefill may use; the rest is reserved for ordinary reads. */
   long mostFilledBytes();
 
-  /** Begins a filling. One at a time may run on a host. */
+  /** Starts a prefill. Only one may run on a host at a time. */
   Filling fill() throws IOException;
 
-  /** Puts ranges into the cache that stay there longer than others. Thread-safe. */
+  /** Prefills the cache with ranges that are retained longer than others. Thread-safe. */
   interface Filling {
-    /** The files of the store as they are. What is read of them is filled. */
+    /** The raw files of the store; reading from them fills the cache. */
     BlobStore blobs();
 
-    /** What the ranges of this filling take. */
+    /** The total size of the ranges of this prefill. */
     long filledBytes();
 
-    /** Bytes of those that the cache did not have. */
+    /** The part of {@link #filledBytes} that was not already cached. */
     long fetchedBytes();
 
-    /** Makes the other ranges of earlier fillings ordinary ones. */
+    /** Demotes the remaining ranges of earlier prefills to ordinary cache entries. */
     void finish() throws IOException;
   }
 }

@@ -7,10 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges segments of the index in the background: begun when a check-in begins, or publishes much,
- * so that it runs while that reads and compresses. Thread-safe.
- */
+/** Merges index segments in the background while a check-in reads and compresses. Thread-safe. */
 final class IndexMerging {
   private final StoreParts parts;
   private @Nullable FutureTask<?> running;
@@ -35,7 +32,7 @@ final class IndexMerging {
         Compaction.run(parts.blobs(), parts.index().view(), parts.segmentNames());
       }
     } catch (IOException e) {
-      // nothing is lost: look-ups ask more segments, and readers report damage when they meet it
+      // harmless: lookups search more segments, and readers report any damage
       return;
     }
   }

@@ -25,11 +25,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds chunks and objects to a store. One thread writes; {@link #known} is for any thread. What was
- * added is durable after {@link #seal}, and belongs to a version after {@link Store#commit}.
+ * Adds chunks and objects to a store. Single writer; {@link #known} is thread-safe. Data is durable
+ * after {@link #seal} and belongs to a version after {@link Store#commit}.
  *
- * <p>A stored object stands for everything below it, which is not looked at. So callers put what an
- * object references before the object itself; {@link #putObject} checks that.
+ * <p>A stored object implies that everything it references is stored, so callers must put the
+ * references first; {@link #putObject} checks this.
  */
 public final class Inserter implements AutoCloseable {
   private final Store store;
@@ -63,10 +63,7 @@ public final class Inserter implements AutoCloseable {
         || store.isElsewhere(fingerprint);
   }
 
-  /**
-   * As {@link #known}, and remembers that what is to be committed references it. Writer thread.
-   * {@link #putObject} does this by itself for all that the object references.
-   */
+  /** Like {@link #known}, but also records a reference for the commit. Writer thread. */
   public boolean reference(Fingerprint fingerprint) throws IOException {
     if (pending.contains(fingerprint)) {
       return true;
@@ -80,22 +77,18 @@ public final class Inserter implements AutoCloseable {
   }
 
   /**
-   * Adds a chunk unless it is stored; the bytes are copied. References it in any case. Writer
-   * thread.
+   * Copies and adds a chunk unless it is stored, and references it in either case. Writer thread.
    *
-   * @param fingerprint of the bytes; not computed again
+   * @param fingerprint of the bytes; not verified
    * @param length 1 to the frame size of the store
-   * @return whether it was new
+   * @return whether the chunk was new
    */
   public boolean putChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
       throws IOException {
     return putChunk(fingerprint, bytes, offset, length, () -> null);
   }
 
-  /**
-   * As {@link #putChunk(Fingerprint, byte[], int, int)}; a new chunk is compressed after another
-   * one that it resembles, if that is stored in a way that allows it, and worth being read for it.
-   */
+  /** Also delta-compresses a new chunk against a similar one, where possible and worthwhile. */
   public boolean putChunk(
       Fingerprint fingerprint, byte[] bytes, int offset, int length, Resembled.Source like)
       throws IOException {
@@ -115,10 +108,7 @@ public final class Inserter implements AutoCloseable {
     return true;
   }
 
-  /**
-   * As {@link #putChunk(Fingerprint, byte[], int, int)}, for blocks of a disk that are in no file.
-   * New ones stand together. Readers of a file system's metadata then skip the files between.
-   */
+  /** Adds blocks outside files. They share frames, so that metadata reads skip file contents. */
   public boolean putBlocks(Fingerprint fingerprint, byte[] bytes, int offset, int length)
       throws IOException {
     checkPut(length);
@@ -139,7 +129,7 @@ public final class Inserter implements AutoCloseable {
     }
   }
 
-  /** What a new chunk can be compressed after; gc must leave it until that is published. */
+  /** Chooses a delta base, which gc must keep until the new chunk is published. */
   private @Nullable Base base(@Nullable Resembled like, int length) throws IOException {
     if (like == null) {
       return null;
@@ -193,13 +183,11 @@ public final class Inserter implements AutoCloseable {
     return fingerprint;
   }
 
-  /** The name that an object has here; hashes its identity. */
   public Fingerprint fingerprint(StoredObject object) {
     byte[] encoded = object.encode();
     return parts.fingerprints().ofObject(encoded, 0, object.identityLength(encoded));
   }
 
-  /** How the store names chunks and objects. */
   public Fingerprints fingerprints() {
     return parts.fingerprints();
   }
@@ -220,7 +208,7 @@ public final class Inserter implements AutoCloseable {
     }
   }
 
-  /** What was referenced before may be condemned since: a merge lets this store see that early. */
+  /** A referenced pack may have been condemned since; an index merge can reveal this early. */
   private StoreException notLive(Fingerprint fingerprint) throws IOException {
     Place place = parts.index().view().locate(fingerprint);
     return place == null
@@ -228,7 +216,7 @@ public final class Inserter implements AutoCloseable {
         : new CondemnedException(PackLayout.key(place.frame().pack()));
   }
 
-  /** Looks for blocks among what is stored; for the writer thread. */
+  /** Returns a matcher of stored blocks, for use by the writer thread. */
   public BlockMatcher matcher() {
     return new BlockMatcher(parts.index(), parts.blobs(), parts.packs(), parts.fingerprints());
   }
@@ -239,20 +227,16 @@ public final class Inserter implements AutoCloseable {
         newChunks, newChunkBytes, newObjects, newObjectBytes, pipeline.storedBytes() + indexBytes);
   }
 
-  /**
-   * Begins to make the chunks durable that were put so far, while objects are still put. Writer
-   * thread.
-   */
+  /** Starts making the chunks durable while objects are still being added. Writer thread. */
   public void sealChunks() throws IOException {
     checkOpen();
     pipeline.sealChunks();
   }
 
   /**
-   * Makes durable and findable all that was put: packs, then index segment. Nothing can be put
-   * afterwards. Writer thread.
+   * Writes the packs and then the index segment durably, and ends insertion. Writer thread.
    *
-   * @throws CondemnedException if gc condemned something referenced; what was put in chunks is kept
+   * @throws CondemnedException if gc condemned referenced data; the added chunks are kept
    */
   public void seal() throws IOException {
     checkOpen();
@@ -286,7 +270,7 @@ public final class Inserter implements AutoCloseable {
     pending.clear();
   }
 
-  /** A pack that what was put references and that is not live any more. Under the commit lock. */
+  /** Returns a referenced pack that is no longer live. Requires the commit lock. */
   @Nullable PackId firstCondemned() throws IOException {
     Condemned condemned = Condemned.read(parts.blobs());
     for (PackId pack : referenced) {
@@ -307,7 +291,7 @@ public final class Inserter implements AutoCloseable {
     }
   }
 
-  /** Gives up what was not sealed: temporary files are deleted, sealed packs stay for reuse. */
+  /** Deletes the temporary files of unsealed packs; sealed packs are kept for reuse. */
   @Override
   public void close() throws IOException {
     store.forget(this);

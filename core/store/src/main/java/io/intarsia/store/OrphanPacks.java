@@ -18,9 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packs that a dead session sealed but did not publish. Those of chunks are published, so that a
- * check-in run again finds what was stored already; those of objects are not, see
- * docs/internals/formats/session.md.
+ * Packs that a dead session sealed but did not publish. Chunk packs are published so that a retried
+ * check-in can reuse them; object packs are not (see docs/internals/formats/session.md).
  */
 final class OrphanPacks {
   private static final int MAX_PENDING = 1 << 19;
@@ -85,7 +84,7 @@ final class OrphanPacks {
     }
   }
 
-  /** Null for a pack that is damaged, which verify reports, or deleted meanwhile. */
+  /** Returns null if the pack was deleted or is damaged (which verify reports). */
   private static @Nullable PackFile open(StoreParts parts, PackId id) throws IOException {
     try (Blob blob = parts.blobs().open(PackLayout.key(id))) {
       return PackFile.open(id, blob);

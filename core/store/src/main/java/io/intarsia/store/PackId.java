@@ -2,13 +2,7 @@ package io.intarsia.store;
 
 import java.util.HexFormat;
 
-/**
- * The name of a pack: the session that wrote it, and a number that counts that session's packs.
- * Ordered by session (unsigned), then number.
- *
- * @param session random id of the session
- * @param number from 0
- */
+/** A random session id and a sequence number from 0. Ordered by session (unsigned), then number. */
 public record PackId(long session, int number) implements Comparable<PackId> {
   private static final HexFormat HEX = HexFormat.of();
 

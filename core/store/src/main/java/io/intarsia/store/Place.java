@@ -1,14 +1,8 @@
 package io.intarsia.store;
 
-/**
- * Where a chunk or an object lies.
- *
- * @param frame the frame that holds it
- * @param offset first byte in the plain frame
- * @param length bytes
- */
+/** The location of a chunk or object: a byte range in an uncompressed frame. */
 public record Place(FrameId frame, int offset, int length) {
-  /** Bytes that it takes in the store, by the mean of its frame. */
+  /** The stored size, estimated from the frame's compression ratio. */
   public double storedLength() {
     return (double) length * frame.storedLength() / frame.plainLength();
   }

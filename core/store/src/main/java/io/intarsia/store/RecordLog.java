@@ -3,7 +3,7 @@ package io.intarsia.store;
 import java.io.IOException;
 
 /**
- * The version records, numbered from 1 without gaps. Each stands in a file of its own, specified in
+ * The version records, numbered from 1 without gaps, one file each. Specified in
  * docs/internals/formats/record.md. Thread-safe.
  */
 public interface RecordLog {
@@ -13,31 +13,30 @@ public interface RecordLog {
   /** The format version of records that every release understands. */
   int VERSION = 2;
 
-  /** That of records about live images: a release that does not know them refuses the store. */
+  /** The format of records about live images; releases without it refuse the store. */
   int LIVE_VERSION = 3;
 
-  /** That of records that say who made them. */
+  /** The format of records that name their author. */
   int AUTHORED_VERSION = 4;
 
-  /** That of records of versions that came with their image file, which older releases may lose. */
+  /** The format of records of versions with a kept file, which older releases could lose. */
   int FILE_VERSION = 5;
 
-  /** That of records of live images that say on which host they are. */
+  /** The format of live image records that name a host. */
   int HOST_VERSION = 6;
 
   /** Number of the newest record; 0 if there is none. Lists the directory of records. */
   long last() throws IOException;
 
   /**
-   * Checks that a caller that has applied all records up to that number has met the end of the log
-   * and not a gap. Others may append meanwhile.
+   * Checks that the log ends at {@code applied}, not at a gap. Others may append concurrently.
    *
-   * @throws io.intarsia.store.error.DamagedException if a record is missing: one that was applied,
-   *     or one before the newest
+   * @throws io.intarsia.store.error.DamagedException if an applied record, or one before the
+   *     newest, is missing
    */
   void requireNoGap(long applied) throws IOException;
 
-  /** Whether a record of that number exists; one look at the file system. */
+  /** Costs a single file system lookup. */
   boolean exists(long number) throws IOException;
 
   /**
@@ -47,10 +46,7 @@ public interface RecordLog {
    */
   byte[] read(long number) throws IOException;
 
-  /**
-   * Makes all present records durable, including those of a process that died before it could.
-   * Called before something durable is built on them.
-   */
+  /** Syncs all records, including those of dead processes, before anything durable uses them. */
   void sync() throws IOException;
 
   /**
@@ -68,10 +64,8 @@ public interface RecordLog {
   }
 
   /**
-   * Writes a record again that is damaged or missing; it is durable when this returns.
+   * Durably rewrites a damaged or missing record with its original payload and format version.
    *
-   * @param payload what it said
-   * @param version that it had
    * @throws IllegalStateException outside {@link Store#commit}
    */
   void restore(long number, byte[] payload, int version) throws IOException;

@@ -4,16 +4,12 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A chunk that may be stored, and that a new one resembles.
- *
- * @param run bytes from the new chunk on, it included, that probably resemble what follows
- */
+/** A possibly stored chunk, probably similar for {@code run} bytes from the new chunk's start. */
 public record Resembled(Fingerprint chunk, long run) {
   /** Finds what a new chunk resembles. */
   @FunctionalInterface
   public interface Source {
-    /** What a new chunk resembles; null if nothing is known. Asked only for what is new. */
+    /** Returns null if no similar chunk is known. Called only for new chunks. */
     @Nullable Resembled resembled() throws IOException;
   }
 }

@@ -2,7 +2,7 @@ package io.intarsia.store;
 
 import java.io.IOException;
 
-/** Bytes kept so that gc has room to work on a full disk. */
+/** Space reserved so that gc can run on a full disk. */
 public interface Reserve {
   /** Bytes. */
   int LENGTH = 512 << 10;
@@ -10,13 +10,9 @@ public interface Reserve {
   /** Gives the bytes back to the file system. */
   void release() throws IOException;
 
-  /**
-   * Gives the part back that gc can do without.
-   *
-   * @return false if that was done before
-   */
+  /** Releases the part that gc does not need; returns false if it was already released. */
   boolean releasePart() throws IOException;
 
-  /** Takes them again, or as many as there is room for and one file may have. */
+  /** Reserves the space again, as far as free space and the file size limit allow. */
   void restore() throws IOException;
 }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Counts what a store holds. */
 final class StatsCount {
   private final long[] entries = new long[2];
   private final long[] plainBytes = new long[2];

@@ -49,7 +49,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** A store, open. Thread-safe; several processes may have it open at once. */
+/** An open store. Thread-safe; several processes may open it at once. */
 public final class Store implements AutoCloseable {
   private final StoreLocation location;
   private final StoreHeader header;
@@ -68,7 +68,6 @@ public final class Store implements AutoCloseable {
   private @Nullable ExecutorService ownCompressors;
   private volatile Predicate<Fingerprint> elsewhere = _ -> false;
 
-  /** See {@link StoreOpening}. */
   Store(
       StoreLocation location,
       StoreHeader header,
@@ -114,7 +113,7 @@ public final class Store implements AutoCloseable {
     this.writableRecords = new BlobRecordLog(blobs, committing);
   }
 
-  /** With the last frames, which make a pack longer than it is to be; 0 if none is measured. */
+  /** The pack size plus the overshoot of the last frames; 0 if parity is disabled. */
   private long longestPack() {
     StoreOptions options = settings.options();
     return settings.heals() ? options.packSize() + 2L * options.frameSize() : 0;
@@ -170,28 +169,19 @@ public final class Store implements AutoCloseable {
     return create(StoreLocation.of(directory), options);
   }
 
-  /** The same, in another place than a directory. */
   public static Store create(StoreLocation location, StoreOptions options) throws IOException {
     StoreCreation.plain(location, options);
     return open(location, Access.WRITE, StoreKeys.none());
   }
 
-  /**
-   * Creates an encrypted store and opens it for writing.
-   *
-   * @param first opens it from now on; more are added by {@link #keyChanges}
-   */
+  /** Creates an encrypted store with the key {@code first}, and opens it for writing. */
   public static Encrypted createEncrypted(
       StoreLocation location, StoreOptions options, Secret first) throws IOException {
     KeyChanges.Created created = StoreCreation.encrypted(location, options, first);
     return new Encrypted(open(location, Access.WRITE, created.keys()), created.recoveryKey());
   }
 
-  /**
-   * An encrypted store that was just created.
-   *
-   * @param recoveryKey opens it too; is nowhere but here
-   */
+  /** A new encrypted store and the only copy of its recovery key. */
   public record Encrypted(Store store, String recoveryKey) {}
 
   /** Opens a store that is not encrypted; see {@link #open(StoreLocation, Access, StoreKeys)}. */
@@ -199,30 +189,25 @@ public final class Store implements AutoCloseable {
     return open(StoreLocation.of(directory), access, KeySource.NONE);
   }
 
-  /** The same, of a store that may be encrypted. */
   public static Store open(StoreLocation location, Access access, KeySource keys)
       throws IOException {
-    header(location); // without one there is no store, whatever its keys
+    header(location); // without a header there is no store, even if keys exist
     return open(location, access, StoreKeys.open(location, keys));
   }
 
   /**
-   * Opens a store and begins a session, which keeps gc from deleting what it may read. Opened with
-   * {@link Access#READ} where nothing can be written, there is no session: a gc that runs meanwhile
-   * from elsewhere may then delete what is being read, which shows as a missing chunk.
+   * Opens a store and begins a session, which stops gc from deleting data that may be read. With
+   * {@link Access#READ} on read-only storage there is no session, so a concurrent gc can cause
+   * missing chunks.
    *
-   * @throws NoSuchStoreException if there is none
+   * @throws NoSuchStoreException if there is no store
    */
   public static Store open(StoreLocation location, Access access, StoreKeys keys)
       throws IOException {
     return StoreOpening.open(location, access, keys);
   }
 
-  /**
-   * Opens a store for reading as far as that is possible.
-   *
-   * @param damage that kept it from being opened otherwise
-   */
+  /** Opens a store for best-effort reading after {@code damage} prevented a normal open. */
   public static Store openDamaged(StoreLocation location, StoreKeys keys, DamagedException damage)
       throws IOException {
     Store store = open(location, Access.READ_DAMAGED, keys);
@@ -232,29 +217,24 @@ public final class Store implements AutoCloseable {
     return store;
   }
 
-  /**
-   * A name for a temporary file in the store, which may be closed before the file is.
-   *
-   * @param purpose ends the name
-   */
+  /** Names a temporary file, ending in {@code purpose}, that may outlive this open store. */
   public TemporaryFile temporaryFile(String purpose) throws IOException {
     requireWritable();
     ScratchCipher cipher = parts.keys().isEncrypted() ? new ScratchCipher() : null;
     return TemporaryFile.begin(directory(), parts.coordination(), purpose, cipher);
   }
 
-  /** Whether a directory holds a store. */
   public static boolean exists(Path directory) {
     return StoreLocation.of(directory).exists();
   }
 
-  /** The records of a store that is not opened: without index and session, quick. Read-only. */
+  /** Reads the records without opening the store, which avoids the index and a session. */
   public static RecordLog records(StoreLocation location, StoreKeys keys) throws IOException {
     StoreOpening.requireMatching(header(location), keys);
     return new BlobRecordLog(keys.blobs(location.blobs()));
   }
 
-  /** What the header of a store that is not opened says. */
+  /** Reads the header without opening the store. */
   public static StoreHeader header(StoreLocation location) throws IOException {
     return StoreOpening.readHeader(location);
   }
@@ -263,17 +243,15 @@ public final class Store implements AutoCloseable {
     return header;
   }
 
-  /** What was set when this store was opened. */
+  /** The settings at the time this store was opened. */
   public StoreSettings settings() {
     return settings;
   }
 
   /**
-   * Changes the settings for stores that are opened from now on. This open store goes on with the
-   * old ones.
+   * Changes the settings for future opens; this instance keeps the old ones.
    *
-   * @param change makes new settings of those that are in force
-   * @throws IllegalArgumentException if the new settings have another chunk size
+   * @throws IllegalArgumentException if the new settings have a different chunk size
    */
   public StoreSettings change(UnaryOperator<StoreSettings> change) throws IOException {
     requireWritable();
@@ -289,7 +267,7 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /** Where this host keeps what only it needs of the store. */
+  /** The directory for the store's host-local files. */
   public Path directory() {
     return location.directory();
   }
@@ -298,7 +276,7 @@ public final class Store implements AutoCloseable {
     return location;
   }
 
-  /** The files of this store as they lie on the disk, with the measurements of packs. */
+  /** The raw files of this store, including parity. */
   public HealedBlobs files() {
     return files;
   }
@@ -308,16 +286,11 @@ public final class Store implements AutoCloseable {
     return parts;
   }
 
-  /** How this store names chunks and objects. */
   public Fingerprints fingerprints() {
     return parts.fingerprints();
   }
 
-  /**
-   * What changes the keys of this store.
-   *
-   * @throws KeyException if it has none
-   */
+  /** Throws {@link KeyException} if the store is not encrypted. */
   public KeyChanges keyChanges() throws IOException {
     requireWritable();
     if (parts.keys() instanceof KeyRing ring) {
@@ -331,26 +304,20 @@ public final class Store implements AutoCloseable {
     return reader;
   }
 
-  /** A reader of this store that keeps frames in a cache which others may use, too. */
+  /** Returns a reader that uses a shared frame cache. */
   public ChunkReader reader(FrameCache cache) {
     return reader.with(cache);
   }
 
   /**
-   * A reader for callers that read most of a version. Neighbours in a pack are mostly read
-   * together. So it asks the index for few chunks, and takes the places of the others from the
-   * packs' tables of contents, which take up to 40 MB.
+   * Returns a reader for callers that read most of a version. It locates most chunks through the
+   * packs' tables of contents (using up to 40 MB) instead of the index.
    */
   public ChunkReader bulkReader() {
     return reader.withTables(parts.blobs());
   }
 
-  /**
-   * Has inserters that are made from now on leave chunks out which another store has. What is put
-   * here is then whole only together with that store.
-   *
-   * @param chunks says of a name whether it is one of those
-   */
+  /** Makes future inserters skip the matching chunks, which another store must then supply. */
   public void leaveOut(Predicate<Fingerprint> chunks) {
     elsewhere = chunks;
   }
@@ -374,7 +341,7 @@ public final class Store implements AutoCloseable {
     return inserter;
   }
 
-  /** Begins to merge segments of the index beside everything else, if there are too many. */
+  /** Starts a background merge of index segments if there are too many. */
   void mergeIndex() {
     merging.startIfDue();
   }
@@ -396,12 +363,10 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Runs an action under the commit lock, which one thread of one process has at a time.
+   * Runs an action under the commit lock, which excludes all other threads and processes.
    *
-   * @param sealed the sealed inserter that put or referenced every object that the records name;
-   *     null if they name none
-   * @throws CondemnedException if gc condemned something that the inserter references; the action
-   *     has not run
+   * @param sealed the sealed inserter that put or referenced every object in the records, if any
+   * @throws CondemnedException if gc condemned referenced data; the action has not run
    */
   public <T extends @Nullable Object> T commit(@Nullable Inserter sealed, CommitAction<T> action)
       throws IOException {
@@ -415,7 +380,7 @@ public final class Store implements AutoCloseable {
         throw new CondemnedException(PackLayout.key(condemned));
       }
       if (sealed != null) {
-        // makes the work of others durable that this commit builds on
+        // this commit may depend on segments that other processes have not synced
         parts.blobs().sync(IndexLayout.PREFIX);
       }
       committing.set(true);
@@ -440,10 +405,8 @@ public final class Store implements AutoCloseable {
   }
 
   /**
-   * Gives a part of the reserve to a full disk, for the record of a removal; the next commit takes
-   * back what is left of it. Most of it stays for gc.
-   *
-   * @return false if there was nothing to give
+   * Releases part of the reserve so that a removal can be recorded on a full disk; the next commit
+   * restores it. Returns false if there was nothing to release.
    */
   public boolean releaseReserve() throws IOException {
     requireWritable();
@@ -459,12 +422,7 @@ public final class Store implements AutoCloseable {
     return StatsCount.of(location, parts.index().refresh());
   }
 
-  /**
-   * To be asked before anything is written.
-   *
-   * @throws DamagedException what is to be repaired before, of a store opened though it is damaged
-   * @throws ReadOnlyStoreException if it was opened for reading only
-   */
+  /** Throws if the store was opened read-only or despite damage. Call before writing. */
   public void requireWritable() throws StoreException {
     requireSound();
     if (access != Access.WRITE) {
@@ -472,23 +430,19 @@ public final class Store implements AutoCloseable {
     }
   }
 
-  /**
-   * Called before work that needs every file of the store to be sound.
-   *
-   * @throws DamagedException what is to be repaired before, of a store opened though it is damaged
-   */
+  /** Throws the damage that the store was opened with, if any. */
   public void requireSound() throws DamagedException {
     if (!damages.isEmpty()) {
       throw damages.getFirst();
     }
   }
 
-  /** The damage outside packs that reading met and worked around. */
+  /** Damage outside packs that reads have worked around. */
   public List<DamagedException> damages() {
     return List.copyOf(damages);
   }
 
-  /** Ends the session. Open inserters are given up; a merge of the index is waited for. */
+  /** Ends the session, abandons open inserters and waits for any index merge. */
   @Override
   public void close() throws IOException {
     for (Inserter inserter : List.copyOf(inserters)) {

@@ -9,7 +9,6 @@ import io.intarsia.store.session.Coordination;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 
-/** Makes an empty location a store. */
 final class StoreCreation {
   private StoreCreation() {}
 
@@ -23,7 +22,7 @@ final class StoreCreation {
     create(location, new StoreHeader(StoreHeader.randomId(), options), StoreKeys::discard);
   }
 
-  /** Makes an encrypted one; {@code first} opens it. */
+  /** Creates an encrypted store whose initial key is {@code first}. */
   static KeyChanges.Created encrypted(StoreLocation location, StoreOptions options, Secret first)
       throws IOException {
     StoreHeader header = new StoreHeader(StoreHeader.randomId(), options, true);

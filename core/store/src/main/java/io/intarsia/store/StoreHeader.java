@@ -10,21 +10,20 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store header says. Specified in docs/internals/formats/store.md.
+ * The store header. Specified in docs/internals/formats/store.md.
  *
- * @param id random, given at creation; 32 hexadecimal digits
- * @param options what was chosen at creation
+ * @param id 32 random hexadecimal digits, assigned at creation
+ * @param options the options chosen at creation
  * @param isEncrypted whether the other files are encrypted
  */
 public record StoreHeader(String id, StoreOptions options, boolean isEncrypted) {
   private static final int ID_LENGTH = 16;
 
-  /** The header of a store that is not encrypted. */
   public StoreHeader(String id, StoreOptions options) {
     this(id, options, false);
   }
 
-  /** The header of a store; null where it is missing or damaged, and so is its copy. */
+  /** Returns null if the header and its copy are both missing or damaged. */
   public static @Nullable StoreHeader stored(BlobStore raw) throws IOException {
     try {
       return StoreHeaderFile.read(raw);
@@ -33,7 +32,6 @@ public record StoreHeader(String id, StoreOptions options, boolean isEncrypted) 
     }
   }
 
-  /** The id as bytes. */
   public byte[] idBytes() {
     return HexFormat.of().parseHex(id);
   }

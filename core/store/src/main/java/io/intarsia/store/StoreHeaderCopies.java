@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The header of a store and its copy, for the maintenance of them. */
 public final class StoreHeaderCopies {
   private static final List<String> KEYS = List.of(StoreHeaderFile.KEY, StoreHeaderFile.COPY);
 
@@ -44,21 +43,14 @@ public final class StoreHeaderCopies {
     }
   }
 
-  /**
-   * The damage of the two.
-   *
-   * @param raw the files as they are
-   */
+  /** Checks the header and its copy. */
   public static List<DamagedException> check(BlobStore raw) throws IOException {
     return new StoreHeaderCopies(raw).damages;
   }
 
   /**
-   * Restores a damaged one from the other, if that is sound. Where both are sound and differ, it is
-   * unknown which is the store's.
-   *
-   * @param raw the files as they are, to be written in a session
-   * @return the names of the files that were written
+   * Restores a damaged header or copy from the other, and returns the files written. Two intact but
+   * different headers cannot be resolved. Requires a session.
    */
   public static List<String> repair(BlobStore raw, Coordination coordination) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {

@@ -12,14 +12,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of the store header. */
 public final class StoreHeaderFile {
   public static final String KEY = "store";
 
-  /**
-   * Has the same bytes. It is written first, so that a process that sees one of the two sees a
-   * whole store.
-   */
+  /** An identical copy, written first so that either file implies a complete store. */
   public static final String COPY = "store.copy";
 
   static final int LENGTH = 64;
@@ -32,8 +28,7 @@ public final class StoreHeaderFile {
   private StoreHeaderFile() {}
 
   /**
-   * Reads and checks the header, or its copy where only that is sound. A header that may belong to
-   * another version of Intarsia is not replaced by the copy.
+   * Reads the header, falling back to its copy unless the header may be of another format version.
    *
    * @throws NoSuchFileException if there is none
    */
@@ -51,7 +46,7 @@ public final class StoreHeaderFile {
     }
   }
 
-  /** What is wrong with the header itself; null if nothing is. */
+  /** Checks the primary header; returns null if it is intact. */
   static @Nullable DamagedException damage(BlobStore blobs) throws IOException {
     try {
       read(blobs, KEY);
@@ -72,7 +67,7 @@ public final class StoreHeaderFile {
     }
   }
 
-  /** The version that a damaged header gives; -1 if it is none at all. */
+  /** The format version in a damaged header; -1 if the file is not a header. */
   private static int version(BlobStore blobs) throws IOException {
     try {
       byte[] bytes = Blobs.readAll(blobs, KEY, LENGTH);

@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a store lies, and the only way to it. A location gives three things: immutable blobs, small
- * values that are replaced by compare-and-set (both by {@link BlobStore}, which tells them apart by
- * their keys), and coordination. A directory gives all three; elsewhere an object store may keep
- * the blobs, and a database the rest.
+ * The storage backend of a store. It provides immutable blobs, small compare-and-set values (both
+ * through {@link BlobStore}) and coordination. A directory provides all three; a cluster keeps the
+ * blobs in an object store and the rest in a database.
  */
 public interface StoreLocation {
   /** A directory of this host. */
@@ -21,95 +20,81 @@ public interface StoreLocation {
   }
 
   /**
-   * Makes an empty place for a store.
+   * Prepares an empty location for a new store.
    *
-   * @throws io.intarsia.store.error.StoreExistsException if something is there already
+   * @throws io.intarsia.store.error.StoreExistsException if it is not empty
    */
   void prepare() throws IOException;
 
-  /**
-   * Brings the place of a store that an older version has made up to date, before something is
-   * written there.
-   */
+  /** Upgrades a location created by an older release; called before writing to it. */
   default void upgrade() throws IOException {}
 
   /**
-   * Checks that the directory of this host is for no other store than the one that lies here.
+   * Checks that the host-local directory belongs to the store with this id.
    *
-   * @param store its id
-   * @throws io.intarsia.store.error.ClusterException if the directory has what belongs to another
+   * @throws io.intarsia.store.error.ClusterException if it belongs to another store
    */
   default void requireOwn(String store) throws IOException {}
 
-  /** Has the directory of this host be for this store alone, since its catalog is there. */
+  /** Claims the host-local directory, which holds the catalog, for this store. */
   default void own(String store) {}
 
-  /** Whether the header of a store, or its copy, is there and can be seen. */
+  /** Whether the store header or its copy exists and is accessible. */
   boolean exists();
 
-  /** How processes that use the store at once keep out of each other's way. */
+  /** The locks and sessions shared by all processes that use the store. */
   Coordination coordination() throws IOException;
 
   /**
-   * The files of the store as they are: an encrypted store reads them through its keys.
+   * The raw (possibly encrypted) files of the store.
    *
-   * @param session name of the session that writes; what it leaves unfinished is deleted after it
+   * @param session the writing session, whose unfinished files are deleted after it ends
    */
   BlobStore blobs(String session);
 
-  /** The same, to read without a session. */
+  /** The raw files, for reading without a session. */
   default BlobStore blobs() {
     return blobs("none");
   }
 
-  /** The same past every cache of this host, to check what the store really has. */
+  /** The raw files, bypassing this host's caches, for verification. */
   default BlobStore originals() {
     return blobs();
   }
 
-  /**
-   * Bytes that the store takes.
-   *
-   * @param folder ends with {@code /}, or is empty for all of the store
-   */
+  /** The size in bytes of a folder (ending in {@code /}), or of the whole store if it is empty. */
   long storedBytes(String folder) throws IOException;
 
-  /**
-   * Has deleted blobs stay for some time where a backup of the rest may need them. A directory is
-   * copied as a whole, so there they go at once.
-   */
+  /** Retains deleted blobs for database backups. Directories, copied as a whole, ignore this. */
   default void keepDeleted(int days) {}
 
-  /** Bytes of deleted blobs that are still there. */
+  /** The size of deleted blobs that are still retained. */
   default long keptBytes() throws IOException {
     return 0;
   }
 
-  /** What gives gc room to work where the store has none left. */
+  /** Space reserved so that gc can run when the store is full. */
   Reserve reserve();
 
-  /**
-   * Where this host keeps what only it needs: the embedded catalog and temporary files. The
-   * directory of the store, if the store is in one.
-   */
+  /** The host-local directory for the catalog and temporary files; a local store's own one. */
   Path directory();
 
-  /** This host where several share the store, each with a directory of its own; else null. */
+  /** This host, if several share the store; otherwise null. */
   default @Nullable StoreHost host() {
     return null;
   }
 
-  /** What this host keeps of a store that lies elsewhere; null where it keeps nothing. */
+  /** This host's cache of a remote store; null if there is none. */
   default @Nullable HostCache cache() {
     return null;
   }
 
-  /** What people call the place. */
+  /** The name to show to users. */
   default String name() {
     return directory().toString();
   }
 
-  /** What runs beside the callers of the store. */
+  /** The executors for background work. */
   default Workers workers() {
     return Workers.THREADS;
   }

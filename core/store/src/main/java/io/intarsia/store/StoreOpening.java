@@ -17,11 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreOpening {
   private StoreOpening() {}
 
-  /**
-   * Opens a store: what its header and its keys say, then a session, then what lies in it.
-   *
-   * @throws NoSuchStoreException if there is none
-   */
+  /** Reads the header and keys, begins a session, and then opens the rest. */
   static Store open(StoreLocation location, Access access, StoreKeys keys) throws IOException {
     StoreHeader header = readHeader(location);
     requireMatching(header, keys);
@@ -46,7 +42,7 @@ final class StoreOpening {
     }
   }
 
-  /** Refuses a store whose keys are missing, or whose header denies that there are any. */
+  /** Rejects a store whose header and key files disagree about encryption. */
   static void requireMatching(StoreHeader header, StoreKeys keys) throws DamagedException {
     if (header.isEncrypted() && !keys.isEncrypted()) {
       throw LostKeys.damage();
@@ -58,9 +54,8 @@ final class StoreOpening {
   }
 
   /**
-   * Completes the unfinished work of dead processes. On a full disk it waits for a later open,
-   * since gc must be able to open the store; without the database of a cluster too, since nodes
-   * read on.
+   * Completes the work of dead processes. Postponed if the disk is full (gc must be able to open
+   * the store) or a cluster's database is down (nodes keep reading).
    */
   private static void complete(StoreLocation location, StoreParts parts, BlobStore raw)
       throws IOException {
@@ -73,7 +68,7 @@ final class StoreOpening {
     }
   }
 
-  /** Null where nothing can be written, and nothing is going to be. */
+  /** Returns null for read access to read-only storage. */
   private static @Nullable Session begin(StoreLocation location, Access access) throws IOException {
     try {
       return location.coordination().begin();
@@ -88,11 +83,7 @@ final class StoreOpening {
     }
   }
 
-  /**
-   * The header, or its copy.
-   *
-   * @throws NoSuchStoreException if there is neither
-   */
+  /** Reads the header or its copy; throws {@link NoSuchStoreException} if neither exists. */
   static StoreHeader readHeader(StoreLocation location) throws IOException {
     try {
       StoreHeader header = StoreHeaderFile.read(location.blobs());

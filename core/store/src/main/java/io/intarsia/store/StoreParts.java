@@ -15,13 +15,7 @@ import io.intarsia.store.session.Coordination;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The parts of an open store, for its maintenance.
- *
- * @param sessionId of this store's session; 0 if it has none
- * @param workers what runs beside the caller
- * @param packNumbers the number of the next pack that this session writes
- */
+/** The parts of an open store, for maintenance; {@code sessionId} is 0 without a session. */
 public record StoreParts(
     BlobStore blobs,
     Coordination coordination,
@@ -34,22 +28,15 @@ public record StoreParts(
     Reserve reserve,
     Workers workers,
     StoreKeys keys) {
-  /** How this store names chunks and objects. */
   public Fingerprints fingerprints() {
     return keys.fingerprints();
   }
 
-  /**
-   * Writes packs of this session.
-   *
-   * @param compressors what frames are compressed on
-   * @param pending learns what was written
-   */
+  /** Returns a pipeline that writes packs of this session and adds them to {@code pending}. */
   public Pipeline pipeline(StoreSettings settings, Executor compressors, PendingIndex pending) {
     return pipeline(settings, packs::prefix, compressors, pending);
   }
 
-  /** The same, which has its own way of reading what frames are compressed after. */
   public Pipeline pipeline(
       StoreSettings settings, Prefixes prefixes, Executor compressors, PendingIndex pending) {
     return new Pipeline(
@@ -64,7 +51,6 @@ public record StoreParts(
         pending);
   }
 
-  /** The name of a new pack. */
   public PackId nextPackId() {
     return new PackId(sessionId, packNumbers.getAndIncrement());
   }

@@ -4,16 +4,14 @@ import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
 
 /**
- * The settings of a store, which may change at any time. Stored data stays as it is.
+ * The settings of a store. Changing them does not affect stored data.
  *
- * @param options sizes and level for what is written from now on; the chunk size is that of the
- *     store header
- * @param gc when and how thoroughly gc works
- * @param checksFrames whether each compressed frame is decompressed and compared before it is
- *     written
- * @param heals whether packs get measurements from which they can be healed
- * @param accessOfAll what all users may do with images that are new: 0 nothing, 1 read, 2 write;
- *     the store only remembers it
+ * @param options sizes and level for new data; the chunk size is that of the store header
+ * @param gc when and how thoroughly gc runs
+ * @param checksFrames whether each frame is decompressed and compared before it is written
+ * @param heals whether parity is written for packs
+ * @param accessOfAll the permission of all users on new images: 0 none, 1 read, 2 write; not
+ *     enforced by the store itself
  */
 public record StoreSettings(
     StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals, int accessOfAll) {
@@ -24,17 +22,17 @@ public record StoreSettings(
     }
   }
 
-  /** Settings with which new images are for their owners. */
+  /** Makes new images private to their owners. */
   public StoreSettings(StoreOptions options, GcPolicy gc, boolean checksFrames, boolean heals) {
     this(options, gc, checksFrames, heals, 0);
   }
 
-  /** Settings with which packs are measured. */
+  /** Enables parity. */
   public StoreSettings(StoreOptions options, GcPolicy gc, boolean checksFrames) {
     this(options, gc, checksFrames, true);
   }
 
-  /** Settings with which frames are checked. */
+  /** Enables frame checks. */
   public StoreSettings(StoreOptions options, GcPolicy gc) {
     this(options, gc, true, true);
   }
@@ -48,7 +46,7 @@ public record StoreSettings(
     return StoreSettingsFile.read(blobs, header);
   }
 
-  /** Those that a store has as long as none were changed. */
+  /** The initial settings of a store. */
   static StoreSettings first(StoreHeader header) {
     return new StoreSettings(header.options(), GcPolicy.DEFAULT);
   }

@@ -10,7 +10,7 @@ import io.intarsia.store.frame.TwinCrc;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 
-/** The bytes of the settings. Specified in docs/internals/formats/store.md. */
+/** The encoding of the settings. Specified in docs/internals/formats/store.md. */
 final class StoreSettingsFile {
   static final String KEY = "settings";
   static final int LENGTH = 48;
@@ -31,7 +31,7 @@ final class StoreSettingsFile {
 
   private StoreSettingsFile() {}
 
-  /** The settings; as long as none were changed, those that the header was created with. */
+  /** Falls back to the options in the header if the settings were never changed. */
   static StoreSettings read(BlobStore blobs, StoreHeader header) throws IOException {
     byte[] bytes;
     try {

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A name for a temporary file in a store, with a session of its own: the file stays while the store
- * is closed and opened again, and gc deletes it once this process is dead.
+ * A temporary file with its own session, so that it survives reopening the store. If this process
+ * dies, gc deletes it.
  */
 public final class TemporaryFile implements AutoCloseable {
   private final Session session;
@@ -23,11 +23,7 @@ public final class TemporaryFile implements AutoCloseable {
     this.cipher = cipher;
   }
 
-  /**
-   * @param directory of the store
-   * @param purpose ends the name
-   * @param cipher for what is written, if the store is encrypted
-   */
+  /** The file name ends in {@code purpose}; {@code cipher} is for encrypted stores. */
   static TemporaryFile begin(
       Path directory, Coordination coordination, String purpose, @Nullable ScratchCipher cipher)
       throws IOException {
@@ -42,12 +38,11 @@ public final class TemporaryFile implements AutoCloseable {
     return new TemporaryFile(session, path, cipher);
   }
 
-  /** Where the file is to be made. */
   public Path path() {
     return path;
   }
 
-  /** What all bytes of the file have to go through, if the store is encrypted. */
+  /** The cipher that all file contents must pass through, if the store is encrypted. */
   public @Nullable ScratchCipher cipher() {
     return cipher;
   }

@@ -1,7 +1,4 @@
-/**
- * The store: what lies where, durably. See docs/internals/architecture.md; the bytes on disk are
- * specified in docs/internals/formats/.
- */
+/** Durable storage. See docs/internals/architecture.md and docs/internals/formats/. */
 @NullMarked
 package io.intarsia.store;
 

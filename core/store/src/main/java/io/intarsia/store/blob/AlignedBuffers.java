@@ -5,13 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Buffers for direct writing that are used again. Thread-safe. */
+/** A pool of buffers for direct I/O. Thread-safe. */
 final class AlignedBuffers {
   private static final int LENGTH = 1 << 20;
 
   private final ArrayDeque<ByteBuffer> idle = new ArrayDeque<>();
 
-  /** An empty buffer. */
   ByteBuffer take() {
     ByteBuffer found = poll();
     return found == null ? DirectFile.buffer(LENGTH) : found.clear();

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 
 /** An open blob. Thread-safe. */
 public interface Blob extends Closeable {
-  /** Length in bytes. */
   long size() throws IOException;
 
   /**
@@ -17,14 +16,13 @@ public interface Blob extends Closeable {
    */
   void read(long position, byte[] into, int offset, int length) throws IOException;
 
-  /** Whether {@link #map} gives large parts without taking memory for them. */
+  /** Whether {@link #map} can return large ranges without allocating memory. */
   boolean isMappable();
 
   /**
-   * Bytes as a read-only buffer, mapped where that is possible and worth it; stays valid after
-   * close.
+   * Returns a read-only buffer, memory-mapped if worthwhile, that stays valid after close.
    *
-   * @throws IOException also if the blob ends before
+   * @throws IOException also if the range exceeds the blob
    */
   ByteBuffer map(long position, int length) throws IOException;
 }

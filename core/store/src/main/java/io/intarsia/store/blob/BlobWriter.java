@@ -5,16 +5,15 @@ import java.io.IOException;
 
 /** Writes one blob. Not thread-safe. */
 public interface BlobWriter extends Closeable {
-  /** Appends bytes. */
   void write(byte[] bytes, int offset, int length) throws IOException;
 
   /** Bytes appended so far. */
   long length();
 
-  /** Makes the blob durable, then visible under its key, and that durable too. */
+  /** Syncs the blob, publishes it under its key, and syncs that too. */
   void commit() throws IOException;
 
-  /** Without {@link #commit} before: nothing of the blob remains. */
+  /** Discards the blob unless it was committed. */
   @Override
   void close() throws IOException;
 }

@@ -3,16 +3,11 @@ package io.intarsia.store.blob;
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
 
-/** Whole blobs at once, for small ones. */
+/** Reads and writes small blobs in one piece. */
 public final class Blobs {
   private Blobs() {}
 
-  /**
-   * All bytes of a blob.
-   *
-   * @param max more is refused
-   * @throws io.intarsia.store.error.DamagedException if it has more than {@code max} bytes
-   */
+  /** Reads a whole blob, which counts as damaged if it is longer than {@code max}. */
   public static byte[] readAll(BlobStore blobs, String key, int max) throws IOException {
     try (Blob blob = blobs.open(key)) {
       long size = blob.size();
@@ -25,7 +20,7 @@ public final class Blobs {
     }
   }
 
-  /** Puts a small value, durably, in place of whatever is there. */
+  /** Durably creates or overwrites a small value. */
   public static void write(BlobStore blobs, String key, byte[] bytes) throws IOException {
     Replacement.begin(blobs, key).with(bytes);
   }

@@ -34,10 +34,7 @@ public final class DirectoryBlobs implements BlobStore {
   private final AlignedBuffers buffers = new AlignedBuffers();
   private final AtomicLong temporaryNumber = new AtomicLong();
 
-  /**
-   * @param root the directory of the store
-   * @param temporaryPrefix begins the names of this instance's files in {@code tmp/}
-   */
+  /** Names of this instance's files in {@code tmp/} start with {@code temporaryPrefix}. */
   public DirectoryBlobs(Path root, String temporaryPrefix) {
     this.root = root;
     this.temporaryPrefix = temporaryPrefix;
@@ -61,7 +58,7 @@ public final class DirectoryBlobs implements BlobStore {
     return begin(key, true);
   }
 
-  /** A lock of this host ends with its process, so that comparing needs no lock of its own. */
+  /** A local lock cannot be lost while its process lives, so the comparison needs no extra lock. */
   @Override
   public boolean replace(String key, long before, byte @Nullable [] bytes) throws IOException {
     if ((exists(key) ? stamp(key) : ABSENT) != before) {
@@ -104,8 +101,8 @@ public final class DirectoryBlobs implements BlobStore {
   }
 
   /**
-   * Null if there is nothing. To {@link Files#isRegularFile} and the like, whatever cannot be
-   * looked at is not there; a record might then be written in place of another one.
+   * Returns null only if the file does not exist. {@link Files#isRegularFile} also treats I/O
+   * errors as absence, which could cause a record to be overwritten.
    */
   private static @Nullable BasicFileAttributes attributes(Path path) throws IOException {
     try {
@@ -120,7 +117,7 @@ public final class DirectoryBlobs implements BlobStore {
     return Files.size(root.resolve(key));
   }
 
-  /** The time of the last change and the number of the file. */
+  /** Combines the modification time and the inode number. */
   @Override
   public long stamp(String key) throws IOException {
     BasicFileAttributes attributes =
@@ -150,7 +147,7 @@ public final class DirectoryBlobs implements BlobStore {
         }
       }
     } catch (NoSuchFileException | NotDirectoryException e) {
-      return; // gone meanwhile, or never written to
+      return; // deleted concurrently, or never created
     } catch (DirectoryIteratorException e) {
       throw e.getCause();
     }
@@ -175,7 +172,7 @@ public final class DirectoryBlobs implements BlobStore {
     }
   }
 
-  /** Syncs a directory of the layout, and the one that names it if that is not the root. */
+  /** Syncs a directory, and its parent unless that is the root. */
   private void syncNested(Path directory) throws IOException {
     syncDirectory(directory);
     Path parent = directory.getParent();
@@ -184,14 +181,13 @@ public final class DirectoryBlobs implements BlobStore {
     }
   }
 
-  /** Makes what happened to the entries of a directory durable. */
   public static void syncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  /** The exception for a full disk, or a file that may not grow, where that is the reason. */
+  /** Maps a full disk or an exceeded file size limit to the specific exception. */
   public static IOException translate(String file, IOException e) {
     String message = e.getMessage();
     if (message == null || e instanceof StoreException) {

@@ -7,9 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 
-/** A file open for reading. */
 final class FileBlob implements Blob {
-  /** The first mapping of a process takes 50 ms; to read this much takes 1 ms. */
+  /** A process's first mapping takes 50 ms; reading this many bytes takes 1 ms. */
   private static final int MAX_HEAP = 2 << 20;
 
   private final String key;
@@ -42,7 +41,7 @@ final class FileBlob implements Blob {
     try {
       return channel.read(into, position);
     } catch (ClosedChannelException e) {
-      throw e; // nothing that the disk did
+      throw e; // not a disk error
     } catch (IOException e) {
       throw new UnreadableException(key, e); // the system's message names no file
     }

@@ -12,11 +12,11 @@ import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a file under a temporary name and renames it when it is durable. Large files go past the
- * page cache, since what they hold is waited for on the disk anyhow and seldom read soon.
+ * Writes a file under a temporary name and renames it once it is durable. Large files bypass the
+ * page cache, since they must be synced anyway and are rarely read soon.
  */
 final class FileBlobWriter implements BlobWriter {
-  /** Most blobs are shorter, and take no buffer. */
+  /** Most blobs are shorter and need no aligned buffer. */
   private static final int PLAIN_BYTES = 1 << 20;
 
   private final String key;
@@ -30,7 +30,7 @@ final class FileBlobWriter implements BlobWriter {
   private long length;
   private boolean committed;
 
-  /** Makes durable which names a directory holds, and its own. */
+  /** Syncs a directory and its entry in its parent. */
   @FunctionalInterface
   interface DirectorySync {
     void sync(Path directory) throws IOException;
@@ -67,7 +67,7 @@ final class FileBlobWriter implements BlobWriter {
     }
   }
 
-  /** How much of what comes next is written plainly: all, or up to where a buffer may begin. */
+  /** How many of the next bytes are written without direct I/O: all, or up to the first buffer. */
   private int plainPart(int count) {
     long end = length + count;
     if (end < PLAIN_BYTES) {

@@ -6,8 +6,8 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces a small value by one that was made of it. Begun before the value is read, it replaces
- * that value or nothing, also where a process has lost its lock without noticing.
+ * A read-modify-write of a small value. It is begun before the value is read, so it never
+ * overwrites a newer value, even if the process has lost its lock without noticing.
  */
 public final class Replacement {
   private final BlobStore blobs;
@@ -20,7 +20,7 @@ public final class Replacement {
     this.before = before;
   }
 
-  /** Begins a replacement; the value is to be read after this. */
+  /** Call this before reading the value. */
   public static Replacement begin(BlobStore blobs, String key) throws IOException {
     long before;
     try {
@@ -32,10 +32,9 @@ public final class Replacement {
   }
 
   /**
-   * Puts the new value, durably.
+   * Durably writes the new value, or deletes it if {@code bytes} is null.
    *
-   * @param bytes null to delete the value
-   * @throws ChangedException if another process has changed the value meanwhile
+   * @throws ChangedException if another process has changed the value
    */
   public void with(byte @Nullable [] bytes) throws IOException {
     if (!blobs.replace(key, before, bytes)) {

@@ -1,4 +1,4 @@
-/** Where immutable blobs live: few methods, several implementations, one contract. */
+/** Storage of immutable blobs and small values. */
 @NullMarked
 package io.intarsia.store.blob;
 

@@ -14,7 +14,6 @@ import java.util.HexFormat;
  * object ever share one. Immutable; ordered as unsigned bytes, which is the order of the index.
  */
 public final class Fingerprint implements Comparable<Fingerprint> {
-  /** Length in bytes. */
   public static final int LENGTH = 32;
 
   private static final VarHandle LONG =
@@ -44,7 +43,6 @@ public final class Fingerprint implements Comparable<Fingerprint> {
     return ofSha256(sha256(identity, offset, length)).complement();
   }
 
-  /** All bits the other way round. */
   public Fingerprint complement() {
     return new Fingerprint(~word0, ~word1, ~word2, ~word3);
   }
@@ -57,7 +55,6 @@ public final class Fingerprint implements Comparable<Fingerprint> {
     return read(digest, 0);
   }
 
-  /** The fingerprint in the 32 bytes at {@code offset}. */
   public static Fingerprint read(byte[] bytes, int offset) {
     return new Fingerprint(
         (long) LONG.get(bytes, offset),
@@ -80,7 +77,6 @@ public final class Fingerprint implements Comparable<Fingerprint> {
     return ofSha256(HexFormat.of().parseHex(hex));
   }
 
-  /** Writes the 32 bytes at {@code offset}. */
   public void write(byte[] into, int offset) {
     LONG.set(into, offset, word0);
     LONG.set(into, offset + 8, word1);

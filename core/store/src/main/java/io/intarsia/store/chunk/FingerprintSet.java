@@ -14,7 +14,7 @@ public final class FingerprintSet {
   // the words of an empty slot
   private boolean containsZero;
 
-  /** Adds; returns whether it was not contained. */
+  /** Returns false if the fingerprint was already present. */
   public boolean add(Fingerprint fingerprint) {
     if (isZero(fingerprint)) {
       boolean added = !containsZero;

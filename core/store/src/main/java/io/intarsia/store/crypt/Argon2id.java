@@ -11,7 +11,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * @param lanes 1 to {@link #MAX_LANES}
  */
 record Argon2id(int memoryKib, int passes, int lanes) {
-  /** More would let a hostile file of keys take the memory of the host. */
+  /** A higher limit would let a malicious key file exhaust the host's memory. */
   static final int MAX_MEMORY_KIB = 256 << 10;
 
   static final int MAX_PASSES = 16;
@@ -20,7 +20,6 @@ record Argon2id(int memoryKib, int passes, int lanes) {
   /** 19 MiB in two passes: measured in docs/internals/decisions/0011-encryption.md. */
   static final Argon2id DEFAULT = new Argon2id(19 << 10, 2, 1);
 
-  /** Whether a file may ask for this. */
   boolean isAllowed() {
     return passes >= 1
         && passes <= MAX_PASSES

@@ -10,8 +10,8 @@ import java.util.Base64;
 import javax.crypto.Mac;
 
 /**
- * Seals values of a database that are looked up: AES-256-GCM under a nonce that is the HMAC of
- * context and value, so that equal values give equal results and no two values share a nonce.
+ * Deterministically encrypts searchable database values: AES-256-GCM with the HMAC of context and
+ * value as nonce, so equal values give equal results and different ones never share a nonce.
  * Specified in docs/internals/formats/encryption.md. Not thread-safe.
  */
 public final class ColumnSeal {
@@ -27,11 +27,7 @@ public final class ColumnSeal {
     this.checks = Primitives.hmac(checkKey);
   }
 
-  /**
-   * Under keys of one epoch.
-   *
-   * @param epoch from 1
-   */
+  /** Uses the keys of an epoch, counted from 1. */
   public static ColumnSeal of(KeyRing keys, int epoch) throws IOException {
     return new ColumnSeal(
         keys.derive(epoch, NO_SALT, "intarsia 1 catalog values"),
@@ -50,11 +46,7 @@ public final class ColumnSeal {
     return Base64.getEncoder().encodeToString(all);
   }
 
-  /**
-   * The inverse of {@link #seal}.
-   *
-   * @throws IllegalArgumentException if that is not what {@code seal} gave in this context
-   */
+  /** Throws {@link IllegalArgumentException} unless {@link #seal} made it in this context. */
   public String open(String context, String sealed) {
     byte[] all = Base64.getDecoder().decode(sealed);
     if (all.length < Primitives.NONCE_LENGTH + Primitives.TAG_LENGTH) {
@@ -70,7 +62,7 @@ public final class ColumnSeal {
     }
   }
 
-  /** A checksum that only the key can make: 63 bits of an HMAC. */
+  /** A keyed checksum: 63 bits of an HMAC. */
   public long check(String line) {
     byte[] mac = checks.doFinal(line.getBytes(StandardCharsets.UTF_8));
     return LittleEndian.i64(mac, 0) & Long.MAX_VALUE;

@@ -14,34 +14,25 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Changes the keys of a store. Each change is one replacement of the file of keys under the commit
- * lock: a crash leaves the old keys or the new ones. No data is rewritten.
+ * Changes the keys of a store. Each change atomically replaces the key file under the commit lock,
+ * so a crash leaves either the old keys or the new ones. No data is rewritten.
  */
 public final class KeyChanges {
   private final KeyRing keys;
   private final BlobStore raw;
   private final Coordination coordination;
 
-  /**
-   * @param raw the files of the store as they are, to be written in a session
-   * @param coordination of the store
-   */
+  /** Writing to {@code raw} requires a session. */
   public KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination) {
     this.keys = keys;
     this.raw = raw;
     this.coordination = coordination;
   }
 
-  /** Keys of a new store, and what opens them beside the first secret. */
+  /** The keys of a new store and its recovery key. */
   public record Created(KeyRing keys, String recoveryKey) {}
 
-  /**
-   * Makes and writes the keys of a new store.
-   *
-   * @param raw the files of the store as they are
-   * @param system the file system of the store, in which the kernel's generator is sought
-   * @param storeId 16 bytes
-   */
+  /** Generates and writes the keys of a new store, whose id has 16 bytes. */
   public static Created create(BlobStore raw, FileSystem system, byte[] storeId, Secret first)
       throws IOException {
     byte[] master = RandomKeys.bytes(Primitives.KEY_LENGTH);
@@ -68,12 +59,11 @@ public final class KeyChanges {
     return secret.isRandom() ? KeySlot.Kind.RANDOM : KeySlot.Kind.PASSPHRASE;
   }
 
-  /** The keys that open the store now. */
   public List<KeyInfo> list() throws IOException {
     return list(keys);
   }
 
-  /** The keys that open the store now; nothing is written. */
+  /** Lists the current keys without writing anything. */
   public static List<KeyInfo> list(KeyRing keys) throws IOException {
     List<KeyInfo> list = new ArrayList<>();
     for (KeySlot slot : keys.reload().file().slots()) {
@@ -84,10 +74,9 @@ public final class KeyChanges {
   }
 
   /**
-   * Lets another secret open the store.
+   * Adds a key slot and returns its id.
    *
-   * @return the id of its slot
-   * @throws KeyException if it does already, or there is no room for another
+   * @throws KeyException if the secret already has a slot, or all slots are in use
    */
   public int add(Secret secret) throws IOException {
     requireNew(secret, keys.reload().file()); // takes too long to be done under the lock
@@ -120,11 +109,7 @@ public final class KeyChanges {
     }
   }
 
-  /**
-   * Takes a key's slot away.
-   *
-   * @throws KeyException if there is no such key, or no other
-   */
+  /** Removes a key slot; throws {@link KeyException} if it does not exist or is the last one. */
   public void remove(int id) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
       Replacement replacement = Replacement.begin(raw, KeyFile.KEY);
@@ -144,11 +129,10 @@ public final class KeyChanges {
   }
 
   /**
-   * Makes a data key for files that are written from now on, and a master key, wrapped for every
-   * slot. Removed users may know the old keys, but not these.
+   * Generates a new data key and master key, which holders of removed keys cannot know.
    *
    * @return the epoch of the new data key
-   * @throws KeyException if there were too many already
+   * @throws KeyException if the limit of epochs is reached
    */
   public int rotate() throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
@@ -172,11 +156,9 @@ public final class KeyChanges {
   }
 
   /**
-   * Brings all files under the present data key. Takes as long as a copy of the store; interrupted,
-   * it leaves out at the next time what it has done.
+   * Re-encrypts all files with the current data key. Resumable; as slow as copying the store.
    *
-   * @param progress told about packs
-   * @throws KeyException if the key was removed meanwhile
+   * @throws KeyException if the key in use is removed meanwhile
    */
   public ReencryptResult reencrypt(Progress progress) throws IOException {
     keys.reload();

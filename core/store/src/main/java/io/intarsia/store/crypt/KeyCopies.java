@@ -16,10 +16,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two files of keys, as they were read. A change writes one after the other, so that the copy
- * is behind while it is under way, and stays so where it was interrupted; the first is behind only
- * where an older one was put back by hand. A usable file is never overwritten unless a key proves
- * the other one to be newer.
+ * The key file and its copy, as read. A change writes the copy last, so the copy lags during or
+ * after an interrupted change; the primary lags only if it was restored by hand. A usable file is
+ * never overwritten unless a key proves that the other is newer.
  */
 final class KeyCopies {
   private final BlobStore raw;
@@ -28,7 +27,7 @@ final class KeyCopies {
   private final @Nullable KeyFile first;
   private final @Nullable KeyFile copy;
 
-  /** Reads both; the copy, which is written last, is read first and never seems ahead. */
+  /** Reads the copy first, so that it never appears newer than the primary. */
   private KeyCopies(BlobStore raw, byte @Nullable [] storeId, boolean needsCopy)
       throws IOException {
     this.raw = raw;
@@ -37,21 +36,12 @@ final class KeyCopies {
     this.first = read(KeyFile.KEY);
   }
 
-  /**
-   * Reads both, to open the store; a disk that cannot read the copy is no hindrance.
-   *
-   * @param storeId of the store; null where its header cannot be read
-   */
+  /** Tolerates an unreadable copy. {@code storeId} is null if the header is unreadable. */
   static KeyCopies toOpen(BlobStore raw, byte @Nullable [] storeId) throws IOException {
     return new KeyCopies(raw, storeId, false);
   }
 
-  /**
-   * Reads both, to write others in their place.
-   *
-   * @throws StoreException if one is of a version that is not known, or it cannot be told which of
-   *     the two is the newer
-   */
+  /** Reads both for an update; fails if a format is unknown or it is unclear which is newer. */
   static KeyCopies toChange(BlobStore raw, byte @Nullable [] storeId) throws IOException {
     KeyCopies copies = new KeyCopies(raw, storeId, true);
     for (StoreException problem : copies.unusable.values()) {
@@ -90,22 +80,14 @@ final class KeyCopies {
     }
   }
 
-  /**
-   * Makes sure that one of the two can be used.
-   *
-   * @throws StoreException if none can
-   */
+  /** Throws unless at least one file is usable. */
   void requireUsable() throws StoreException {
     if (first == null && copy == null) {
       throw nothingUsable();
     }
   }
 
-  /**
-   * Those that can be used, the newer first.
-   *
-   * @throws StoreException if none can
-   */
+  /** Returns the usable files, newest first; throws if there are none. */
   private List<KeyFile> usable() throws StoreException {
     requireUsable();
     if (first == null) {
@@ -117,22 +99,13 @@ final class KeyCopies {
     return copy.generation() > first.generation() ? List.of(copy, first) : List.of(first, copy);
   }
 
-  /** Opens a file of keys. */
   @FunctionalInterface
   interface Opener<T> {
-    /**
-     * @return null where the file has no slot for the key
-     * @throws DamagedException if it was changed without the keys
-     */
+    /** Returns null if no slot fits; throws {@link DamagedException} if it was tampered with. */
     @Nullable T open(String name, KeyFile file) throws DamagedException;
   }
 
-  /**
-   * Opens the newer, which says which keys open the store; the other one only if that was changed.
-   *
-   * @return null where it has no slot for the key
-   * @throws StoreException if none can be used
-   */
+  /** Opens the newer file, or the other if the newer was tampered with; null if no slot fits. */
   <T> @Nullable T open(Opener<T> opener) throws StoreException {
     DamagedException problem = null;
     for (KeyFile file : usable()) {
@@ -158,7 +131,6 @@ final class KeyCopies {
     return problem;
   }
 
-  /** What a file is called. */
   private String name(KeyFile file) {
     return first == null || !first.isSame(file) ? KeyFile.COPY : KeyFile.KEY;
   }
@@ -176,7 +148,6 @@ final class KeyCopies {
         "it differs from " + KeyFile.KEY + ", and it is not known which of the two is newer");
   }
 
-  /** What is wrong with the two. */
   static List<DamagedException> check(BlobStore raw, KeyRing keys) throws IOException {
     return new KeyCopies(raw, keys.storeId(), true).damages(keys);
   }
@@ -205,7 +176,7 @@ final class KeyCopies {
     return damages;
   }
 
-  /** Ends a change that was interrupted between the two. */
+  /** Completes a change that was interrupted between the two writes. */
   static void complete(BlobStore raw, Coordination coordination, KeyRing keys) throws IOException {
     if (new KeyCopies(raw, keys.storeId(), true).newerThanCopy(keys) != null) {
       try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {
@@ -227,11 +198,7 @@ final class KeyCopies {
     return isBehind ? first : null;
   }
 
-  /**
-   * Writes what is damaged or outdated again from the other one.
-   *
-   * @return the names of what was
-   */
+  /** Rewrites a damaged or outdated file from the other, and returns the names written. */
   static List<String> repair(BlobStore raw, Coordination coordination, KeyRing keys)
       throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.COMMIT)) {

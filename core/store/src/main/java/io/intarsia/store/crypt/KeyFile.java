@@ -16,12 +16,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of keys: slots, and the keys of the data under the master key. Specified in
- * docs/internals/formats/encryption.md.
+ * The key file. Specified in docs/internals/formats/encryption.md.
  *
  * @param storeId 16 bytes
- * @param generation counts the changes of the file
- * @param nextSlotId for the next slot
+ * @param generation incremented by each change
  * @param slots 1 to {@link #MAX_SLOTS}
  * @param nonce of the sealed keys
  * @param sealed the {@link KeySet}, encrypted with the master key
@@ -35,7 +33,7 @@ record KeyFile(
     byte[] sealed) {
   static final String KEY = "keys";
 
-  /** The same bytes again, for when the first file is damaged. */
+  /** An identical backup copy. */
   static final String COPY = "keys.copy";
 
   static final int MAX_SLOTS = 32;
@@ -56,12 +54,7 @@ record KeyFile(
     return raw.exists(KEY) || raw.exists(COPY);
   }
 
-  /**
-   * Reads one of the two.
-   *
-   * @param key {@link #KEY} or {@link #COPY}
-   * @throws DamagedException if it is missing or damaged
-   */
+  /** Reads {@link #KEY} or {@link #COPY}; throws {@link DamagedException} if missing or damaged. */
   static KeyFile read(BlobStore raw, String key) throws IOException {
     try {
       return decode(key, Blobs.readAll(raw, key, MAX_LENGTH));
@@ -70,16 +63,12 @@ record KeyFile(
     }
   }
 
-  /** Writes the file and its copy, in place of whatever is there. */
+  /** Overwrites the file and its copy unconditionally. */
   void write(BlobStore raw) throws IOException {
     write(Replacement.begin(raw, KEY), raw);
   }
 
-  /**
-   * The same, as long as nobody else replaces the file.
-   *
-   * @param replacement of the file, begun before the keys were read that this is made of
-   */
+  /** Writes by compare-and-set; {@code replacement} must predate reading the old keys. */
   void write(Replacement replacement, BlobStore raw) throws IOException {
     byte[] bytes = encode();
     replacement.with(bytes);
@@ -99,7 +88,7 @@ record KeyFile(
     return null;
   }
 
-  /** What is authenticated with the sealed keys: the header before their nonce, and the slots. */
+  /** The associated data of the sealed keys: the header up to the nonce, and the slots. */
   byte[] associated() {
     byte[] associated = new byte[NONCE_AT + slots.size() * KeySlot.LENGTH];
     writeHead(associated);

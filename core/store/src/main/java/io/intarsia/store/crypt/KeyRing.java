@@ -12,7 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of an encrypted store, open. Thread-safe. */
+/** The unlocked keys of an encrypted store. Thread-safe. */
 public final class KeyRing implements StoreKeys {
   private final BlobStore raw;
   private final byte @Nullable [] storeId;
@@ -21,25 +21,21 @@ public final class KeyRing implements StoreKeys {
   private final Fingerprints fingerprints;
   private volatile Opened opened;
 
-  /** Of the newest file of keys that is known to outlive a power failure. */
+  /** The generation of the newest key file known to be durable. */
   private volatile long durableGeneration;
 
-  /** A file of keys, opened with a key. */
   record Opened(KeyFile file, byte[] master, KeySet set) {}
 
-  /** What is known of a file of keys. */
   enum Trust {
-    /** It was written with the keys and not changed since. */
+    /** Authenticated and unmodified. */
     PROVEN,
-    /** It was changed without the keys. */
+    /** Modified without the keys. */
     CHANGED,
-    /** It has no slot for the key that this was opened with. */
+    /** Has no slot for the key in use. */
     UNKNOWN
   }
 
-  /**
-   * @param storeId of the store; null where its header cannot be read
-   */
+  /** The store id is null if the header is unreadable. */
   KeyRing(BlobStore raw, byte @Nullable [] storeId, int slotId, SlotKey slotKey, Opened opened) {
     this.raw = raw;
     this.storeId = storeId;
@@ -94,7 +90,6 @@ public final class KeyRing implements StoreKeys {
     return new DamagedException(name, "its keys have been modified");
   }
 
-  /** What the key that this was opened with says about a file of keys. */
   Trust trust(KeyFile file) {
     byte[] master = master(file);
     if (master == null) {
@@ -113,16 +108,12 @@ public final class KeyRing implements StoreKeys {
     return slot == null ? null : slotKey.unwrap(slot, file.storeId());
   }
 
-  /**
-   * Reads the file of keys again: another process may have changed it.
-   *
-   * @throws KeyException if the key that this was opened with has been removed
-   */
+  /** Picks up changes by other processes; throws {@link KeyException} if our key was removed. */
   Opened reload() throws IOException {
     return reload(KeyCopies.toOpen(raw, storeId));
   }
 
-  /** The same, for callers that replace them. Under the commit lock. */
+  /** Reloads the keys before replacing them. Requires the commit lock. */
   Opened reloadToChange() throws IOException {
     return reload(KeyCopies.toChange(raw, storeId));
   }
@@ -140,13 +131,13 @@ public final class KeyRing implements StoreKeys {
     return now;
   }
 
-  /** Takes over what was just written. */
+  /** Adopts a key file that was just written. */
   synchronized void replaced(Opened now) {
     opened = now;
     durableGeneration = now.file().generation();
   }
 
-  /** Of the store; null where its header could not be read. */
+  /** Null if the store header was unreadable. */
   byte @Nullable [] storeId() {
     return storeId;
   }
@@ -189,23 +180,19 @@ public final class KeyRing implements StoreKeys {
     return new SealedBlobs(files, this);
   }
 
-  /** The epoch of the key that new files are under. */
+  /** The epoch of the key for new files. */
   public int epoch() {
     return opened.set().epoch();
   }
 
-  /**
-   * The same, after a look whether another process has made a new key.
-   *
-   * @throws KeyException if the key that this was opened with has been removed
-   */
+  /** The epoch after a {@link #reload}, since another process may have rotated the key. */
   public int epochNow() throws IOException {
     return reload().set().epoch();
   }
 
   /**
-   * The epoch of a file that is begun now. Its key must live as long as the file, but the process
-   * that wrote the keys may have died before they were durable.
+   * The epoch for a new file. Ensures that its key is durable, since the process that wrote the key
+   * may have died before syncing it.
    */
   int epochToWrite() throws IOException {
     Opened now = opened;
@@ -217,10 +204,9 @@ public final class KeyRing implements StoreKeys {
   }
 
   /**
-   * A key of 32 bytes for one purpose.
+   * Derives a 32-byte key for one purpose from the data key of an epoch (from 1).
    *
-   * @param epoch from 1
-   * @throws KeyException if there is no such epoch, even in the file of keys as it is now
+   * @throws KeyException if the epoch does not exist, even after reloading the key file
    */
   public byte[] derive(int epoch, byte[] salt, String purpose) throws IOException {
     return derive(epoch, salt, purpose.getBytes(StandardCharsets.UTF_8));

@@ -8,23 +8,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * All keys that data is under. Specified in docs/internals/formats/encryption.md.
+ * The keys that protect the data. Specified in docs/internals/formats/encryption.md.
  *
- * @param fingerprintKey names chunks and objects; never changes
- * @param anchorKey makes anchors; never changes
- * @param dataKeys the keys of epochs 1, 2, ...; new files are under the last
+ * @param fingerprintKey keys the fingerprints of chunks and objects; never changes
+ * @param anchorKey keys the anchors; never changes
+ * @param dataKeys the keys of epochs 1, 2, ...; new files use the last
  */
 record KeySet(byte[] fingerprintKey, byte[] anchorKey, List<byte[]> dataKeys) {
-  /** How often a key can be rotated, and a bound for hostile files. */
+  /** Limits key rotations, and what a malicious file can allocate. */
   static final int MAX_EPOCHS = 4096;
 
   private static final int DATA_KEYS = 2 * Primitives.KEY_LENGTH + 4;
 
-  /**
-   * New keys.
-   *
-   * @param system the file system in which the kernel's generator is sought
-   */
+  /** Generates keys from the kernel's random device in {@code system}. */
   static KeySet random(FileSystem system) {
     return new KeySet(
         RandomId.bytes(system, Primitives.KEY_LENGTH),
@@ -55,11 +51,7 @@ record KeySet(byte[] fingerprintKey, byte[] anchorKey, List<byte[]> dataKeys) {
     return out;
   }
 
-  /**
-   * The inverse of {@link #encode}.
-   *
-   * @throws IllegalArgumentException if that is no key set
-   */
+  /** Throws {@link IllegalArgumentException} if the bytes are not a key set. */
   static KeySet decode(byte[] bytes) {
     long count = bytes.length < DATA_KEYS ? 0 : LittleEndian.u32(bytes, DATA_KEYS - 4);
     if (count < 1

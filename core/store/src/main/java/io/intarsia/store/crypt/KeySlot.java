@@ -5,17 +5,15 @@ import java.time.Instant;
 import java.util.Arrays;
 
 /**
- * One way into a store: the master key, wrapped for one secret. Specified in
- * docs/internals/formats/encryption.md.
+ * The master key, wrapped for one secret. Specified in docs/internals/formats/encryption.md.
  *
- * @param id from 1, never used twice in a store
- * @param stretch how a passphrase is stretched; not used for random keys
+ * @param id from 1, never reused in a store
+ * @param stretch the key derivation for a passphrase; unused for random keys
  * @param salt 32 bytes
- * @param publicKey X25519, 32 bytes: for it the master key is wrapped when the secret is not at
- *     hand
- * @param encapsulation of the key that wraps, 32 bytes; empty where that is the secret's own
+ * @param publicKey X25519, 32 bytes; lets the master key be rewrapped without the secret
+ * @param encapsulation of the wrapping key, 32 bytes; empty if the secret's own key wraps
  * @param nonce 12 bytes
- * @param wrapped the master key, encrypted, with its tag
+ * @param wrapped the encrypted master key with its tag
  */
 record KeySlot(
     int id,
@@ -30,12 +28,12 @@ record KeySlot(
   static final int LENGTH = 192;
   static final int PART_LENGTH = 32;
 
-  /** Bytes that are authenticated with the wrapped key: all before it and its nonce. */
+  /** The length of the associated data: all that precedes the wrapped key and its nonce. */
   static final int ASSOCIATED_LENGTH = 128;
 
   private static final int WRAPPED_LENGTH = Primitives.KEY_LENGTH + Primitives.TAG_LENGTH;
 
-  /** What the secret is. The number is that of the format. */
+  /** The kind of secret, with its number in the format. */
   enum Kind {
     PASSPHRASE(1),
     RANDOM(2),
@@ -69,11 +67,7 @@ record KeySlot(
     System.arraycopy(wrapped, 0, into, at + 140, wrapped.length);
   }
 
-  /**
-   * The inverse of {@link #write}.
-   *
-   * @throws IllegalArgumentException saying what cannot be
-   */
+  /** Throws {@link IllegalArgumentException} if the slot is invalid. */
   static KeySlot read(byte[] bytes, int at) {
     int kind = bytes[at + 4];
     int wrap = bytes[at + 5];
@@ -104,7 +98,7 @@ record KeySlot(
         Arrays.copyOfRange(bytes, at + 140, at + 140 + WRAPPED_LENGTH));
   }
 
-  /** What is authenticated with the wrapped key: the slot before it, and whose it is. */
+  /** The associated data of the wrapped key: the start of the slot and the store id. */
   byte[] associated(byte[] storeId) {
     byte[] slot = new byte[LENGTH];
     write(slot, 0);

@@ -3,7 +3,7 @@ package io.intarsia.store.crypt;
 import io.intarsia.store.error.KeyException;
 import java.io.IOException;
 
-/** Where the key of a store comes from; asked only where a store is encrypted. */
+/** Supplies the key of a store; called only if the store is encrypted. */
 @FunctionalInterface
 public interface KeySource {
   /** For stores that are not encrypted. */
@@ -12,10 +12,6 @@ public interface KeySource {
         throw new KeyException("the store is encrypted, and no key was given");
       };
 
-  /**
-   * Asks for the key.
-   *
-   * @throws KeyException if there is none
-   */
+  /** Throws {@link KeyException} if no key is available. */
   Secret secret() throws IOException;
 }

@@ -7,10 +7,7 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.frame.TwinCrc;
 import javax.crypto.Mac;
 
-/**
- * HMAC-SHA-256 of the hashes that a store without keys uses: of the SHA-256, so that a file can be
- * found by its SHA-256 and the key, and of the CRCs of a block.
- */
+/** HMAC-SHA-256 of the unkeyed hashes, so that a file can still be found by its SHA-256. */
 final class KeyedFingerprints implements Fingerprints {
   private static final int CRC_LENGTH = 8;
 

@@ -13,12 +13,7 @@ import java.io.IOException;
 public final class LostKeys {
   private LostKeys() {}
 
-  /**
-   * Whether a store without files of keys is encrypted: as its header says or, where that cannot be
-   * read, and neither can its copy, as its records are.
-   *
-   * @param raw the files as they are
-   */
+  /** Whether a store without key files is encrypted, judging by its header, else its records. */
   static boolean areMissed(BlobStore raw) throws IOException {
     StoreHeader header = StoreHeader.stored(raw);
     if (header != null) {
@@ -32,7 +27,6 @@ public final class LostKeys {
     return false;
   }
 
-  /** What is said of such a store. */
   public static DamagedException damage() {
     return new DamagedException(
         KeyFile.KEY,

@@ -6,7 +6,7 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.session.Coordination;
 import java.util.List;
 
-/** No keys: nothing is encrypted. */
+/** The keys of an unencrypted store. */
 final class NoKeys implements StoreKeys {
   static final NoKeys INSTANCE = new NoKeys();
 

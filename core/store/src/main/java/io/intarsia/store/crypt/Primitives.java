@@ -11,14 +11,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * The JDK's algorithms by name. Every JDK 25 has them, so that their absence is a failure of it.
- */
+/** Wraps the JDK's algorithms, which every JDK 25 provides. */
 final class Primitives {
-  /** Bytes of every key here. */
   static final int KEY_LENGTH = 32;
 
-  /** Bytes of an authentication tag. */
   static final int TAG_LENGTH = 16;
 
   static final int NONCE_LENGTH = 12;
@@ -53,11 +49,7 @@ final class Primitives {
     }
   }
 
-  /**
-   * Decrypts.
-   *
-   * @throws javax.crypto.AEADBadTagException if the key is another, or the bytes were changed
-   */
+  /** Throws {@link javax.crypto.AEADBadTagException} if the key is wrong or the data modified. */
   static byte[] open(byte[] key, byte[] nonce, byte[] associated, byte[] sealed)
       throws GeneralSecurityException {
     Cipher cipher = aesGcm();

@@ -3,10 +3,10 @@ package io.intarsia.store.crypt;
 import java.util.List;
 
 /**
- * What was brought under the present data key.
+ * The result of re-encrypting a store.
  *
- * @param dataKey number of that key, from 1
- * @param bytes plain bytes of the files rewritten
- * @param damaged files that could not be read, and stay under their old keys
+ * @param dataKey the epoch of the current data key, from 1
+ * @param bytes plaintext bytes rewritten
+ * @param damaged unreadable files, which remain encrypted with their old keys
  */
 public record ReencryptResult(int dataKey, long bytes, List<String> damaged) {}

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encrypts files that are under older data keys again, under the present one. Their plain bytes
- * stay the same, so references stay valid. A pack or segment gets a new file and the old one is
- * deleted; processes that have it open go on reading it. May be interrupted, and run again.
+ * Re-encrypts files with the current data key. The plaintext is unchanged, so references stay
+ * valid. A pack or segment gets a new file; processes that have the old one open keep reading it.
+ * Safe to interrupt and rerun.
  */
 final class Reencryption {
   private static final String SETTINGS = "settings";
@@ -39,7 +39,7 @@ final class Reencryption {
     this.coordination = coordination;
   }
 
-  /** Packs and segments are not deleted meanwhile: gc and merges wait. */
+  /** Blocks gc and index merges, so that no pack or segment is deleted meanwhile. */
   ReencryptResult run(Progress progress) throws IOException {
     try (var _ = coordination.lock(Coordination.Lock.GC)) {
       packs(progress);
@@ -65,7 +65,7 @@ final class Reencryption {
       try {
         sizes.put(key, blobs.size(key));
       } catch (NoSuchFileException e) {
-        // a check-in that failed has taken it back
+        // deleted by a failed check-in
       }
     }
     long all = sizes.values().stream().mapToLong(Long::longValue).sum();
@@ -83,10 +83,7 @@ final class Reencryption {
     }
   }
 
-  /**
-   * Deletes derived files if any is under an older key. They have several writers, and are made
-   * again.
-   */
+  /** Deletes derived files if any uses an old key: they have several writers and can be rebuilt. */
   private void dropOlder(String prefix) throws IOException {
     List<String> keys = blobs.list(prefix);
     boolean hasOlder = false;
@@ -106,7 +103,7 @@ final class Reencryption {
     }
   }
 
-  /** What is damaged stays as it is, for verify and repair. */
+  /** Leaves damaged files for verify and repair. */
   private void one(String key) throws IOException {
     try {
       if (blobs.epoch(key) < epoch) {

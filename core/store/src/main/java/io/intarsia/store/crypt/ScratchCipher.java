@@ -7,23 +7,17 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-256 in counter mode, for a temporary file that only its writer reads again, at any place. The
- * key is in the memory of this process and nowhere else. Thread-safe.
+ * AES-256-CTR for a random-access temporary file. The key exists only in memory. Thread-safe.
  *
- * <p>Each place of the file may be written once: two texts under the same part of the key stream
- * would give each other away. Changes are not noticed.
+ * <p>Each position may be written only once, since reusing the key stream would leak the plaintext.
+ * The data is not authenticated.
  */
 public final class ScratchCipher {
-  /** Bytes of a block of AES. */
   public static final int BLOCK = 16;
 
   private final SecretKeySpec key = Primitives.aesKey(RandomKeys.bytes(Primitives.KEY_LENGTH));
 
-  /**
-   * Encrypts or decrypts, in place.
-   *
-   * @param offset in the file, of the first byte: a multiple of {@link #BLOCK}
-   */
+  /** Encrypts or decrypts in place; the file offset must be a multiple of {@link #BLOCK}. */
   public void apply(long offset, byte[] bytes, int at, int length) {
     if (offset % BLOCK != 0) {
       throw new IllegalArgumentException(offset + " is inside a block");

@@ -23,7 +23,6 @@ final class SealedBlob implements Blob {
   private final long units;
   private final long plainLength;
 
-  /** What a thread works with. */
   private static final class Buffers {
     private final Cipher cipher = Primitives.aesGcm();
     private final byte[] sealed = new byte[BATCH * SealedLayout.SEALED_UNIT];
@@ -39,8 +38,7 @@ final class SealedBlob implements Blob {
     this.units = SealedLayout.units(length);
     this.plainLength = SealedLayout.plainLength(length);
     if (plainLength == 0) {
-      readBatch(
-          BUFFERS.get(), 0, 0, new byte[0], 0, 0); // there is nothing to read later: check its tag
+      readBatch(BUFFERS.get(), 0, 0, new byte[0], 0, 0); // no later read would check its tag
     }
   }
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of an encrypted store, each encrypted as a whole with a key of its own. A file that was
- * changed, or has another file's name, ends in a {@link DamagedException}.
+ * The files of an encrypted store, each encrypted with its own key. Reading a modified or renamed
+ * file throws {@link DamagedException}.
  */
 final class SealedBlobs implements BlobStore {
   private final BlobStore raw;
@@ -60,7 +60,7 @@ final class SealedBlobs implements BlobStore {
     return Blobs.readAll(sealed, key, Integer.MAX_VALUE);
   }
 
-  /** Begins to write a blob under the present key, in a file of its own. */
+  /** Starts re-encrypting a blob into a new file with the current key. */
   BlobWriter renew(String key) throws IOException {
     int epoch = keys.epochToWrite();
     return writer(SealedFiles.file(key, epoch), epoch, raw);
@@ -116,7 +116,7 @@ final class SealedBlobs implements BlobStore {
     }
   }
 
-  /** The epoch of the key that a file is under. */
+  /** The epoch of the key that a file is encrypted with. */
   int epoch(String key) throws IOException {
     return files.with(
         key,
@@ -127,7 +127,7 @@ final class SealedBlobs implements BlobStore {
         });
   }
 
-  /** Whether a file begins as sealed ones do. */
+  /** Whether a file starts with the header of an encrypted file. */
   static boolean isSealed(BlobStore raw, String key) throws IOException {
     try (Blob blob = raw.open(key)) {
       header(key, blob);

@@ -10,20 +10,19 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Knows which file a blob is in. One that was encrypted again is in a file of its own, named after
- * the epoch of its key: {@code x.pack} is then in {@code x.2.pack}. Thread-safe.
+ * Maps blobs to files. A re-encrypted blob gets a new file named after its key epoch, such as
+ * {@code x.2.pack} for {@code x.pack}. Thread-safe.
  */
 final class SealedFiles {
   private final BlobStore raw;
 
-  /** Files of blobs that were encrypted again, as far as they were listed. */
+  /** The files of re-encrypted blobs seen in listings so far. */
   private final Map<String, String> renewed = new ConcurrentHashMap<>();
 
   SealedFiles(BlobStore raw) {
     this.raw = raw;
   }
 
-  /** Does something with a file. */
   @FunctionalInterface
   interface Action<T> {
     /**
@@ -32,9 +31,7 @@ final class SealedFiles {
     T run(String file) throws IOException;
   }
 
-  /**
-   * Does something with the file that a blob is in, also where it was encrypted again meanwhile.
-   */
+  /** Runs an action on a blob's file, even if the blob is re-encrypted concurrently. */
   <T> T with(String key, Action<T> action) throws IOException {
     String file = renewed.getOrDefault(key, key);
     while (true) {
@@ -50,7 +47,7 @@ final class SealedFiles {
     }
   }
 
-  /** Whether a key is that of a blob that gets another file when it is encrypted again. */
+  /** Whether re-encryption gives this blob a new file name. */
   static boolean isRenewed(String key) {
     return key.startsWith("packs/") || key.startsWith("index/");
   }
@@ -62,7 +59,6 @@ final class SealedFiles {
     return renewed.getOrDefault(key, key);
   }
 
-  /** The keys of the blobs in a folder. */
   List<String> list(String folder) throws IOException {
     Map<String, Integer> epochs = new TreeMap<>();
     for (String file : raw.list(folder)) {

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** The secret that opens an encrypted store: a passphrase or a random key. */
 public final class Secret {
-  /** The longest one, in bytes. */
+  /** In bytes. */
   public static final int MAX_LENGTH = 4096;
 
   private static final String MARK = "\uFEFF";
@@ -35,11 +35,10 @@ public final class Secret {
   }
 
   /**
-   * From the bytes of a file, or what a command printed, or a person typed. Text is a passphrase,
-   * without the space around it, unless it is 64 hexadecimal digits (hyphens between them do not
-   * count); other bytes are a random key if there are at least 32 of them.
+   * Parses a secret. Text is a trimmed passphrase, unless it is 64 hexadecimal digits (ignoring
+   * hyphens). Binary data of at least 32 bytes is a random key.
    *
-   * @throws KeyException if nothing is left, or there is more than {@link #MAX_LENGTH}
+   * @throws KeyException if it is empty or longer than {@link #MAX_LENGTH}
    */
   public static Secret of(byte[] bytes) throws KeyException {
     if (bytes.length > MAX_LENGTH) {
@@ -76,16 +75,14 @@ public final class Secret {
     return text.chars().anyMatch(one -> one < ' ' && one != '\n' && one != '\r' && one != '\t');
   }
 
-  /**
-   * All that the words may be in a store: first as they are, then with what files added to them.
-   */
+  /** The variants to try: the trimmed text first, then with what a key file may have added. */
   List<Secret> readings() {
     List<Secret> all = new ArrayList<>(List.of(this));
     all.addAll(older);
     return all;
   }
 
-  /** Bytes as they are, less the end of one line. */
+  /** Uses the bytes unchanged, except for one trailing line ending. */
   private static Secret exact(byte[] bytes) throws KeyException {
     if (!isText(bytes)) {
       return new Secret(bytes.clone(), bytes.length >= Primitives.KEY_LENGTH);
@@ -102,7 +99,7 @@ public final class Secret {
         : new Secret(text.getBytes(StandardCharsets.UTF_8), false);
   }
 
-  /** A random key as a person writes it down: eight groups of eight digits. */
+  /** Formats a random key for people: eight groups of eight digits. */
   static String written(byte[] key) {
     String digits = HexFormat.of().formatHex(key);
     StringBuilder text = new StringBuilder();
@@ -116,7 +113,7 @@ public final class Secret {
     return bytes;
   }
 
-  /** Whether this is a key from a generator of random numbers, which need not be stretched. */
+  /** Whether this is a random key, which needs no stretching. */
   boolean isRandom() {
     return random;
   }
@@ -156,7 +153,6 @@ public final class Secret {
     return Arrays.hashCode(bytes);
   }
 
-  /** Says nothing. */
   @Override
   public String toString() {
     return "secret";

@@ -14,7 +14,7 @@ import javax.crypto.KEM;
 import javax.crypto.KeyAgreement;
 import org.jspecify.annotations.Nullable;
 
-/** What a secret becomes in its slot: keys that wrap the master key. */
+/** The keys derived from a secret, which wrap the master key in its slot. */
 final class SlotKey {
   private static final byte[] WRAP = "intarsia 1 slot wrap".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] X25519 = "intarsia 1 slot x25519".getBytes(StandardCharsets.US_ASCII);
@@ -37,7 +37,6 @@ final class SlotKey {
     return new SlotKey(secret.isRandom() ? secret.bytes() : stretch.derive(secret.bytes(), salt));
   }
 
-  /** Makes a slot for a secret. */
   static KeySlot newSlot(
       int id, KeySlot.Kind kind, Secret secret, byte[] master, byte[] storeId, Instant now) {
     byte[] salt = RandomKeys.bytes(KeySlot.PART_LENGTH);

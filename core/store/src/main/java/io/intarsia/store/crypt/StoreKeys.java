@@ -8,41 +8,26 @@ import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.util.List;
 
-/** The keys of a store, or {@link #none} of a store that is not encrypted. Thread-safe. */
+/** The keys of a store, or {@link #none} if it is not encrypted. Thread-safe. */
 public interface StoreKeys {
   /** The store is not encrypted: bytes stay as they are. */
   static StoreKeys none() {
     return NoKeys.INSTANCE;
   }
 
-  /** Whether the store is encrypted. */
   boolean isEncrypted();
 
   Fingerprints fingerprints();
 
-  /**
-   * The files of the store, decrypted.
-   *
-   * @param raw the files as they are
-   */
+  /** A decrypting view of the raw files. */
   BlobStore blobs(BlobStore raw);
 
-  /** Damage of the files that hold the keys. */
   List<DamagedException> check() throws IOException;
 
-  /**
-   * Ends a change of the keys that was interrupted after it took effect.
-   *
-   * @param raw the files as they are, to be written in a session
-   */
+  /** Completes a key change that was interrupted after it took effect. Requires a session. */
   void completeChange(BlobStore raw, Coordination coordination) throws IOException;
 
-  /**
-   * Restores damaged files of keys from a sound copy, if there is one.
-   *
-   * @param raw the files as they are, to be written in a session
-   * @return the names of the files that were
-   */
+  /** Restores damaged key files from an intact copy and returns their names. Requires a session. */
   List<String> repair(BlobStore raw, Coordination coordination) throws IOException;
 
   /** Deletes keys that an interrupted creation left, and with which nothing was encrypted. */
@@ -61,22 +46,15 @@ public interface StoreKeys {
   }
 
   /**
-   * Opens the keys of a store.
+   * Unlocks the keys of a store, calling {@code source} only if the store is encrypted.
    *
-   * @param source asked if the store is encrypted
-   * @throws io.intarsia.store.error.KeyException if it gives no key or a wrong one
-   * @throws io.intarsia.store.error.DamagedException if the file of keys is damaged or missing, and
-   *     its copy
+   * @throws io.intarsia.store.error.KeyException if the key is missing or wrong
+   * @throws io.intarsia.store.error.DamagedException if both key files are damaged or missing
    */
   static StoreKeys open(StoreLocation location, KeySource source) throws IOException {
     return open(location.blobs(), source);
   }
 
-  /**
-   * The same.
-   *
-   * @param raw its files as they are
-   */
   static StoreKeys open(BlobStore raw, KeySource source) throws IOException {
     if (KeyFile.exists(raw)) {
       return KeyRing.open(raw, source);

@@ -1,10 +1,9 @@
 /**
- * Encrypted stores: keys, and files that only they open. Specified, with the reasons why no nonce
- * is used twice, in docs/internals/formats/encryption.md.
+ * Encryption of stores. docs/internals/formats/encryption.md specifies it and explains why no nonce
+ * is reused.
  *
- * <p>All primitives are the JDK's (AES-GCM, HKDF, HMAC-SHA-256, DHKEM with X25519) but Argon2id,
- * which is Bouncy Castle's. A store that is not encrypted loads none of them: {@link
- * io.intarsia.store.crypt.StoreKeys#none} is all that it meets of this package.
+ * <p>All primitives come from the JDK except Argon2id (Bouncy Castle). An unencrypted store uses
+ * only {@link io.intarsia.store.crypt.StoreKeys#none} and loads none of them.
  */
 @NullMarked
 package io.intarsia.store.crypt;

@@ -2,7 +2,7 @@ package io.intarsia.store.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** A store that several hosts share is described wrongly, or does not answer. */
+/** A cluster is misconfigured or not responding. */
 public final class ClusterException extends StoreException {
   public ClusterException(String message) {
     super(message);

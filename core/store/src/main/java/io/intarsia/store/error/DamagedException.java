@@ -3,25 +3,19 @@ package io.intarsia.store.error;
 import io.intarsia.store.chunk.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of the store are not what was written. */
+/** Stored bytes differ from those that were written. */
 public final class DamagedException extends StoreException {
   private final String file;
   private final String what;
   private final long frameOffset;
   private final @Nullable Fingerprint chunk;
 
-  /**
-   * @param file the damaged file, relative to the store
-   * @param what what is wrong with it
-   */
+  /** The path of the file is relative to the store. */
   public DamagedException(String file, String what) {
     this(file, what, -1, null);
   }
 
-  /**
-   * @param frameOffset offset in bytes in the pack of the damaged frame, or -1
-   * @param chunk the chunk or object that could not be read, if one was asked for
-   */
+  /** Takes the frame's offset in the pack (or -1) and the requested chunk or object, if any. */
   public DamagedException(String file, String what, long frameOffset, @Nullable Fingerprint chunk) {
     super(message(file, what, frameOffset, chunk));
     this.file = file;
@@ -30,12 +24,10 @@ public final class DamagedException extends StoreException {
     this.chunk = chunk;
   }
 
-  /** The damaged file, relative to the store. */
   public String file() {
     return file;
   }
 
-  /** What is wrong. */
   public String what() {
     return what;
   }
@@ -45,7 +37,6 @@ public final class DamagedException extends StoreException {
     return frameOffset;
   }
 
-  /** The chunk or object that could not be read, if one was asked for. */
   public @Nullable Fingerprint chunk() {
     return chunk;
   }

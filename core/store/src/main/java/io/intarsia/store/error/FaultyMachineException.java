@@ -1,6 +1,6 @@
 package io.intarsia.store.error;
 
-/** The machine computed something wrong: bytes just compressed do not decompress to the same. */
+/** A hardware fault: freshly compressed bytes do not decompress to the original. */
 public final class FaultyMachineException extends StoreException {
   public FaultyMachineException() {
     super(

@@ -4,9 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An encrypted store cannot be opened: the key is missing, wrong or removed. This is no {@link
- * StoreException}, since the store is sound. Code that goes on without a damaged file must not go
- * on without a file that merely needs another key.
+ * The key of an encrypted store is missing, wrong or removed. This is deliberately not a {@link
+ * StoreException}: code that skips damaged files must not skip files that need another key.
  */
 public final class KeyException extends IOException {
   private static final long serialVersionUID = 1;

@@ -8,11 +8,7 @@ public final class NoSuchStoreException extends StoreException {
     this(directory.toString());
   }
 
-  /**
-   * For any place.
-   *
-   * @param place as people call it
-   */
+  /** Takes the display name of any kind of location. */
   public NoSuchStoreException(String place) {
     super("there is no store in " + place + ": run 'intarsia init' to create one");
   }

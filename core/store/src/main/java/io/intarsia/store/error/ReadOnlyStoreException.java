@@ -2,7 +2,7 @@ package io.intarsia.store.error;
 
 import java.nio.file.Path;
 
-/** The store lies where this process may not write. */
+/** This process cannot write to the store. */
 public final class ReadOnlyStoreException extends StoreException {
   public ReadOnlyStoreException(Path store) {
     super(

@@ -8,7 +8,6 @@ public final class StoreExistsException extends StoreException {
     this(directory + " already contains a store or other files: choose an empty directory");
   }
 
-  /** For another place than a directory. */
   public StoreExistsException(String message) {
     super(message);
   }

@@ -2,7 +2,7 @@ package io.intarsia.store.error;
 
 import java.io.IOException;
 
-/** A file of the store would be larger than this process, or the file system, may make one. */
+/** A file of the store would exceed the size limit of the process or the file system. */
 public final class StoreFileLimitException extends StoreException {
   public StoreFileLimitException(String file, IOException cause) {
     super(

@@ -2,7 +2,7 @@ package io.intarsia.store.error;
 
 import java.io.IOException;
 
-/** The file system of the store has no room left (disk or quota). */
+/** The store's file system is out of space or over quota. */
 public final class StoreFullException extends StoreException {
   public StoreFullException(String file, IOException cause) {
     super(

@@ -3,8 +3,8 @@ package io.intarsia.store.error;
 import java.io.IOException;
 
 /**
- * The disk cannot read a file of the store. This is no {@link StoreException}: the bytes may become
- * readable again, so callers must not go on without them. Only in packs it counts as damage.
+ * An I/O error while reading a file of the store. This is not a {@link StoreException}: the error
+ * may be transient, so callers must not skip the file. It counts as damage only in packs.
  */
 public final class UnreadableException extends IOException {
   private static final long serialVersionUID = 1;
@@ -12,9 +12,6 @@ public final class UnreadableException extends IOException {
   private final String file;
   private final String what;
 
-  /**
-   * @param file relative to the store
-   */
   public UnreadableException(String file, IOException cause) {
     this(file, "it cannot be read: " + cause.getMessage(), cause);
   }
@@ -31,16 +28,11 @@ public final class UnreadableException extends IOException {
     this.what = what;
   }
 
-  /** What is wrong, without the file. */
   public String what() {
     return what;
   }
 
-  /**
-   * The same of a pack.
-   *
-   * @param frameOffset offset in bytes in the pack of the frame that was read, or -1
-   */
+  /** Converts to damage of the pack's frame at this byte offset, or -1 if there is no frame. */
   public DamagedException asDamage(long frameOffset) {
     DamagedException damage = new DamagedException(file, what, frameOffset, null);
     damage.initCause(this);

@@ -1,4 +1,4 @@
-/** What can go wrong with a store, as types. */
+/** The exceptions of a store. */
 @NullMarked
 package io.intarsia.store.error;
 

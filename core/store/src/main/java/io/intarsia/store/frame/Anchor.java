@@ -3,14 +3,12 @@ package io.intarsia.store.frame;
 import io.intarsia.bytes.Zeros;
 
 /**
- * A short name of a chunk, made of its first block. With it a check-in finds stored chunks whose
- * bytes lie elsewhere or were cut otherwise. It is only a hint: the caller compares bytes.
+ * A short hash of a chunk's first block. It lets a check-in find stored data that has moved or was
+ * chunked differently. It is only a hint: the caller compares bytes.
  */
 public final class Anchor {
-  /** Bytes of a block. */
   public static final int BLOCK = 4096;
 
-  /** The anchor of chunks that have none. */
   public static final long NONE = 0;
 
   private Anchor() {}
@@ -20,7 +18,6 @@ public final class Anchor {
     return isOf(bytes, offset, length) ? ofBlock(bytes, offset) : NONE;
   }
 
-  /** Whether a chunk has an anchor. */
   public static boolean isOf(byte[] bytes, int offset, int length) {
     return length >= BLOCK && !Zeros.isZero(bytes, offset, BLOCK);
   }

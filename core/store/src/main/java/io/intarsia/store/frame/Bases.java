@@ -6,10 +6,7 @@ import io.intarsia.store.error.InvalidObjectException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Which chunks a frame was compressed after: the head of its stored bytes, see
- * docs/internals/formats/pack.md.
- */
+/** The list of delta bases at the start of a stored frame; see docs/internals/formats/pack.md. */
 public final class Bases {
   /** The most chunks that a frame names. */
   public static final int MAX = 4096;
@@ -25,21 +22,16 @@ public final class Bases {
 
   private Bases() {}
 
-  /** Bytes that so many chunks take. */
   public static int length(int count) {
     return COUNT_LENGTH + count * Fingerprint.LENGTH + CHECKSUM_LENGTH;
   }
 
-  /** Bytes of the head of which at least two begin there; of a longest one if it is none. */
+  /** The header length according to its first two bytes; the maximum if they are invalid. */
   public static int lengthAt(byte[] stored, int offset) {
     return length(Math.min(LittleEndian.u16(stored, offset), MAX));
   }
 
-  /**
-   * Writes the head from index 0 on.
-   *
-   * @param bases 1 to {@link #MAX}
-   */
+  /** Writes a header of 1 to {@link #MAX} bases at index 0. */
   public static void write(List<Fingerprint> bases, byte[] into) {
     LittleEndian.put16(into, 0, bases.size());
     int at = COUNT_LENGTH;
@@ -50,12 +42,7 @@ public final class Bases {
     LittleEndian.put64(into, at, TwinCrc.of(into, 0, at));
   }
 
-  /**
-   * Reads the head of stored bytes.
-   *
-   * @param length bytes that are there from {@code offset} on
-   * @throws InvalidObjectException if they are not such a head
-   */
+  /** Parses the header from the {@code length} bytes available at {@code offset}. */
   public static List<Fingerprint> read(byte[] stored, int offset, int length)
       throws InvalidObjectException {
     int count = length < COUNT_LENGTH ? 0 : LittleEndian.u16(stored, offset);

@@ -7,15 +7,14 @@ import io.intarsia.store.chunk.Fingerprint;
  * Thread-safe.
  */
 public interface Fingerprints {
-  /** Those of a store that is not encrypted. */
   static Fingerprints plain() {
     return PlainFingerprints.INSTANCE;
   }
 
-  /** Whether a key takes part, so that a chunk's fingerprint does not say its SHA-256. */
+  /** Whether fingerprints are keyed, and so do not reveal a chunk's SHA-256. */
   boolean isKeyed();
 
-  /** The fingerprint of the chunk of which that is the SHA-256. */
+  /** The fingerprint of the chunk with this SHA-256. */
   Fingerprint ofSha256(Fingerprint sha256);
 
   /** The fingerprint of the chunk {@code bytes[offset, offset + length)}. */

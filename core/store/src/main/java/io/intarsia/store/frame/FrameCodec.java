@@ -5,22 +5,22 @@ import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import java.util.ArrayDeque;
 
-/** Compresses and decompresses with contexts that are used again. Thread-safe. */
+/** Compresses and decompresses frames with pooled zstd contexts. Thread-safe. */
 public class FrameCodec implements AutoCloseable {
-  /** A frame is stored as it is unless zstd saves at least this part of it. */
+  /** A frame is stored uncompressed unless zstd saves at least 1/n of it. */
   private static final int MIN_SAVING = 64;
 
   /**
-   * Logarithm of the longest frame, so that matches are found in all of it. The lowest levels would
-   * look back only 1 MiB. For shorter frames zstd takes a shorter window by itself.
+   * Covers the longest frame, as the lowest levels would look back only 1 MiB. For shorter frames
+   * zstd shrinks the window.
    */
   private static final int WINDOW_LOG = 23;
 
   private static final int MAX_IDLE = 16;
 
   /**
-   * zstd takes no more of a prefix into a table than eight times its entries. The lowest levels
-   * have tables too small for the prefix of a frame; the others have what they need by themselves.
+   * zstd indexes a prefix of at most eight times its table size, which is too small for a frame's
+   * prefix at the lowest levels.
    */
   private static final int TABLE_PER_PREFIX_LOG = 3;
 
@@ -39,12 +39,7 @@ public class FrameCodec implements AutoCloseable {
     this.level = level;
   }
 
-  /**
-   * Compresses.
-   *
-   * @param into at least {@code Zstd.compressBound(length)} bytes
-   * @return compressed length; -1 if that saves too little
-   */
+  /** Needs {@code Zstd.compressBound} bytes; returns the length, or -1 if it saves too little. */
   public int compress(byte[] plain, int length, byte[] into) {
     ZstdCompressCtx context = takeCompressor();
     try {
@@ -55,11 +50,7 @@ public class FrameCodec implements AutoCloseable {
     }
   }
 
-  /**
-   * Decompresses.
-   *
-   * @return plain length; -1 if the bytes are not a zstd frame or more than {@code plainLength}
-   */
+  /** Returns the length, or -1 if the data is invalid or exceeds {@code plainLength}. */
   public int decompress(byte[] stored, int offset, int length, byte[] into, int plainLength) {
     ZstdDecompressCtx context = takeDecompressor();
     try {
@@ -72,11 +63,10 @@ public class FrameCodec implements AutoCloseable {
   }
 
   /**
-   * Compresses after a prefix, in which matches are sought too.
+   * Compresses with a prefix as the dictionary.
    *
-   * @param prefix not empty; begins with a zero, lest zstd take it for a trained dictionary
-   * @param into has room from {@code offset} on
-   * @return compressed length; -1 if that, with {@code offset} bytes before, saves too little
+   * @param prefix must start with a zero, so that zstd does not take it for a trained dictionary
+   * @return compressed length; -1 if it saves too little, counting the first {@code offset} bytes
    */
   public int compress(byte[] prefix, byte[] plain, int length, byte[] into, int offset) {
     try (ZstdCompressCtx context = new ZstdCompressCtx()) {
@@ -98,12 +88,7 @@ public class FrameCodec implements AutoCloseable {
     return Integer.SIZE - 1 - Integer.numberOfLeadingZeros(length);
   }
 
-  /**
-   * Decompresses what was compressed after a prefix.
-   *
-   * @param prefix the very same
-   * @return plain length; -1 if the bytes are not a zstd frame or more than {@code plainLength}
-   */
+  /** Needs the same prefix; returns -1 if the data is invalid or exceeds {@code plainLength}. */
   public int decompress(
       byte[] prefix, byte[] stored, int offset, int length, byte[] into, int plainLength) {
     try (ZstdDecompressCtx context = new ZstdDecompressCtx()) {

@@ -9,39 +9,32 @@ import java.nio.charset.StandardCharsets;
 
 /** The first ten bytes of every file here: a magic of eight characters and a version. */
 public final class Magic {
-  /** Bytes of magic and version. */
   public static final int LENGTH = 10;
 
   private Magic() {}
 
-  /** Writes magic and version at the beginning. */
   public static void put(byte[] header, String magic, int version) {
     put(header, 0, magic);
     LittleEndian.put16(header, 8, version);
   }
 
-  /** The version that a header gives, which counts only once it was checked. */
+  /** The version in a header; unreliable until the header has been checked. */
   public static int version(byte[] header) {
     return LittleEndian.u16(header, 8);
   }
 
-  /** Writes a magic at {@code offset}. */
   public static void put(byte[] bytes, int offset, String magic) {
     byte[] characters = magic.getBytes(StandardCharsets.US_ASCII);
     System.arraycopy(characters, 0, bytes, offset, characters.length);
   }
 
   /**
-   * Checks magic, version, and the checksum of all before it. An unknown version counts only if the
-   * checksum is right: every version of a format has one there.
+   * Checks the magic, the version and the TwinCRC at {@code checksumAt}, which covers all earlier
+   * bytes. Every format version has it there, so damage is not mistaken for another version.
    *
-   * @param file named in errors
-   * @param bytes from the beginning, to the end of the checksum at least
-   * @param version the only one that is known
-   * @param checksumAt where the TwinCRC of the bytes before it is
    * @throws DamagedException if the magic or the checksum is wrong
-   * @throws TooNewException if the file is of a later version
-   * @throws TooOldException if it is of an earlier one
+   * @throws TooNewException if the file is newer than {@code version}
+   * @throws TooOldException if it is older
    */
   public static void check(String file, byte[] bytes, String magic, int version, int checksumAt)
       throws StoreException {
@@ -67,7 +60,6 @@ public final class Magic {
     }
   }
 
-  /** Checks a magic at {@code offset}. */
   public static void check(String file, byte[] bytes, int offset, String magic)
       throws DamagedException {
     for (int i = 0; i < magic.length(); i++) {

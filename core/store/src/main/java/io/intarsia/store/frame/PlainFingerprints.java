@@ -2,7 +2,7 @@ package io.intarsia.store.frame;
 
 import io.intarsia.store.chunk.Fingerprint;
 
-/** SHA-256 and CRCs as they are. */
+/** Unkeyed SHA-256 and CRCs. */
 final class PlainFingerprints implements Fingerprints {
   static final PlainFingerprints INSTANCE = new PlainFingerprints();
 

@@ -5,9 +5,8 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /**
- * The checksum of every file here: CRC-32C of the bytes in the low half, CRC-32 (zlib's) in the
- * high one. The JVM computes both with the processor's own instructions from the first call on,
- * where any other hash would have to be compiled first. For one thread.
+ * The checksum of all store files: CRC-32C in the low half, zlib's CRC-32 in the high half. Both
+ * are JVM intrinsics, so unlike other hashes they are fast without warm-up. Not thread-safe.
  */
 public final class TwinCrc {
   private final CRC32C low = new CRC32C();
@@ -20,19 +19,16 @@ public final class TwinCrc {
     return crc.value();
   }
 
-  /** Goes on with {@code bytes[offset, offset + length)}. */
   public void update(byte[] bytes, int offset, int length) {
     low.update(bytes, offset, length);
     high.update(bytes, offset, length);
   }
 
-  /** Goes on with what is left of a buffer. */
   public void update(ByteBuffer bytes) {
     low.update(bytes.duplicate());
     high.update(bytes);
   }
 
-  /** The checksum of all bytes so far. */
   public long value() {
     return high.getValue() << 32 | low.getValue();
   }

@@ -7,24 +7,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Packs of dependent frames that keep the same chunks alive belong together: only if all of them
- * are compressed anew can these chunks go.
- */
+/** Groups dependent packs that share bases, which are freed only if all are recompressed. */
 final class BaseGroups {
   private final Map<PackId, Integer> numbers = new HashMap<>();
   private final List<PackId> packs = new ArrayList<>();
   private final List<Integer> parents = new ArrayList<>();
   private final List<Double> saved = new ArrayList<>();
 
-  /**
-   * Packs that keep chunks alive together.
-   *
-   * @param savedBytes stored bytes that would be saved if they were compressed anew without these
-   */
+  /** Packs that share bases, and the stored bytes that recompressing them would save. */
   record Group(List<PackId> packs, double savedBytes) {}
 
-  /** The number of a pack, which is alone at first. */
+  /** Numbers a pack, which starts in its own group. */
   int number(PackId pack) {
     Integer known = numbers.putIfAbsent(pack, packs.size());
     if (known != null) {

@@ -33,16 +33,13 @@ final class BaseMarks implements AutoCloseable {
   private final BaseGroups groups = new BaseGroups();
   private double keptBytes;
 
-  /**
-   * @param reader closed with this
-   */
+  /** Takes ownership of {@code reader}. */
   BaseMarks(Marks marks, BlobStore blobs, PackReader reader) {
     this.marks = marks;
     this.reader = reader;
     this.wanted = new WantedBases(marks, blobs);
   }
 
-  /** Whether there is anything to be marked. */
   static boolean areNeeded(IndexView view) {
     for (IndexSegment segment : view.segments()) {
       for (SegmentPack pack : segment.packs()) {
@@ -55,10 +52,9 @@ final class BaseMarks implements AutoCloseable {
   }
 
   /**
-   * Marks; what was marked before stays so.
+   * Adds marks for the bases of all packs that are not {@code isDead}.
    *
-   * @param now the index; may know more packs than the marks do
-   * @param isDead whether nothing in a pack is live and gc may condemn it
+   * @param now the index, which may cover more packs than the marks do
    * @throws DamagedException if the bases of a pack cannot be read
    */
   void mark(IndexView now, Predicate<PackId> isDead) throws IOException {
@@ -101,11 +97,7 @@ final class BaseMarks implements AutoCloseable {
     }
   }
 
-  /**
-   * Remembers which pack keeps a base.
-   *
-   * @param gain bytes of the frame that are saved if a chunk takes the place of its base
-   */
+  /** Records which pack keeps a base; {@code gain} is the bytes saved by replacing the base. */
   private void keep(FrameId frame, Marks.Entry base, boolean isWanted, double gain)
       throws DamagedException {
     int user = groups.number(frame.pack());
@@ -134,12 +126,12 @@ final class BaseMarks implements AutoCloseable {
     }
   }
 
-  /** Packs that keep something alive that is live for no other reason. */
+  /** Packs that keep otherwise dead bases alive. */
   List<BaseGroups.Group> groups() {
     return groups.groups();
   }
 
-  /** Stored bytes of what is live only because of packs. */
+  /** Stored bytes that are live only as bases. */
   double keptBytes() {
     return keptBytes;
   }
@@ -153,7 +145,7 @@ final class BaseMarks implements AutoCloseable {
     return bytes;
   }
 
-  /** Takes the marks from what is live only because of packs. */
+  /** Unmarks the bases that only these packs keep alive. */
   void release(Set<PackId> packs) {
     kept.forEach((base, owner) -> {
       if (packs.contains(groups.pack(owner))) {
@@ -162,7 +154,7 @@ final class BaseMarks implements AutoCloseable {
     });
   }
 
-  /** Closes the packs that were read. What was marked stays so. */
+  /** Closes the packs; the marks remain. */
   @Override
   public void close() throws IOException {
     reader.close();

@@ -1,8 +1,8 @@
 package io.intarsia.store.gc;
 
 /**
- * Which of a frame's bases each of its chunks resembles. The format does not say; each chunk has
- * one, and they stand in the order of the chunks, but for those that several chunks share.
+ * Infers each chunk's base, which the format does not record. Bases are listed in the order of
+ * their chunks, except that shared bases appear once.
  */
 final class BasePairs {
   private BasePairs() {}

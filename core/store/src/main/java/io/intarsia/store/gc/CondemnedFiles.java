@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The files of condemned packs, which go once no session can be using them. */
+/** The files of condemned packs, which are deleted once no session can be using them. */
 final class CondemnedFiles {
   private static final long PAUSE_MILLIS = 50;
 
@@ -21,9 +21,7 @@ final class CondemnedFiles {
   private final long ownSession;
   private final Set<PackId> deleted = new HashSet<>();
 
-  /**
-   * @param ownSession uses none of them; 0 for no session
-   */
+  /** Does not wait for {@code ownSession}, which is 0 if there is none. */
   CondemnedFiles(BlobStore blobs, Coordination coordination, long ownSession) {
     this.blobs = blobs;
     this.coordination = coordination;
@@ -31,10 +29,8 @@ final class CondemnedFiles {
   }
 
   /**
-   * Deletes those that can be deleted now. As long as {@code condemned} names them, no process
-   * looks for them. Under the gc lock.
-   *
-   * @return their bytes
+   * Deletes the files no longer in use and returns their size. No process looks for them while
+   * {@code condemned} lists them. Requires the gc lock.
    */
   long delete() throws IOException {
     Set<PackId> packs = deletable();
@@ -43,7 +39,7 @@ final class CondemnedFiles {
       return 0;
     }
     long freed = 0;
-    blobs.sync(""); // condemned, which a dead process may have written
+    blobs.sync(""); // a dead process may have written the condemned list without syncing it
     try (var _ = coordination.lock(Coordination.Lock.INDEX)) {
       for (PackId pack : packs) {
         freed += size(pack);
@@ -54,12 +50,7 @@ final class CondemnedFiles {
     return freed;
   }
 
-  /**
-   * Deletes them, and waits for sessions that are going to be renewed or to end.
-   *
-   * @param timeout for which to wait at most
-   * @return their bytes
-   */
+  /** Also waits up to {@code timeout} for sessions to be renewed or to end. */
   long delete(Duration timeout) throws IOException {
     long freed = delete();
     for (long left = timeout.toMillis(); left > 0 && waitingBytes() > 0; left -= PAUSE_MILLIS) {
@@ -74,7 +65,6 @@ final class CondemnedFiles {
     return freed;
   }
 
-  /** Those that {@link #delete} has deleted. */
   Set<PackId> deleted() {
     return deleted;
   }
@@ -84,7 +74,6 @@ final class CondemnedFiles {
     return bytes(deletable());
   }
 
-  /** Bytes of the files of packs. */
   long bytes(Iterable<PackId> packs) throws IOException {
     long bytes = 0;
     for (PackId pack : packs) {
@@ -98,7 +87,7 @@ final class CondemnedFiles {
     return bytes(condemnedBy(Long.MAX_VALUE));
   }
 
-  /** Those of which every other session has seen that they are condemned. */
+  /** The packs that every other session has seen to be condemned. */
   private Set<PackId> deletable() throws IOException {
     if (condemnedBy(Long.MAX_VALUE).isEmpty()) {
       return new HashSet<>();

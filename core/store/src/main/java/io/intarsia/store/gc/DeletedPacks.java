@@ -13,16 +13,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** Has a store forget condemned packs whose files were deleted. Under the gc lock. */
+/** Removes deleted packs from the index and the condemned list. Requires the gc lock. */
 final class DeletedPacks {
   private DeletedPacks() {}
 
-  /**
-   * Rewrites the index without them, then {@code condemned} forgets them. Without room for that it
-   * is left to the next gc.
-   *
-   * @param deleted is empty after that
-   */
+  /** Empties {@code deleted}. If the disk is full, the work is left to the next gc. */
   static void forget(StoreParts parts, Set<PackId> deleted) throws IOException {
     if (deleted.isEmpty()) {
       return;
@@ -31,7 +26,7 @@ final class DeletedPacks {
       forgetNow(parts, deleted);
       deleted.clear();
     } catch (StoreFullException e) {
-      // the index names them as before
+      // the index still lists them
     }
     parts.index().refresh();
   }
@@ -41,7 +36,7 @@ final class DeletedPacks {
       for (IndexSegment segment : parts.index().refresh().segments()) {
         rewrite(parts, segment, deleted);
       }
-      // or a segment could come back with packs that are gone
+      // otherwise a crash could restore a segment that lists deleted packs
       parts.blobs().sync(IndexLayout.PREFIX);
     }
     try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {

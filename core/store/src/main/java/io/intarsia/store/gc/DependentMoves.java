@@ -17,12 +17,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves dependent frames. One of which all chunks and bases stay moves as it is. Where bases are to
- * go, one of the chunks that resemble a base takes its place: it is written such that it needs no
- * others, and the rest are compressed after it.
+ * Moves dependent frames. A frame whose chunks and bases all stay is copied unchanged. If a base is
+ * released, one of its dependents is stored whole and becomes the base of the others.
  */
 final class DependentMoves {
-  /** Bases of which it is remembered what took their place, about 200 bytes each. */
+  /** The most base replacements to remember, at about 200 bytes each. */
   private static final int MAX_REPLACED = 1 << 17;
 
   private final Marks marks;
@@ -32,10 +31,7 @@ final class DependentMoves {
   private final Map<Fingerprint, Fingerprint> replaced = new HashMap<>();
   private final FingerprintSet written;
 
-  /**
-   * @param written chunks that moved before their pack's turn
-   * @param frameSize of the store, in bytes
-   */
+  /** The set {@code written} holds the chunks that were moved ahead of their packs. */
   DependentMoves(
       Marks marks, PackReader reader, NewPacks target, FingerprintSet written, int frameSize) {
     this.marks = marks;
@@ -45,7 +41,7 @@ final class DependentMoves {
     this.frameSize = frameSize;
   }
 
-  /** Writes those chunks of a frame that take the place of bases. */
+  /** Writes the chunks of a frame that replace released bases. */
   void replaceBases(PackFile pack, FrameId id, PackFrame frame) throws IOException {
     List<Fingerprint> bases = reader.bases(id);
     byte[] plain = null;
@@ -114,7 +110,7 @@ final class DependentMoves {
     }
   }
 
-  /** What a chunk is to be compressed after; null if nothing is left of what it was. */
+  /** The new base for a chunk; null if the old one has no replacement. */
   private @Nullable Base base(Fingerprint old) throws DamagedException {
     Fingerprint now = marks.isReleased(old) ? replaced.get(old) : old;
     Place was = target.place(old);

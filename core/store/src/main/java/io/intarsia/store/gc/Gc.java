@@ -18,15 +18,12 @@ public final class Gc {
   private Gc() {}
 
   /**
-   * Frees what no version needs. Check-ins and readers go on meanwhile; a second gc waits. Readers
-   * that use this very {@code store} at the same time may miss what moves: they open one of their
-   * own. Ended at any moment, it leaves a valid store, and the next one goes on.
+   * Frees unreferenced data, concurrently with check-ins and readers; a second gc waits. Concurrent
+   * readers must use their own {@link Store}, or they may miss moved data. Safe to interrupt.
    *
-   * @param store open for writing
-   * @param timeout how long to wait, twice at most, for sessions that may still read what goes
+   * @param timeout how long to wait, at most twice, for sessions that may still read old packs
    * @param progress receives the bytes of packs rewritten
-   * @throws io.intarsia.store.error.StoreException if something that a version needs cannot be
-   *     read; nothing was condemned then
+   * @throws io.intarsia.store.error.StoreException if live data is unreadable; nothing is condemned
    */
   public static GcResult run(Store store, RootsSource roots, Duration timeout, Progress progress)
       throws IOException {
@@ -38,26 +35,14 @@ public final class Gc {
     return run(store, roots, Duration.ZERO, (_, _) -> {});
   }
 
-  /**
-   * As {@link #run}, and brings together what some versions need, where it is so scattered that
-   * reading them reads much else: packs are rewritten such that no frame holds both.
-   *
-   * @param favoured the versions, some of {@code roots}
-   * @param progress receives the bytes of packs rewritten
-   */
+  /** Like {@link #run}, but also defragments the {@code favoured} subset of the roots. */
   public static OptimizeResult optimize(
       Store store, RootsSource roots, RootsSource favoured, Duration timeout, Progress progress)
       throws IOException {
     return run(store, roots, favoured, _ -> true, timeout, progress).orElseThrow();
   }
 
-  /**
-   * As {@link #run}, but only looks how much is dead as long as that is little.
-   *
-   * @param deadPart of the bytes of all packs, 0 to 1, from which on gc runs
-   * @param progress receives the bytes of packs rewritten
-   * @return what was done; empty if less is dead
-   */
+  /** Runs only if at least {@code deadPart} (0 to 1) of all pack bytes are dead. */
   public static Optional<GcResult> runIfDead(
       Store store, RootsSource roots, double deadPart, Progress progress) throws IOException {
     return run(
@@ -71,16 +56,14 @@ public final class Gc {
   }
 
   /**
-   * Deletes packs that an earlier gc condemned, where it had to wait for sessions that are over by
-   * now. To be called by each that ends a session. While a gc is running, that does it.
-   *
-   * @param keys of the store
+   * Deletes packs that an earlier gc had to leave for sessions that have since ended. Call this
+   * whenever a session ends. A running gc deletes them itself.
    */
   public static void deleteCondemned(StoreLocation location, StoreKeys keys) throws IOException {
     Coordination coordination = location.coordination();
     HealedBlobs files = new HealedBlobs(location.blobs(), 0, Runnable::run);
     CondemnedFiles condemned = new CondemnedFiles(keys.blobs(files), coordination, 0);
-    // again after the lock was released: it kept others from doing this whose sessions ended then
+    // recheck after unlocking: sessions that ended while we held the lock could not do this
     while (condemned.deletableBytes() > 0) {
       try (Coordination.Held held = coordination.tryLock(Coordination.Lock.GC)) {
         if (held == null) {
@@ -91,16 +74,12 @@ public final class Gc {
     }
   }
 
-  /**
-   * What {@link #run} would do. Changes nothing.
-   *
-   * @param store open at least for reading
-   */
+  /** A dry run of {@link #run}; read access is enough. */
   public static GcPlan plan(Store store, RootsSource roots) throws IOException {
     return plan(store, roots, RootsSource.NONE);
   }
 
-  /** What {@link #optimize} would do. Changes nothing. */
+  /** A dry run of {@link #optimize}. */
   public static GcPlan plan(Store store, RootsSource roots, RootsSource favoured)
       throws IOException {
     store.requireSound();
@@ -126,7 +105,7 @@ public final class Gc {
     StoreParts parts = store.parts();
     RootsSource durable =
         () -> {
-          // a removal that is undone must not have cost anything
+          // removals must be durable before their data is freed
           parts.blobs().sync(RecordFile.PREFIX);
           return roots.roots();
         };

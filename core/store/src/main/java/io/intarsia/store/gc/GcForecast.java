@@ -17,9 +17,6 @@ final class GcForecast {
   private final Layout layout;
   private final Set<Long> busy;
 
-  /**
-   * @param busy sessions that are alive, with the one that asks
-   */
   GcForecast(StoreParts parts, Marks marks, Layout layout, Set<Long> busy) {
     this.files = new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
     this.condemned = parts.index().view().condemned();
@@ -28,12 +25,7 @@ final class GcForecast {
     this.busy = busy;
   }
 
-  /**
-   * Makes the plan.
-   *
-   * @param marked uses of packs
-   * @param uses the same less what is released
-   */
+  /** Makes the plan; {@code uses} is {@code marked} without the released bases. */
   GcPlan plan(
       Map<PackId, PackUse> marked,
       Map<PackId, PackUse> uses,
@@ -43,7 +35,7 @@ final class GcForecast {
       throws IOException {
     Set<PackId> rewritten = rewritten(uses.values(), changes);
     double released = liveBytes(marked.values()) - liveBytes(uses.values());
-    // a chunk that takes the place of a base is stored whole, which costs what that does not save
+    // a chunk that replaces a base is stored whole, which offsets part of the saving
     double written = Math.max(0, released - release.savedBytes());
     for (PackId pack : rewritten) {
       PackUse use = uses.get(pack);
@@ -81,7 +73,7 @@ final class GcForecast {
     return uses.stream().mapToDouble(PackUse::liveStoredBytes).sum();
   }
 
-  /** What other sessions may be reading has to wait. */
+  /** Packs that other sessions may be reading cannot be deleted yet. */
   private GcResult result(Set<PackId> gone, int rewritten, long writtenBytes) throws IOException {
     boolean othersWork = busy.size() > 1;
     long goneBytes = files.bytes(gone);

@@ -7,14 +7,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a garbage collection is going to do. Immutable.
+ * The plan of a garbage collection. Immutable.
  *
- * @param changes packs that get another state, {@link Condemned#RETIRED} or {@link
- *     Condemned#CONDEMNED}
- * @param rewritten packs of which the live part moves into new packs
- * @param deadPart part of the bytes of all packs that is dead, 0 to 1
- * @param expected what will come of it; nothing was compressed, so freed bytes are mostly right to
- *     a few per cent of the store, and to a tenth where chunks change their bases
+ * @param changes the new states, {@link Condemned#RETIRED} or {@link Condemned#CONDEMNED}
+ * @param rewritten packs whose live data moves into new packs
+ * @param deadPart the dead share of all pack bytes, 0 to 1
+ * @param expected a forecast; freed bytes are usually accurate to a few percent of the store, or a
+ *     tenth if chunks change their bases
  */
 public record GcPlan(
     Map<PackId, Byte> changes, Set<PackId> rewritten, double deadPart, OptimizeResult expected) {
@@ -23,7 +22,6 @@ public record GcPlan(
     rewritten = Set.copyOf(rewritten);
   }
 
-  /** Packs in which nothing is needed. */
   Set<PackId> condemned() {
     Set<PackId> condemned = new HashSet<>();
     changes.forEach((pack, state) -> {

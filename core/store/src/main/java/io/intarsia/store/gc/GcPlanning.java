@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds out what is live, and makes a plan of it. Changes nothing. Most of it is done beside
- * check-ins; {@link #plan} then looks at what they have committed meanwhile. Under the gc lock.
+ * Marks live data and makes a plan, without changing anything. Marking runs concurrently with
+ * check-ins; {@link #plan} then catches up with their commits. Requires the gc lock.
  */
 final class GcPlanning implements AutoCloseable {
   private final Store store;
@@ -36,18 +36,14 @@ final class GcPlanning implements AutoCloseable {
   private Map<PackId, PackUse> uses = Map.of();
   private boolean isIndexLacking;
 
-  /**
-   * Marks what versions need.
-   *
-   * @param favoured roots of versions whose chunks are to lie together
-   */
+  /** Marks the live data; the chunks of {@code favoured} versions are to be stored together. */
   GcPlanning(Store store, RootsSource roots, RootsSource favoured) throws IOException {
     this.store = store;
     this.parts = store.parts();
     this.roots = roots;
     IndexView before = parts.index().refresh();
     this.listed = listed();
-    // after the lists: what they name of a session that is dead by now will not grow any more
+    // after listing: a session that is dead by now cannot add to the listed packs
     this.busy = new HashSet<>(parts.coordination().sweep().keySet());
     busy.add(parts.sessionId());
     listed.removeIf(pack -> busy.contains(pack.session()));
@@ -62,7 +58,7 @@ final class GcPlanning implements AutoCloseable {
     this.bases = new BaseMarks(marks, parts.blobs(), reader);
   }
 
-  /** Marks what dependent frames need, so that little of that is left to be done under the lock. */
+  /** Marks delta bases early, so that little is left to do under the commit lock. */
   void markBases() throws IOException {
     if (BaseMarks.areNeeded(marks.view())) {
       markBases(marks.view(), PackUse.count(marks));
@@ -148,14 +144,14 @@ final class GcPlanning implements AutoCloseable {
     return orphans;
   }
 
-  /** A condemned pack whose file is gone stays so: what was live in it was stored anew. */
+  /** A condemned pack whose file is gone stays condemned: its live data was stored again. */
   private Predicate<PackId> candidates(Condemned condemned) {
     return pack ->
         !busy.contains(pack.session())
             && (listed.contains(pack) || condemned.state(pack) != Condemned.CONDEMNED);
   }
 
-  /** What waits for its deletion does not count: gc could do no more about it. */
+  /** Excludes packs pending deletion, since another gc would not free them sooner. */
   private static double deadPart(Collection<PackUse> uses, double savedBytes, Condemned condemned) {
     double dead = savedBytes;
     double all = 0;

@@ -1,14 +1,13 @@
 package io.intarsia.store.gc;
 
 /**
- * What a garbage collection did, or with a dry run would do.
+ * The result of a garbage collection, or the forecast of a dry run.
  *
- * @param freedBytes bytes of deleted packs, less those of packs that were written instead
- * @param waitingBytes bytes of packs that are condemned and wait for older sessions to end
- * @param blockedBytes bytes of packs that could not be rewritten or deleted because the disk is
- *     full
+ * @param freedBytes bytes of deleted packs, minus those of the packs that replaced them
+ * @param waitingBytes bytes of condemned packs that wait for older sessions to end
+ * @param blockedBytes bytes of packs not rewritten or deleted because the disk is full
  * @param condemnedPacks packs condemned by this run
- * @param rewrittenPacks of those, the ones whose live chunks moved into new packs
+ * @param rewrittenPacks condemned packs whose live chunks moved into new packs
  * @param liveChunks chunks and objects that versions need
  */
 public record GcResult(

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Plans and collects. Ended at any moment, it leaves a valid store. Under the gc lock. */
+/** Plans and runs one collection. Safe to interrupt at any point. Requires the gc lock. */
 final class GcRun {
   private final Store store;
   private final StoreParts parts;
@@ -33,9 +33,6 @@ final class GcRun {
 
   private long freedBytes;
 
-  /**
-   * @param timeout for sessions that still use what is to be deleted
-   */
   GcRun(Store store, Duration timeout) {
     this.store = store;
     this.timeout = timeout;
@@ -43,13 +40,7 @@ final class GcRun {
     this.files = new CondemnedFiles(parts.blobs(), parts.coordination(), parts.sessionId());
   }
 
-  /**
-   * Makes a plan and carries it out.
-   *
-   * @param favoured roots of versions whose chunks are to lie together
-   * @param isDue whether a plan is worth it
-   * @return empty if it is not
-   */
+  /** Makes a plan and executes it; returns empty if {@code isDue} rejects the plan. */
   Optional<OptimizeResult> run(
       RootsSource roots, RootsSource favoured, Predicate<GcPlan> isDue, Progress progress)
       throws IOException {
@@ -75,11 +66,7 @@ final class GcRun {
             : result(plan, layout, files.bytes(plan.changes().keySet()), 0));
   }
 
-  /**
-   * Gives packs their new states. Under the commit lock, under which the plan was made.
-   *
-   * @return false if there is no room even for that; nothing was changed then
-   */
+  /** Changes pack states under the plan's commit lock; false, with no change, if out of space. */
   private boolean begin(GcPlan plan) throws IOException {
     Condemned before = Condemned.read(parts.blobs());
     try {
@@ -100,7 +87,7 @@ final class GcRun {
   private OptimizeResult finish(GcPlan plan, GcPlanning planning, Progress progress)
       throws IOException {
     parts.index().refresh();
-    freedBytes += files.delete(timeout); // a full disk needs it for what is rewritten
+    freedBytes += files.delete(timeout); // on a full disk, rewriting needs this space
     Layout layout = planning.layout();
     Rewriting rewriting =
         new Rewriting(store, planning.marks(), layout::isWanted, new Publishing());
@@ -132,8 +119,8 @@ final class GcRun {
   }
 
   /**
-   * Makes packs live again that there was no room to rewrite, or check-ins would store anew what is
-   * in them. Not those that have a dead object: what is below it may be gone.
+   * Revives packs that there was no space to rewrite, so that check-ins do not store their data
+   * again. Packs with dead objects stay retired, since their references may be gone.
    */
   private void reviveBlocked(List<PackUse> blocked) throws IOException {
     Set<PackId> revived = new HashSet<>();
@@ -151,11 +138,11 @@ final class GcRun {
       revived.removeIf(pack -> now.state(pack) != Condemned.RETIRED);
       now.replaceBy(now.without(revived), parts.blobs());
     } catch (StoreFullException e) {
-      return; // they stay retired until a gc has room
+      return; // they stay retired until a gc has enough space
     }
   }
 
-  /** Each round has written a segment. Without room they stay as they are. */
+  /** Merges the segments that the rounds have written, if there is space. */
   private void compact() throws IOException {
     if (Compaction.isDue(parts.index().refresh())) {
       try (var _ = parts.coordination().lock(Coordination.Lock.INDEX)) {

@@ -1,8 +1,8 @@
 package io.intarsia.store.gc;
 
 /**
- * Of each chunk that is live only because frames were compressed after it, which pack of such
- * frames answers for it, and whether a live chunk needs it. 24 to 48 bytes for each.
+ * For each chunk that is live only as a delta base: the pack that it is charged to, and whether a
+ * live chunk needs it. Uses 24 to 48 bytes per base.
  */
 final class KeptBases {
   private static final int SEGMENT_SHIFT = 40;
@@ -12,19 +12,18 @@ final class KeptBases {
   private int[] values = new int[FIRST_SIZE];
   private int size;
 
-  /** Receives each base. */
   @FunctionalInterface
   interface Visitor {
     void base(Marks.Entry entry, int owner);
   }
 
-  /** The number of the pack that answers for a base; -1 if there is none so far. */
+  /** The number of the pack that a base is charged to; -1 if none. */
   int owner(Marks.Entry base) {
     int slot = slot(key(base));
     return keys[slot] == 0 ? -1 : values[slot] >>> 1;
   }
 
-  /** Whether a live chunk needs a base that some pack answers for. */
+  /** Whether a live chunk needs this base. */
   boolean isWanted(Marks.Entry base) {
     return (values[slot(key(base))] & 1) != 0;
   }

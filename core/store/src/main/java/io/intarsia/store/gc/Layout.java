@@ -14,15 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures how well the chunks of some versions lie together. Reading a version means reading whole
- * frames, and everything else in them is read in vain. For one thread.
- */
+/** Measures the read amplification of some versions, caused by whole frames. Not thread-safe. */
 final class Layout {
-  /** So much may be read in vain, as a part of what is needed. */
+  /** The tolerated excess reading, as a fraction of the needed bytes. */
   private static final double SLACK = 0.1;
 
-  /** Of no versions. */
   static final Layout NONE = new Layout(new Marks(IndexView.empty()), Map.of(), 0, null);
 
   private final Marks wanted;
@@ -30,7 +26,7 @@ final class Layout {
   private final long neededBytes;
   private final long inVainBytes;
 
-  /** That of what is read first; null if it does not matter. */
+  /** The layout of the chunks that are read first; null if that does not matter. */
   private final @Nullable Layout first;
 
   private Layout(Marks wanted, Map<PackId, Long> inVain, long neededBytes, @Nullable Layout first) {
@@ -41,12 +37,7 @@ final class Layout {
     this.first = first;
   }
 
-  /**
-   * Counts.
-   *
-   * @param wanted what the versions need
-   * @param readFirst chunks of them that are to lie together by themselves
-   */
+  /** Measures the {@code wanted} chunks; {@code readFirst} are to be grouped separately. */
   static Layout of(Marks wanted, List<Fingerprint> readFirst) throws DamagedException {
     if (readFirst.isEmpty()) {
       return of(wanted, (Layout) null);
@@ -86,12 +77,12 @@ final class Layout {
     return neededBytes;
   }
 
-  /** Plain bytes of the frames that have some of them. */
+  /** Plain bytes of the frames that contain needed chunks. */
   long readBytes() {
     return neededBytes + inVainBytes;
   }
 
-  /** The same once packs are rewritten. */
+  /** The value of {@link #readBytes} after these packs are rewritten. */
   long readBytesWithout(Collection<PackId> rewritten) {
     long left = readBytes();
     for (PackId pack : rewritten) {
@@ -105,7 +96,7 @@ final class Layout {
     return wanted.isMarked(fingerprint, pack);
   }
 
-  /** Of the packs that could be rewritten those that are worth it: which cost most in vain. */
+  /** Chooses the packs that cause the most excess reading. */
   Set<PackId> choose(Collection<PackUse> candidates) {
     List<PackUse> costly = new ArrayList<>();
     for (PackUse use : candidates) {

@@ -12,12 +12,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two bits for each entry of the index: whether a version needs it, and whether it is needed only
- * as a base of other chunks. Objects stored since the index was read, while gc works, take 48 to 96
- * bytes each. One thread.
+ * Two bits per index entry: needed by a version, and needed only as a delta base. Objects stored
+ * after the index was read take 48 to 96 bytes each. Not thread-safe.
  */
 final class Marks {
-  /** An entry of the index. */
   record Entry(int segment, long number) {}
 
   private final IndexView view;
@@ -39,26 +37,16 @@ final class Marks {
     return view;
   }
 
-  /** Chunks and objects marked. */
   long count() {
     return count;
   }
 
-  /**
-   * Marks an object, whose references are to be marked then.
-   *
-   * @return false if it was marked before
-   */
+  /** Returns false if already marked; otherwise the caller must mark the references. */
   boolean markObject(Fingerprint object) throws DamagedException {
     return find(object) ? mark() : later.add(object);
   }
 
-  /**
-   * Marks a chunk.
-   *
-   * @return false if this view does not know it: then it came later, and is in packs not judged, or
-   *     it is lost
-   */
+  /** Returns false if the chunk is not in this view: it is lost, or in a newer pack. */
   boolean markChunk(Fingerprint chunk) throws DamagedException {
     if (!find(chunk)) {
       return false;
@@ -70,12 +58,7 @@ final class Marks {
     return true;
   }
 
-  /**
-   * Marks a chunk that frames were compressed after, in a place where it can be read without
-   * others.
-   *
-   * @return its entry if it is live for no other reason; null if it is, or came later
-   */
+  /** Marks a self-contained copy of a base; returns its entry if it is live only as a base. */
   @Nullable Entry markBase(Fingerprint base) throws DamagedException {
     if (!find(base, true)) {
       return null;
@@ -87,12 +70,12 @@ final class Marks {
     return kept.get(segment).get((int) entry) ? new Entry(segment, entry) : null;
   }
 
-  /** Stored bytes that an entry takes, by the mean of its frame. */
+  /** The stored size of an entry, estimated from its frame's compression ratio. */
   double storedLength(Entry of) throws DamagedException {
     return IndexView.place(view.segments().get(of.segment), of.number).storedLength();
   }
 
-  /** Takes the mark from a chunk, if it is live only because frames were compressed after it. */
+  /** Unmarks a chunk if it is live only as a base. */
   void release(Entry base) {
     if (kept.get(base.segment).get((int) base.number) && isMarked(base.segment, base.number)) {
       bits.get(base.segment).clear((int) base.number);
@@ -101,17 +84,17 @@ final class Marks {
     }
   }
 
-  /** Whether a chunk was live only because of frames, and is to go. */
+  /** Whether a chunk was live only as a base and has been released. */
   boolean isReleased(Fingerprint base) throws DamagedException {
     return find(base, true) && kept.get(segment).get((int) entry) && !isMarked(segment, entry);
   }
 
-  /** Whether a version needs a chunk where it can be read without others. */
+  /** Whether a version needs a self-contained copy of the chunk. */
   boolean isLiveAlone(Fingerprint chunk) throws DamagedException {
     return find(chunk, true) && isMarked(segment, entry) && !kept.get(segment).get((int) entry);
   }
 
-  /** Chunks that are live only because frames were compressed after them. */
+  /** The number of chunks that are live only as bases. */
   long keptCount() {
     return keptCount;
   }
@@ -126,19 +109,12 @@ final class Marks {
     return true;
   }
 
-  /**
-   * Finds one of the places of a chunk or object, always the same: one in a live pack if there is
-   * one.
-   */
+  /** Deterministically picks one copy of a chunk or object, preferring live packs. */
   private boolean find(Fingerprint fingerprint) throws DamagedException {
     return find(fingerprint, false);
   }
 
-  /**
-   * The same.
-   *
-   * @param alone only places where it can be read without other chunks
-   */
+  /** With {@code alone}, considers only copies that need no base. */
   private boolean find(Fingerprint fingerprint, boolean alone) throws DamagedException {
     int best = Integer.MAX_VALUE;
     for (int i = 0; i < bits.size() && best != 0; i++) {

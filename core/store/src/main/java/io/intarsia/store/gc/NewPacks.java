@@ -48,7 +48,7 @@ final class NewPacks {
     return pending.contains(fingerprint);
   }
 
-  /** Where what a pack holds goes. */
+  /** The pipeline that receives this entry of a pack. */
   private Pipeline of(Fingerprint fingerprint, PackId pack) throws DamagedException {
     return together.holds(fingerprint, pack) ? apart : rest;
   }
@@ -58,7 +58,7 @@ final class NewPacks {
     return one.equals(other) || together.holds(one, pack) == together.holds(other, pack);
   }
 
-  /** Adds a chunk or an object of a pack, to be compressed after a base unless that is null. */
+  /** Adds a chunk or object, delta-compressed if a base is given. */
   void add(
       PackId from,
       byte kind,
@@ -79,7 +79,7 @@ final class NewPacks {
     }
   }
 
-  /** Adds a frame with a prefix as it is. */
+  /** Copies a dependent frame unchanged. */
   void add(PackId from, PackFrame frame, byte[] stored) throws IOException {
     makeRoom();
     of(frame.fingerprint(0), from).addFrame(frame, stored);
@@ -91,7 +91,6 @@ final class NewPacks {
     }
   }
 
-  /** Makes findable what was added. */
   void publish() throws IOException {
     apart.seal();
     rest.seal();
@@ -114,21 +113,17 @@ final class NewPacks {
     return place != null && view.condemned().state(place.frame().pack()) == 0;
   }
 
-  /** Where a chunk lies, if possible where it can be read without others. */
+  /** Locates a chunk, preferring a copy that needs no base. */
   @Nullable Place place(Fingerprint chunk) throws DamagedException {
     Place alone = parts.index().view().locateBase(chunk);
     return alone == null ? parts.index().view().locate(chunk) : alone;
   }
 
-  /** Bytes of the packs that are there. */
   long storedBytes() {
     return apart.storedBytes() + rest.storedBytes() - takenBackBytes;
   }
 
-  /**
-   * Gives up what was not published, on a full disk that needs the room: also packs that were
-   * sealed, if no file of the index got as far as naming them.
-   */
+  /** Frees space on a full disk by discarding unpublished data, including unindexed packs. */
   void takeBack() throws IOException {
     abandon();
     Set<PackId> published = Index.covered(parts.index().refresh());
@@ -142,7 +137,7 @@ final class NewPacks {
     pending.clear();
   }
 
-  /** Gives up what was not published. */
+  /** Discards unpublished data. */
   void abandon() throws IOException {
     try {
       apart.abandon();

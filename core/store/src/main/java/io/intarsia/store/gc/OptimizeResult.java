@@ -1,11 +1,11 @@
 package io.intarsia.store.gc;
 
 /**
- * What an optimization did, or with a dry run would do.
+ * The result of an optimization, or the forecast of a dry run.
  *
- * @param gc what it did as a garbage collection
- * @param neededBytes plain bytes of the chunks and objects that the versions need
- * @param readBytes plain bytes of the frames that held these, all of which a reader had to read
- * @param readBytesAfter the same afterwards
+ * @param gc the result of its garbage collection
+ * @param neededBytes uncompressed bytes of the chunks and objects that the versions need
+ * @param readBytes uncompressed bytes of the frames that held them, all of which had to be read
+ * @param readBytesAfter the value of {@code readBytes} afterwards
  */
 public record OptimizeResult(GcResult gc, long neededBytes, long readBytes, long readBytesAfter) {}

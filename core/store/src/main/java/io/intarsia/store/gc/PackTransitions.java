@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which packs get another state. Under the commit lock; see docs/internals/formats/session.md. */
+/** Decides new pack states. Requires the commit lock; see docs/internals/formats/session.md. */
 final class PackTransitions {
   private final Map<PackId, PackUse> uses;
   private final Condemned condemned;
@@ -29,13 +29,7 @@ final class PackTransitions {
     this.isCandidate = isCandidate;
   }
 
-  /**
-   * Which packs of dependent frames are to be compressed anew so that what they keep can go.
-   *
-   * @param uses of the packs that were marked
-   * @param now the index, read under the commit lock
-   * @param isCandidate whether a pack's session is dead
-   */
+  /** Chooses the dependent packs to recompress; candidates are the packs of dead sessions. */
   static ReleaseChoice release(
       Map<PackId, PackUse> uses,
       List<BaseGroups.Group> groups,
@@ -58,15 +52,12 @@ final class PackTransitions {
   }
 
   /**
-   * The changes.
+   * Returns the state changes.
    *
-   * @param marked uses of the packs that were marked
-   * @param uses the same less what is released
-   * @param release what is compressed anew for the sake of that
+   * @param uses {@code marked} without the released bases
    * @param now the index, read under the commit lock
-   * @param orphans packs that no segment covers, of dead sessions
+   * @param orphans unindexed packs of dead sessions
    * @param isCandidate whether a pack's session is dead
-   * @param layout of the versions whose chunks are to lie together
    */
   static Map<PackId, Byte> of(
       Map<PackId, PackUse> marked,
@@ -126,7 +117,7 @@ final class PackTransitions {
     chosen.forEach(id -> changes.put(id, Condemned.RETIRED));
   }
 
-  /** An object that is not live may have lost something below it: check-ins must not use it. */
+  /** A dead object may have lost data that it references, so check-ins must not reuse it. */
   private void retireObjects(SegmentPack pack) {
     PackUse use = uses.get(pack.id());
     boolean allLive = use != null && !use.hasDeadEntry();

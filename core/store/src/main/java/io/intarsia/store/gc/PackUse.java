@@ -22,7 +22,7 @@ final class PackUse {
     this.segment = segment;
   }
 
-  /** Counts the packs of a view, each in the first segment that covers it: there are its marks. */
+  /** Counts each pack in the first segment that covers it, which holds its marks. */
   static Map<PackId, PackUse> count(Marks marks) throws DamagedException {
     Map<PackId, PackUse> uses = new HashMap<>();
     for (int i = 0; i < marks.view().segments().size(); i++) {
@@ -65,7 +65,7 @@ final class PackUse {
     return liveEntries < entries;
   }
 
-  /** Whether something in it is needed until packs of dependent frames are compressed anew. */
+  /** Whether it holds bases that are needed until dependent packs are recompressed. */
   boolean isReleased() {
     return released;
   }
@@ -83,7 +83,7 @@ final class PackUse {
     return liveStoredBytes() / Math.max(1, pack.length());
   }
 
-  /** Bytes of the pack's file that stand for what is live, by its share of the plain bytes. */
+  /** The live bytes of the file, estimated from the live share of the plain bytes. */
   double liveStoredBytes() {
     return plainBytes == 0 ? 0 : pack.length() * ((double) liveBytes / plainBytes);
   }

@@ -11,25 +11,18 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Walks objects along their references, each once. Bounded in depth; memory is the references of
- * the objects on the way from the root, and 48 to 96 bytes for each object visited unless the
- * caller remembers these (chunks are not remembered: a chunk is reported once for each object that
- * references it). One thread.
+ * Visits each reachable object once, to a bounded depth. Memory holds the references along the
+ * current path, and 48 to 96 bytes per visited object unless the caller tracks them. A chunk is
+ * reported once for each object that references it. Not thread-safe.
  */
 public final class ReferenceWalk {
   private final ChunkReader reader;
   private final Visited visited;
 
-  /** What the walk meets. */
   public interface Visitor {
-    /**
-     * An object, before what it references. False: do not follow its references.
-     *
-     * @param depth 0 for a root
-     */
+    /** Called in pre-order, with depth 0 for a root; return false to skip the references. */
     boolean object(Fingerprint fingerprint, StoredObject object, int depth) throws IOException;
 
-    /** A chunk that {@code referrer} references. */
     void chunk(Fingerprint chunk, Fingerprint referrer) throws IOException;
 
     /** An object that is missing or damaged; throws the problem unless overridden. */
@@ -38,7 +31,6 @@ public final class ReferenceWalk {
     }
   }
 
-  /** Which objects were visited. */
   @FunctionalInterface
   interface Visited {
     /** Adds an object; false if it was there. */

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which packs of dependent frames are to be compressed anew so that chunks can go which only they
- * keep alive: as long as too much of the store could be saved, those that save most for their
- * length, together with packs that are worth rewriting for what is dead in themselves.
+ * Chooses dependent packs to recompress so that their bases can be freed. While too much of the
+ * store is reclaimable, it takes the packs that save most per byte, along with those worth
+ * rewriting for their own garbage.
  */
 final class ReleaseChoice {
   private final Set<PackId> released = new HashSet<>();
   private double savedBytes;
   private double keptBytes;
 
-  /** Packs that save something together; none of them if they save only what is dead in them. */
+  /** Packs that save space together; empty if the saving is only a pack's own garbage. */
   private record Item(List<PackId> released, double savedBytes, double length, double deadBytes) {
     double part() {
       return (savedBytes + deadBytes) / Math.max(1, length);
@@ -29,12 +29,11 @@ final class ReleaseChoice {
   }
 
   /**
-   * Chooses.
+   * Makes the choice.
    *
-   * @param groups packs that keep chunks alive together
-   * @param candidates packs that could be rewritten, and in which something is live
+   * @param candidates rewritable packs with live data
    * @param rewritten packs that are rewritten in any case
-   * @param allLiveBytes stored bytes that stand for what is live by itself in the whole store
+   * @param allLiveBytes stored bytes in the whole store that are live other than as bases
    */
   static ReleaseChoice of(
       Collection<BaseGroups.Group> groups,
@@ -102,12 +101,10 @@ final class ReleaseChoice {
     return items;
   }
 
-  /** Packs of dependent frames that are to be compressed anew. */
   Set<PackId> released() {
     return released;
   }
 
-  /** Stored bytes that are saved. */
   double savedBytes() {
     return savedBytes;
   }

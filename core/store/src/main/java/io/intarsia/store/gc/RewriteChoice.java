@@ -15,10 +15,10 @@ import java.util.Set;
  * store is dead, those with the largest dead share; then small ones, once there are many.
  */
 final class RewriteChoice {
-  /** A pack shorter than this part of the pack size is small. */
+  /** A pack shorter than 1/n of the pack size is small. */
   private static final int SMALL_PART = 8;
 
-  /** So many small packs of a kind are left alone. */
+  /** Up to this many small packs of a kind are tolerated. */
   private static final int MAX_SMALL = 32;
 
   private final Collection<PackUse> candidates;
@@ -29,13 +29,11 @@ final class RewriteChoice {
   }
 
   /**
-   * The packs to be rewritten.
+   * Returns the packs to rewrite.
    *
-   * @param candidates packs in which something is live
-   * @param anyway those of them that are rewritten for another reason
-   * @param allLiveBytes stored bytes that stand for what is live in the whole store
-   * @param keptBytes stored bytes that stay though they could be saved otherwise
-   * @param packSize stored bytes of a full pack
+   * @param anyway candidates that are rewritten for another reason
+   * @param allLiveBytes live stored bytes in the whole store
+   * @param keptBytes stored bytes that are reclaimable by other means but are kept
    */
   static Set<PackId> of(
       Collection<PackUse> candidates,

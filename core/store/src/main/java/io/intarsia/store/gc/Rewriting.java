@@ -29,12 +29,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Moves what is live in retired packs into new packs, in rounds of about one full pack, each
- * published before the next: what is done is kept whatever happens then, and little room is needed.
- * Packs of one session stay in their order, so that neighbours stay neighbours; what some versions
- * are to find together goes into packs apart from the rest, and what they read first comes before
- * all else, in that order. Packs with chunks that only dependent frames need, and that are to go,
- * come last, after these frames. Under the gc lock.
+ * Moves live data from retired packs into new ones. Each round of about one pack is published
+ * before the next, which preserves progress and needs little space. Packs of one session keep their
+ * order, for locality. Favoured versions get their own packs, with the data that they read first at
+ * the front. Packs with released bases come last, after their dependents. Requires the gc lock.
  */
 final class Rewriting {
   private final StoreParts parts;
@@ -45,28 +43,26 @@ final class Rewriting {
   private final NewPacks target;
   private final DependentMoves dependents;
 
-  /** What moved before its pack's turn. */
+  /** Chunks that were moved ahead of their packs. */
   private final FingerprintSet written = new FingerprintSet();
 
   private final Set<PackId> round = new HashSet<>();
   private final Set<PackId> settled = new HashSet<>();
   private double bytesInRound;
 
-  /** Whether frames that could not be read may still need what was to go. */
+  /** Whether unreadable frames may still need released bases. */
   private boolean keepsReleased;
 
-  /** What goes into packs of its own. */
+  /** Selects the data that gets its own packs. */
   @FunctionalInterface
   interface Together {
     boolean holds(Fingerprint fingerprint, PackId pack) throws DamagedException;
   }
 
-  /** Receives the rounds. */
   interface Rounds {
-    /** Makes findable what was written. */
     void publish(PendingIndex written) throws IOException;
 
-    /** Of these packs nothing is needed any more; none of them is open. */
+    /** These packs are no longer needed, and none of them is open. */
     void rewritten(Set<PackId> packs) throws IOException;
   }
 
@@ -75,9 +71,6 @@ final class Rewriting {
     void frame(PackFile pack, FrameId id, PackFrame frame) throws IOException;
   }
 
-  /**
-   * @param together what goes into packs of its own
-   */
   Rewriting(Store store, Marks marks, Together together, Rounds rounds) {
     this.parts = store.parts();
     this.marks = marks;
@@ -91,12 +84,7 @@ final class Rewriting {
             marks, reader, this.target, written, store.settings().options().frameSize());
   }
 
-  /**
-   * Copies and publishes.
-   *
-   * @param readFirst chunks that are to lie together, in that order
-   * @return the packs that are left as they were because the disk is full
-   */
+  /** Copies and publishes, {@code readFirst} first; returns the packs skipped for lack of space. */
   List<PackUse> run(Collection<PackUse> retired, List<Fingerprint> readFirst, Progress progress)
       throws IOException {
     List<PackUse> ordered = new ArrayList<>(retired);
@@ -119,7 +107,7 @@ final class Rewriting {
     }
   }
 
-  /** Moves chunks one by one; those that cannot be read are left to the turn of their pack. */
+  /** Moves chunks individually; unreadable ones are left until their pack is processed. */
   private void moveFirst(List<Fingerprint> chunks, Collection<PackUse> retired) throws IOException {
     Set<PackId> packs = new HashSet<>();
     retired.forEach(use -> packs.add(use.pack().id()));
@@ -145,7 +133,7 @@ final class Rewriting {
     target.publish();
   }
 
-  /** Dependent frames come after what they need and before what they need no more. */
+  /** Orders dependent frames after the bases that they keep and before those that they release. */
   private static int turn(PackUse use) {
     if (use.pack().kind() == PackLayout.DEPENDENT) {
       return 1;
@@ -187,7 +175,7 @@ final class Rewriting {
     }
   }
 
-  /** Writes what dependent frames are compressed after once their bases are gone. */
+  /** Writes the replacements of released bases. */
   private void prepareDependents(List<PackUse> ordered) throws IOException {
     for (PackUse use : ordered) {
       if (turn(use) == 1) {
@@ -207,7 +195,6 @@ final class Rewriting {
     parts.index().refresh(); // bases may have moved
   }
 
-  /** Bytes of the new packs. */
   long storedBytes() {
     return target.storedBytes();
   }

@@ -5,32 +5,18 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 
-/** Which objects the versions need that are not removed. The library implements it. */
+/** Supplies the root objects of the existing versions. Implemented by the library. */
 public interface RootsSource {
-  /** No version. */
   RootsSource NONE = () -> new Roots(List.of(), 0);
 
-  /**
-   * The manifests of all versions that are not removed.
-   *
-   * @return the roots, and the number of the newest record that they take into account
-   */
+  /** The manifests of all existing versions. */
   Roots roots() throws IOException;
 
-  /**
-   * Chunks that the versions need before all others, in that order, each once.
-   *
-   * @throws IOException if what says it cannot be read
-   */
+  /** The distinct chunks that the versions read first, in order. */
   default List<Fingerprint> readFirst() throws IOException {
     return List.of();
   }
 
-  /**
-   * What {@link RootsSource#roots} says.
-   *
-   * @param objects fingerprints of the root objects
-   * @param lastRecord number of the newest record taken into account
-   */
+  /** The root objects as of record number {@code lastRecord}. */
   record Roots(Collection<Fingerprint> objects, long lastRecord) {}
 }

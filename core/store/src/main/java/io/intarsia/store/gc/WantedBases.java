@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which bases of frames live chunks need. For estimates. */
+/** Estimates which bases of a frame are needed by live chunks. */
 final class WantedBases {
   /** Tables of contents that are kept. */
   private static final int MAX_TABLES = 4;

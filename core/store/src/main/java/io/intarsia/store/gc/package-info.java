@@ -1,4 +1,4 @@
-/** Garbage collection: frees what no version needs, and brings together what is read together. */
+/** Garbage collection and defragmentation. */
 @NullMarked
 package io.intarsia.store.gc;
 

@@ -1,6 +1,6 @@
 package io.intarsia.store.heal;
 
-/** Solves for the blocks of a stripe that are lost, by what the others measure. */
+/** Reconstructs the lost blocks of a stripe from parity. */
 final class Equations {
   private final int unknown;
   private final long[][] tables;

@@ -3,11 +3,11 @@ package io.intarsia.store.heal;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Arithmetic in the field of 256 elements with the polynomial 0x11d. Eight products of one byte lie
- * side by side in a long, so that one look-up and one XOR serve eight measurements.
+ * Arithmetic in GF(256) with the polynomial 0x11d. Eight products of a byte are packed into a long,
+ * so one lookup and one XOR update eight parity bytes.
  */
 final class Field {
-  /** Measurements of each column of a stripe. */
+  /** Parity bytes per column of a stripe. */
   static final int PARITY_BLOCKS = 8;
 
   private static final int ORDER = 255;
@@ -53,7 +53,7 @@ final class Field {
     return products;
   }
 
-  /** What each byte in a row of a stripe adds to the measurements of its column. */
+  /** The contribution of each byte value in a row to the parity of its column. */
   static long[] ofRow(int row) {
     long[] known = ROWS.get(row);
     if (known == null) {
@@ -67,7 +67,7 @@ final class Field {
     return known;
   }
 
-  /** The inverse of a matrix that has one; the matrix itself is used up. */
+  /** Inverts a non-singular matrix, destroying the argument. */
   static int[][] inverse(int[][] matrix) {
     int size = matrix.length;
     int[][] inverse = new int[size][size];

@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of one pack, open. Specified in docs/internals/formats/heal.md. Header and table
- * are there twice, and one of each is enough.
+ * An open parity file. Specified in docs/internals/formats/heal.md. The header and table are stored
+ * twice; one intact copy of each is enough.
  */
 final class HealFile implements Closeable {
   private static final String MAGIC = "INTHEAL\n";
@@ -49,23 +49,17 @@ final class HealFile implements Closeable {
     this.table = table;
   }
 
-  /** The key of the measurements of a pack. */
+  /** The key of a pack's parity file. */
   static String key(String pack) {
     return "heal/" + pack.substring("packs/".length(), pack.lastIndexOf('.')) + ".heal";
   }
 
-  /** The key of the pack that was measured. */
+  /** The key of a parity file's pack. */
   static String pack(String key) {
     return "packs/" + key.substring("heal/".length(), key.lastIndexOf('.')) + ".pack";
   }
 
-  /**
-   * Writes a file in place of what is there.
-   *
-   * @param length of the pack
-   * @param checksums of its blocks, and perhaps more
-   * @param parity blocks of each stripe
-   */
+  /** Writes or replaces the parity file of a pack of this length; extra checksums are ignored. */
   static void write(
       BlobStore raw, String key, long length, StripeLayout deal, int[] checksums, byte[][][] parity)
       throws IOException {
@@ -120,10 +114,10 @@ final class HealFile implements Closeable {
   }
 
   /**
-   * Opens the measurements of a pack.
+   * Opens a parity file.
    *
-   * @throws java.nio.file.NoSuchFileException if there are none
-   * @throws StoreException if they are of no use
+   * @throws java.nio.file.NoSuchFileException if it is missing
+   * @throws StoreException if it is unusable
    */
   static HealFile open(BlobStore raw, String key) throws IOException {
     Blob blob = raw.open(key);
@@ -192,7 +186,6 @@ final class HealFile implements Closeable {
     }
   }
 
-  /** Length of the pack in bytes. */
   long packLength() {
     return length;
   }
@@ -201,7 +194,7 @@ final class HealFile implements Closeable {
     return deal;
   }
 
-  /** Whether bytes are those of a block of the pack, filled up with zeros. */
+  /** Whether the bytes match the checksum of a zero-padded block of the pack. */
   boolean isBlock(int block, byte[] bytes, int offset) {
     return checksum(bytes, offset) == LittleEndian.i32(table, 4 * block);
   }

@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pack as it was measured: what is damaged is solved for when it is read. What cannot be solved
- * for stays as it is, or zeros where the disk reads nothing; the checksums of the pack show that.
+ * A pack whose damaged blocks are reconstructed from parity when read. Unrecoverable blocks are
+ * returned as they are, or as zeros if unreadable; the pack's checksums detect them.
  */
 final class HealedBlob implements Blob {
   private final Blob pack;
@@ -27,9 +27,7 @@ final class HealedBlob implements Blob {
   private final BitSet done = new BitSet();
   private int lost;
 
-  /**
-   * @param healing runs when something was damaged and could be solved for
-   */
+  /** Runs {@code healing} when a damaged block is reconstructed. */
   HealedBlob(Blob pack, HealFile file, Runnable healing) throws IOException {
     this.pack = pack;
     this.file = file;
@@ -82,7 +80,7 @@ final class HealedBlob implements Blob {
     }
   }
 
-  /** A damaged block as it was; null if too much of its stripe is lost. */
+  /** Reconstructs a block; null if too much of its stripe is lost. */
   private synchronized byte @Nullable [] heal(int block) throws IOException {
     int stripe = deal.stripe(block);
     if (!done.get(stripe)) {
@@ -136,7 +134,7 @@ final class HealedBlob implements Blob {
     }
   }
 
-  /** Whether the first block and the last two are those that were measured. */
+  /** Whether the first block and the last two match their checksums. */
   boolean hasSoundEnds() throws IOException {
     byte[] block = new byte[StripeLayout.BLOCK];
     for (int i : new int[] {0, Math.max(0, deal.blocks() - 2), deal.blocks() - 1}) {
@@ -149,12 +147,10 @@ final class HealedBlob implements Blob {
     return true;
   }
 
-  /** Blocks that were damaged, and solved for. */
   synchronized int healed() {
     return solved.size();
   }
 
-  /** Blocks that were damaged and cannot be solved for. */
   synchronized int lost() {
     return lost;
   }

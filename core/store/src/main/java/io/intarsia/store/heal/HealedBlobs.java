@@ -17,15 +17,13 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a store as they lie on the disk, each pack with measurements of itself. They are
- * made while a pack is written, and written after it beside everything else. Packs without
- * measurements are as good as others until they are damaged, so no failure to write them is one of
- * the store.
+ * The raw files of a store, with parity for each pack. Parity is computed while a pack is written
+ * and saved in the background. A pack is usable without it, so a failure to save it is ignored.
  */
 public final class HealedBlobs implements BlobStore {
   private static final String PACKS = "packs/";
 
-  /** Measurements that are being written. Each takes 5 MB until then. */
+  /** Parity files being written at once; each holds 5 MB of memory. */
   private static final int MAX_WRITING = 4;
 
   private final BlobStore raw;
@@ -34,13 +32,10 @@ public final class HealedBlobs implements BlobStore {
   private final Semaphore writing = new Semaphore(MAX_WRITING);
   private final Set<String> healed = new ConcurrentSkipListSet<>();
 
-  /** Packs to measure later; null while packs are measured as they are written. */
+  /** Packs whose parity is postponed; null unless postponing. */
   private @Nullable Set<String> postponed;
 
-  /**
-   * @param longestPack bytes that packs mostly have at most; 0 if they are not to be measured
-   * @param writers write measurements beside the caller
-   */
+  /** A pack is usually at most {@code longestPack} bytes; 0 disables parity. */
   public HealedBlobs(BlobStore raw, long longestPack, Executor writers) {
     this.raw = raw;
     this.longestPack = longestPack;
@@ -64,7 +59,7 @@ public final class HealedBlobs implements BlobStore {
     return raw.createLosable(key);
   }
 
-  /** Writes the measurements of a pack that is there. */
+  /** Saves the parity of a committed pack. */
   private void keep(String pack, ParityEncoder measured) {
     writing.acquireUninterruptibly();
     try {
@@ -85,22 +80,19 @@ public final class HealedBlobs implements BlobStore {
         raw.delete(HealFile.key(pack)); // it was deleted meanwhile
       }
     } catch (IOException e) {
-      return; // verify counts the pack as unprotected, and repair measures it
+      return; // verify reports the pack as unprotected, and repair adds its parity
     } finally {
       writing.release();
     }
   }
 
-  /** Waits until the measurements of all packs are written. */
+  /** Waits until all parity files are written. */
   public void await() {
     writing.acquireUninterruptibly(MAX_WRITING);
     writing.release(MAX_WRITING);
   }
 
-  /**
-   * Leaves the measurements of packs that are written from now on to {@link #catchUp}: a gc may
-   * have hardly any room, and needs it for the packs.
-   */
+  /** Postpones parity until {@link #catchUp}, because gc may need all free space for packs. */
   public synchronized void postpone() {
     postponed = new TreeSet<>();
   }
@@ -115,10 +107,7 @@ public final class HealedBlobs implements BlobStore {
     return packs;
   }
 
-  /**
-   * Deletes the measurements of packs that are gone, and measures those that were left out. Under
-   * the gc lock.
-   */
+  /** Deletes orphaned parity files and writes the postponed ones. Requires the gc lock. */
   public void catchUp() throws IOException {
     await();
     Set<String> packs = new HashSet<>(raw.list(PACKS));
@@ -142,7 +131,7 @@ public final class HealedBlobs implements BlobStore {
     }
   }
 
-  /** Packs that were damaged where they were read, and healed in memory. */
+  /** Packs in which reads found damage and repaired it in memory. */
   public List<String> healed() {
     return List.copyOf(healed);
   }

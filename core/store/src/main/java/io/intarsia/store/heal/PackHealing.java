@@ -11,30 +11,26 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 
-/** Heals packs in their place, and measures packs that are there already. Needs no keys. */
+/** Repairs packs in place from parity, and adds parity to existing packs. Needs no keys. */
 public final class PackHealing {
   private static final int STEP = 4 << 20;
 
   private PackHealing() {}
 
-  /** What became of a pack. */
   public enum Outcome {
-    /** It is what was measured. */
+    /** The pack matches its parity. */
     SOUND,
-    /** It was damaged, and is what was measured again. */
+    /** The pack was damaged and is fully repaired. */
     HEALED,
-    /** More is damaged than its measurements can heal; the rest was healed. */
+    /** The damage exceeds the parity; the rest was repaired. */
     DAMAGED,
-    /** It has no measurements, or damaged ones, or those of other bytes. */
+    /** The parity is missing, damaged or for different contents. */
     UNPROTECTED
   }
 
   /**
-   * Whether a sound pack could be healed if it were damaged. Its beginning and its end tell whether
-   * the measurements are of its bytes: the checksums of all others are there, or the salt that all
-   * were encrypted with.
-   *
-   * @param whole whether all of them is read
+   * Whether an intact pack has usable parity. Its start and end identify its contents, since they
+   * hold all checksums or the encryption salt. With {@code whole}, reads all of the parity.
    */
   public static boolean isProtected(BlobStore raw, String pack, boolean whole) throws IOException {
     try (HealFile file = HealFile.open(raw, HealFile.key(pack));
@@ -49,12 +45,9 @@ public final class PackHealing {
   }
 
   /**
-   * Heals a pack. Its bytes become those that were measured, so that what refers to them stays
-   * right. Under the gc lock.
+   * Restores a pack's original bytes, so references stay valid. Requires the gc lock.
    *
-   * @param raw the files as they are
-   * @param pack its key
-   * @param changes false to only look what would become of it
+   * @param changes false for a dry run
    * @throws NoSuchFileException if the pack is missing
    */
   public static Outcome heal(BlobStore raw, String pack, boolean changes) throws IOException {
@@ -95,10 +88,7 @@ public final class PackHealing {
     return outcome;
   }
 
-  /**
-   * Whether a file was encrypted again under its name, as early releases do: it begins with a sound
-   * header, but not with the one that was measured.
-   */
+  /** Whether an early release re-encrypted the file in place, leaving a valid but new header. */
   private static boolean isOther(Blob stored, HealedBlob healed) throws IOException {
     int checksumAt = 56;
     byte[] header = new byte[checksumAt + 8];
@@ -116,7 +106,7 @@ public final class PackHealing {
         && !Arrays.equals(header, measured);
   }
 
-  /** Measures a pack, in place of what measurements it has. It must be sound. */
+  /** Writes or replaces the parity of a pack, which must be intact. */
   public static void measure(BlobStore raw, String pack) throws IOException {
     try (Blob blob = raw.open(pack)) {
       ParityEncoder measuring = new ParityEncoder(blob.size());

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Measures a pack while its bytes pass. How long it gets is known at the end only, so blocks are
- * summed up for the longest pack, and the sums of a short one are folded. For one thread.
+ * Computes parity while a pack is streamed. The length is unknown until the end, so the sums are
+ * laid out for the longest pack and folded for a shorter one. Not thread-safe.
  */
 final class ParityEncoder {
   private final long[][] sums;
@@ -15,16 +15,13 @@ final class ParityEncoder {
   private int[] checksums = new int[64];
   private long length;
 
-  /**
-   * @param longest bytes of the longest pack that can be measured
-   */
   ParityEncoder(long longest) {
     this.sums =
         new long[(int) Math.max(1, Math.ceilDiv(longest, StripeLayout.ROWS * StripeLayout.BLOCK))]
             [];
   }
 
-  /** Whether more bytes came than can be measured. */
+  /** Whether the pack has exceeded the longest supported length. */
   boolean isTooLong() {
     return length > (long) sums.length * StripeLayout.ROWS * StripeLayout.BLOCK;
   }
@@ -53,7 +50,7 @@ final class ParityEncoder {
     }
   }
 
-  /** Adds bytes of one row, which begin at a column, to the measurements of their columns. */
+  /** Adds the bytes of one row, starting at {@code column}, to the parity. */
   static void add(long[] sums, int column, long[] row, byte[] bytes, int offset, int count) {
     for (int i = 0; i < count; i++) {
       sums[column + i] ^= row[bytes[offset + i] & 255];
@@ -68,7 +65,7 @@ final class ParityEncoder {
     checksum.reset();
   }
 
-  /** Writes the measurements once all bytes were added: at least one, and not too many. */
+  /** Writes the parity of a complete pack, which must be neither empty nor too long. */
   void write(BlobStore raw, String key) throws IOException {
     int filled = (int) (length % StripeLayout.BLOCK);
     int blocks = (int) StripeLayout.blocks(length);
@@ -87,7 +84,7 @@ final class ParityEncoder {
     HealFile.write(raw, key, length, deal, checksums, parity);
   }
 
-  /** The sums of a stripe, of those of all columns that were dealt to it. */
+  /** Combines the sums of all columns assigned to a stripe. */
   private long[] fold(StripeLayout deal, int stripe) {
     long[] folded = sums[stripe];
     for (int column = stripe + deal.stripes(); column < deal.width(); column += deal.stripes()) {

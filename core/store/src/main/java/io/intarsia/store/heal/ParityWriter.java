@@ -4,15 +4,13 @@ import io.intarsia.store.blob.BlobWriter;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Writes a pack and measures it. */
+/** Writes a pack and computes its parity. */
 final class ParityWriter implements BlobWriter {
   private final BlobWriter pack;
   private final ParityEncoder measuring;
   private final Consumer<ParityEncoder> committed;
 
-  /**
-   * @param committed receives the measurements once the pack is there
-   */
+  /** Passes the parity to {@code committed} once the pack is committed. */
   ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed) {
     this.pack = pack;
     this.measuring = measuring;

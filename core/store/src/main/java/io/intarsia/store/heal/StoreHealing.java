@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Heals the packs of a store, encrypted or not, without its keys. gc waits meanwhile. */
+/** Repairs a store's packs from parity, without needing its keys. Blocks gc meanwhile. */
 public final class StoreHealing {
   private final StoreLocation location;
 
@@ -25,20 +25,14 @@ public final class StoreHealing {
     this.location = location;
   }
 
-  /**
-   * Compares packs with their measurements, and heals what differs.
-   *
-   * @param chosen which packs
-   * @param progress receives the bytes read
-   * @return what became of each file
-   */
+  /** Checks and repairs the chosen packs, and returns the outcome for each file. */
   public Map<String, Outcome> heal(Predicate<PackId> chosen, Progress progress) throws IOException {
     Map<String, Outcome> outcomes = new LinkedHashMap<>();
     run(chosen, progress, (raw, file) -> outcomes.put(file, PackHealing.heal(raw, file, true)));
     return outcomes;
   }
 
-  /** Measures packs, which must be sound, in place of what measurements they have. */
+  /** Writes or replaces the parity of the chosen packs, which must be intact. */
   public void measure(Predicate<PackId> chosen, Progress progress) throws IOException {
     run(chosen, progress, PackHealing::measure);
   }
@@ -67,7 +61,7 @@ public final class StoreHealing {
         try {
           work.run(raw, file);
         } catch (NoSuchFileException e) {
-          // a check-in that failed has taken it back
+          // deleted by a failed check-in
         }
         done += size;
         progress.reached(done, Math.max(done, all));

@@ -1,11 +1,10 @@
 package io.intarsia.store.heal;
 
 /**
- * How the blocks of a pack are dealt to stripes, such that neighbours are in different ones.
+ * Interleaves a pack's blocks across stripes, so that neighbours are in different stripes.
  *
  * @param blocks of the pack, at least 1
- * @param width blocks that are dealt before the first stripe gets another one; at most {@code
- *     blocks}
+ * @param width blocks per round of the interleaving; at most {@code blocks}
  */
 record StripeLayout(int blocks, int width) {
   /** Bytes of a block; the last one of a pack is filled up with zeros. */
@@ -14,17 +13,16 @@ record StripeLayout(int blocks, int width) {
   /** Blocks of the pack that a stripe has at most. */
   static final int ROWS = 247;
 
-  /** The deal of a pack that was measured in so many sums. */
+  /** The layout of a pack whose parity was computed with this many sums. */
   static StripeLayout of(int blocks, int sums) {
     return new StripeLayout(blocks, Math.min(blocks, sums));
   }
 
-  /** How many blocks a file has. */
   static long blocks(long length) {
     return Math.ceilDiv(length, BLOCK);
   }
 
-  /** Rows that each column of the deal takes. */
+  /** Rows used by each column of the interleaving. */
   private int used() {
     return Math.ceilDiv(blocks, width);
   }
@@ -33,7 +31,7 @@ record StripeLayout(int blocks, int width) {
     return Math.ceilDiv(width, ROWS / used());
   }
 
-  /** Parity blocks of each stripe: as many lost blocks can be solved for. */
+  /** Parity blocks per stripe, which is the number of lost blocks that can be recovered. */
   int parities() {
     return Math.min(Field.PARITY_BLOCKS, blocks);
   }
@@ -47,7 +45,7 @@ record StripeLayout(int blocks, int width) {
     return block / width + shift(block % width);
   }
 
-  /** The row in the stripe at which a column of the deal begins. */
+  /** The stripe row at which a column of the interleaving begins. */
   int shift(int column) {
     return column / stripes() * used();
   }

@@ -1,6 +1,4 @@
-/**
- * Measurements of packs, from which damaged ones are healed. See docs/internals/formats/heal.md.
- */
+/** Parity for repairing damaged packs. See docs/internals/formats/heal.md. */
 @NullMarked
 package io.intarsia.store.heal;
 

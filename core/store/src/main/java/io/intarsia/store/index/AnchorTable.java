@@ -4,10 +4,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.frame.Anchor;
 import java.util.Arrays;
 
-/**
- * Anchors with their frames, collected for a segment that is being made: in each number what is
- * kept of the anchor, then the frame. Not thread-safe.
- */
+/** The anchors of a new segment, each a truncated anchor followed by a frame. Not thread-safe. */
 final class AnchorTable {
   private static final int FRAME_BITS = IndexLayout.ANCHOR_SHIFT;
   private static final int FRAMES = 1 << FRAME_BITS;
@@ -31,11 +28,7 @@ final class AnchorTable {
     anchors[count++] = kept << FRAME_BITS | frame;
   }
 
-  /**
-   * What is to be written, in order, each once.
-   *
-   * @param frameNumbers new numbers of the frames, negative for those left out
-   */
+  /** Sorts and deduplicates, renumbering frames; a negative frame number drops the row. */
   AnchorTable sorted(int[] frameNumbers) {
     AnchorTable chosen = new AnchorTable();
     for (int i = 0; i < count; i++) {
@@ -87,7 +80,7 @@ final class AnchorTable {
     LittleEndian.put32(into, offset + IndexLayout.ANCHOR_FRAME, frame);
   }
 
-  /** What a row of a segment keeps of its anchor. */
+  /** The truncated anchor in a segment row. */
   static long kept(byte[] row, int offset) {
     return LittleEndian.u32(row, offset) | (row[offset + Integer.BYTES] & 0xffL) << Integer.SIZE;
   }

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps the number of segments small, so that a look-up asks few. A segment has a level, by the
- * number of its entries: each level is so many times larger than the one below as segments of one
- * level are merged into one. So each entry is merged about once a level, and there are few levels.
+ * Size-tiered compaction, which keeps the number of segments per lookup small. The size ratio
+ * between levels equals the merge fan-in, so each entry is merged about once per level.
  */
 public final class Compaction {
-  /** A level with so many segments is merged, and each level is so many times larger. */
+  /** The merge fan-in, and the size ratio between levels. */
   static final int FAN = 6;
 
   /** Segments of fewer entries are on the lowest level. */
@@ -24,16 +23,11 @@ public final class Compaction {
 
   private Compaction() {}
 
-  /** Whether there are too many segments. */
   public static boolean isDue(IndexView view) {
     return !choose(view.segments()).isEmpty();
   }
 
-  /**
-   * Merges some segments into one. Under the index lock.
-   *
-   * @param view read under the index lock
-   */
+  /** Merges some segments into one. Hold the index lock from before reading {@code view}. */
   public static void run(BlobStore blobs, IndexView view, SegmentNames names) throws IOException {
     List<IndexSegment> merged = choose(view.segments());
     if (!merged.isEmpty()) {
@@ -44,10 +38,7 @@ public final class Compaction {
     }
   }
 
-  /**
-   * All segments of the lowest level that has too many, with what is below, and of the levels above
-   * that would have too many then. Empty if no level has too many.
-   */
+  /** The segments up to the lowest full level, plus any higher levels that merging would fill. */
   static List<IndexSegment> choose(List<IndexSegment> segments) {
     List<IndexSegment> bySize = new ArrayList<>(segments);
     bySize.sort(Comparator.comparingLong(IndexSegment::entryCount));

@@ -4,10 +4,6 @@ import io.intarsia.store.error.StoreException;
 
 /** Entries in the order of their fingerprints. */
 public interface EntryCursor {
-  /**
-   * Writes the next entry, in the encoding of a segment.
-   *
-   * @return false if there is none
-   */
+  /** Writes the next entry in segment encoding; returns false at the end. */
   boolean next(byte[] into, int offset) throws StoreException;
 }

@@ -5,7 +5,7 @@ import io.intarsia.store.error.DamagedException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The numbers that the frames of a segment have in another one. */
+/** Renumbers the frames of a segment for a merge. */
 final class FrameNumbers {
   private static final int DROPPED = -1;
 
@@ -15,10 +15,7 @@ final class FrameNumbers {
   private final int count;
   private final int @Nullable [] numbers;
 
-  /**
-   * @param packNumbers new numbers of the packs, negative for those left out
-   * @param base the new number of the first frame that is kept
-   */
+  /** Packs with negative new numbers are dropped; kept frames are numbered from {@code base}. */
   FrameNumbers(IndexSegment segment, int[] packNumbers, int base) throws DamagedException {
     this.segment = segment;
     this.packNumbers = packNumbers;
@@ -44,7 +41,6 @@ final class FrameNumbers {
     return kept;
   }
 
-  /** Frames that are kept. */
   int count() {
     return count;
   }

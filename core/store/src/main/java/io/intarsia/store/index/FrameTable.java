@@ -10,16 +10,11 @@ public final class FrameTable {
   private byte[] bytes = new byte[64 * IndexLayout.FRAME_LENGTH];
   private int count;
 
-  /** Number of frames. */
   public int size() {
     return count;
   }
 
-  /**
-   * Adds a frame.
-   *
-   * @return its ordinal
-   */
+  /** Adds a frame and returns its ordinal. */
   public int add(
       int packOrdinal, long offset, int storedLength, int plainLength, byte codec, long checksum) {
     reserve(count + 1);
@@ -27,13 +22,11 @@ public final class FrameTable {
     return count++;
   }
 
-  /** Adds a frame whose place is set later. */
   public int addUnplaced() {
     reserve(count + 1);
     return count++;
   }
 
-  /** Sets all that is known about a frame that was added. */
   public void set(
       int frame,
       int packOrdinal,
@@ -51,7 +44,6 @@ public final class FrameTable {
     LittleEndian.put64(bytes, at + IndexLayout.FRAME_CHECKSUM, checksum);
   }
 
-  /** Ordinal of the pack of a frame. */
   public int packOrdinal(int frame) {
     return LittleEndian.i32(bytes, frame * IndexLayout.FRAME_LENGTH);
   }

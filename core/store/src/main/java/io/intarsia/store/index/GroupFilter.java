@@ -46,12 +46,7 @@ final class GroupFilter {
     return (int) tag & 0xffff;
   }
 
-  /**
-   * Computes a filter.
-   *
-   * @param words the first words of the entries, in order
-   * @param into gets {@code buckets(entries) + entries} numbers
-   */
+  /** Writes {@code buckets(entries) + entries} numbers, given the entries' sorted first words. */
   static void fill(long[] words, int entries, char[] into) {
     long first = words[0];
     int shift = shift(first, words[entries - 1], entries);

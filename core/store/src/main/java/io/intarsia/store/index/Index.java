@@ -31,9 +31,7 @@ public final class Index {
     this(blobs, null);
   }
 
-  /**
-   * @param fixed counts instead of what the store says is condemned; null if that counts
-   */
+  /** A non-null {@code fixed} overrides the store's condemned list. */
   public Index(BlobStore blobs, @Nullable Condemned fixed) {
     this.blobs = blobs;
     this.fixed = fixed;
@@ -45,22 +43,20 @@ public final class Index {
     return error instanceof DamagedException damage && damage.file().startsWith(IndexLayout.ALL);
   }
 
-  /** The index as of the last {@link #refresh}. */
   public IndexView view() {
     return view;
   }
 
   /**
-   * All places of a chunk as of the last {@link #refresh}, condemned packs last; none if it is not
-   * known.
+   * All locations of a chunk as of the last {@link #refresh}, condemned packs last.
    *
-   * @throws DamagedException if there is none, but a damaged page that may name one
+   * @throws DamagedException if none is found but a damaged page may hold one
    */
   public List<Place> places(Fingerprint fingerprint) throws DamagedException {
     IndexView now = view;
     List<Place> places = now.places(fingerprint);
     if (places.isEmpty()) {
-      now.locate(fingerprint); // says what is damaged
+      now.locate(fingerprint); // reports the damage
     }
     return places;
   }
@@ -102,7 +98,6 @@ public final class Index {
     return segments;
   }
 
-  /** Packs that some segment covers. */
   public static Set<PackId> covered(IndexView view) {
     Set<PackId> covered = new HashSet<>();
     for (IndexSegment segment : view.segments()) {

@@ -17,10 +17,10 @@ public final class IndexLayout {
 
   public static final String SUFFIX = ".idx";
 
-  /** What a damage names where a whole segment is missing. */
+  /** The file name reported when a whole segment is missing. */
   public static final String ALL = "index";
 
-  /** Ends the description of each damage of the index. */
+  /** Appended to every description of index damage. */
   public static final String ADVICE =
       "; run intarsia rebuild index (on a copy, if the store is read-only)";
 
@@ -51,7 +51,7 @@ public final class IndexLayout {
   /** Low bits of an anchor that the index leaves out. */
   static final int ANCHOR_SHIFT = 24;
 
-  /** Pages of entries that one filter is for. */
+  /** Entry pages covered by one filter. */
   static final int PAGES_PER_GROUP = 710;
 
   static final int ENTRIES_PER_GROUP = PAGES_PER_GROUP * ENTRIES_PER_PAGE;
@@ -66,12 +66,10 @@ public final class IndexLayout {
 
   private IndexLayout() {}
 
-  /** Rows of a length on a page. */
   static int perPage(int rowLength) {
     return (PAGE_LENGTH - PAGE_ROWS) / rowLength;
   }
 
-  /** Pages for so many rows of a length. */
   static long pages(long rows, int rowLength) {
     int perPage = perPage(rowLength);
     return (rows + perPage - 1) / perPage;

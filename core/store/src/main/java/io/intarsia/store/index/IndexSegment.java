@@ -83,7 +83,6 @@ public final class IndexSegment {
     return shape.frames();
   }
 
-  /** Length of the segment in bytes. */
   public long length() {
     return pages.length();
   }
@@ -157,7 +156,6 @@ public final class IndexSegment {
     return entryInt(entry, IndexLayout.ENTRY_PLAIN_LENGTH);
   }
 
-  /** The fingerprint of an entry. */
   public Fingerprint fingerprint(long entry) throws DamagedException {
     return Fingerprint.ofWords(word(entry, 0), word(entry, 1), word(entry, 2), word(entry, 3));
   }
@@ -178,7 +176,6 @@ public final class IndexSegment {
     return pages.page(page).getInt(frameAt(page, frame) + IndexLayout.FRAME_PLAIN);
   }
 
-  /** All about a frame. */
   public FrameId frame(int frame) throws DamagedException {
     int pack = packOfFrame(frame);
     long page = framePage(frame);
@@ -198,13 +195,11 @@ public final class IndexSegment {
         bytes.getLong(at + IndexLayout.FRAME_CHECKSUM));
   }
 
-  /** The rows of the frames, in order. */
   RowReader frameRows() {
     return new RowReader(
         pages, shape.frames(), IndexLayout.FRAME_LENGTH, page -> framesPage + page);
   }
 
-  /** The rows of the entries, in order. */
   RowReader entryRows() {
     return new RowReader(
         pages,
@@ -283,7 +278,6 @@ public final class IndexSegment {
     return order;
   }
 
-  /** A word of an entry's fingerprint. */
   private long word(long entry, int word) throws DamagedException {
     long page = groupsPage + SegmentShape.entryPage(entry);
     return Long.reverseBytes(pages.page(page).getLong(entryAt(page, entry) + word * Long.BYTES));

@@ -14,16 +14,12 @@ import java.util.List;
  * @param segments files of the index
  */
 public record IndexTrace(long condemned, List<String> segments) {
-  /**
-   * Looks at the files as they are, without keys.
-   *
-   * @param files of the store
-   */
+  /** Reads the marker from the raw files; needs no keys. */
   public static IndexTrace of(BlobStore files) throws IOException {
     return new IndexTrace(condemned(files), files.list(IndexLayout.PREFIX));
   }
 
-  /** The stamp alone: while it stays, no pack was given another state. */
+  /** Only the stamp, which changes when a pack changes state. */
   public static long condemned(BlobStore files) throws IOException {
     try {
       return files.stamp(Condemned.KEY);

@@ -23,14 +23,11 @@ public final class IndexView {
   private final LookupCounts counts;
   private final byte[][] states;
 
-  /** An index of nothing. */
   public static IndexView empty() {
     return new IndexView(List.of(), Condemned.NONE, new LookupCounts());
   }
 
-  /**
-   * @param segments in the order in which they are asked
-   */
+  /** Segments are searched in list order. */
   IndexView(List<IndexSegment> segments, Condemned condemned, LookupCounts counts) {
     this.segments = List.copyOf(segments);
     this.condemned = condemned;
@@ -63,10 +60,7 @@ public final class IndexView {
     return states[segment][packOrdinal];
   }
 
-  /**
-   * Where a chunk or object lies: in a live pack, else in a retired one, of which some frames may
-   * miss what they build on, else in a condemned one.
-   */
+  /** Prefers live packs, then retired ones (whose bases may be missing), then condemned ones. */
   public @Nullable Place locate(Fingerprint fingerprint) throws DamagedException {
     counts.lookedUp();
     Place best = null;
@@ -145,10 +139,7 @@ public final class IndexView {
     return false;
   }
 
-  /**
-   * Where a chunk lies in a frame that needs no other chunks, in a live pack, else in a retired
-   * one, never in a condemned one; null if there is no such place in pages that are intact.
-   */
+  /** Finds a copy that needs no base in a live or else retired pack, ignoring damaged pages. */
   public @Nullable Place locateBase(Fingerprint fingerprint) {
     for (Place place : places(fingerprint)) {
       byte state = condemned.state(place.frame().pack());
@@ -169,10 +160,7 @@ public final class IndexView {
     return false;
   }
 
-  /**
-   * A frame in a live pack with a chunk of that anchor; null if there is none among the first few
-   * of the anchor, or none in pages that are intact.
-   */
+  /** A live frame with this anchor, searching only the first few matches in intact pages. */
   public @Nullable FrameId anchored(long anchor) {
     for (int i = 0; i < states.length; i++) {
       SegmentAnchors anchors = segments.get(i).anchors();
@@ -186,13 +174,12 @@ public final class IndexView {
           }
         }
       } catch (DamagedException e) {
-        // a hint that cannot be read is none
+        // an unreadable hint is ignored
       }
     }
     return null;
   }
 
-  /** The place of an entry of a segment. */
   public static Place place(IndexSegment segment, long entry) throws DamagedException {
     int frame = segment.frameOrdinal(entry);
     int offset = segment.offset(entry);

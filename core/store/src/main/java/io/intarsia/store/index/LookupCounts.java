@@ -20,10 +20,7 @@ public final class LookupCounts {
     return lookUps.get();
   }
 
-  /**
-   * Pages of entries that these look-ups read, each counted as often as a look-up came to it. A
-   * look-up that reads none was answered by the filters.
-   */
+  /** Entry pages read by lookups, with repeats. Lookups answered by the filters read none. */
   public long entryPages() {
     return entryPages.get();
   }

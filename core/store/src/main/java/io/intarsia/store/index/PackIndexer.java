@@ -8,7 +8,6 @@ import io.intarsia.store.pack.PackLayout;
 public final class PackIndexer {
   private PackIndexer() {}
 
-  /** Adds all that a sealed pack holds. */
   public static void add(PendingIndex index, PackFile pack) {
     int packNumber = index.addPack(pack.id(), pack.kind());
     index.sealedPack(packNumber, pack.length());

@@ -11,9 +11,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pages of a segment that cannot be mapped, by fours. All segments together have a number of them
- * in memory that does not grow with the store. Which one gives way is a matter of numbers alone, so
- * that nothing is locked. Thread-safe.
+ * A lock-free, direct-mapped cache of four-page groups for segments that cannot be memory-mapped.
+ * All segments share it, so its size is independent of the store's. Thread-safe.
  */
 final class PageGroups {
   private static final int PAGES = 4;
@@ -32,16 +31,10 @@ final class PageGroups {
   private final long length;
   private final long first = SEGMENTS.getAndAdd(DISTANCE);
 
-  /**
-   * Pages that follow each other.
-   *
-   * @param number in all segments
-   */
+  /** Consecutive pages; {@code number} is unique across all segments. */
   private record Group(long number, ByteBuffer bytes) {}
 
-  /**
-   * @param blob stays open; the operating system closes it when this is gone
-   */
+  /** The blob stays open until this object is garbage-collected. */
   PageGroups(Blob blob) throws IOException {
     this.blob = blob;
     this.length = blob.size();
@@ -72,7 +65,7 @@ final class PageGroups {
     } catch (DamagedException e) {
       throw IndexSegment.damaged(e.file(), e.what());
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // as a mapped file would fail: not where it is expected
+      throw new UncheckedIOException(e); // unchecked, like a fault in a mapped file
     }
   }
 }

@@ -25,7 +25,7 @@ final class PageWriter {
     return buffer;
   }
 
-  /** Makes room for a row; returns where in {@link #buffer} it goes. */
+  /** Reserves a row and returns its offset in {@link #buffer}. */
   int row(int length) throws IOException {
     if (at + length > page + IndexLayout.PAGE_LENGTH) {
       endSection();
@@ -71,7 +71,6 @@ final class PageWriter {
     page = 0;
   }
 
-  /** Writes the footer. */
   void end() throws IOException {
     flush();
     byte[] footer = new byte[IndexLayout.FOOTER_LENGTH];

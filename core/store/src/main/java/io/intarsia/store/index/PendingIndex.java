@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * place, the frames, the packs. 44 bytes a slot. Thread-safe.
  */
 public final class PendingIndex {
-  /** Inserters publish what is pending when it is so much, to bound memory: 12 MB here. */
+  /** Inserters publish at this many entries, which bounds memory to 12 MB. */
   public static final int CHECKPOINT = 190_000;
 
   private static final int FIRST_CAPACITY = 1 << 10;
@@ -40,7 +40,6 @@ public final class PendingIndex {
     allocate(FIRST_CAPACITY);
   }
 
-  /** Number of entries. */
   public synchronized int size() {
     return count;
   }
@@ -49,7 +48,7 @@ public final class PendingIndex {
     return places[slot(fingerprint) * PLACE] != EMPTY;
   }
 
-  /** Where a chunk or object lies that was added, in a frame that was placed; null if none was. */
+  /** Returns null unless the entry was added and its frame has been placed. */
   public synchronized @Nullable Place find(Fingerprint fingerprint) {
     int at = slot(fingerprint) * PLACE;
     return places[at] == EMPTY
@@ -57,12 +56,12 @@ public final class PendingIndex {
         : new Place(frames.frame(places[at], packs), places[at + 1], places[at + 2]);
   }
 
-  /** Announces a frame; returns its number. */
+  /** Registers a frame and returns its number. */
   public synchronized int addFrame() {
     return frames.addUnplaced();
   }
 
-  /** Announces a pack; returns its number. */
+  /** Registers a pack and returns its number. */
   public synchronized int addPack(PackId id, byte kind) {
     packs.add(new SegmentPack(id, kind, 0));
     return packs.size() - 1;
@@ -74,7 +73,7 @@ public final class PendingIndex {
     packs.set(pack, new SegmentPack(open.id(), open.kind(), length));
   }
 
-  /** Says where a frame lies. */
+  /** Records the location of a frame. */
   public synchronized void placeFrame(
       int frame, int pack, long offset, int stored, int plain, byte codec, long checksum) {
     frames.set(frame, pack, offset, stored, plain, codec, checksum);
@@ -100,12 +99,11 @@ public final class PendingIndex {
     anchors.add(anchor, frame);
   }
 
-  /** The packs announced so far. */
   public synchronized List<SegmentPack> packs() {
     return List.copyOf(packs);
   }
 
-  /** Makes durable that the packs announced are there, which others sealed. */
+  /** Syncs the directory entries of registered packs that other processes sealed. */
   public void syncPacks(BlobStore blobs) throws IOException {
     Set<String> directories = new HashSet<>();
     for (SegmentPack pack : packs()) {
@@ -115,7 +113,6 @@ public final class PendingIndex {
     }
   }
 
-  /** Forgets everything. */
   public synchronized void clear() {
     allocate(FIRST_CAPACITY);
     frames = new FrameTable();
@@ -124,10 +121,9 @@ public final class PendingIndex {
   }
 
   /**
-   * Writes a segment of the entries in packs of chunks, which need nothing else, or of all.
+   * Writes a segment and returns its length, or 0 if there was nothing to write.
    *
-   * @param all whether packs of objects and of dependent chunks too
-   * @return its length in bytes; 0 if there was nothing to write
+   * @param all whether to include packs of objects and of dependent chunks
    */
   public synchronized long write(BlobStore blobs, String key, boolean all) throws IOException {
     List<SegmentPack> chosen = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.List;
 final class RowMerge implements EntryCursor {
   private final List<Source> heap = new ArrayList<>();
 
-  /** What rows are ordered by first, as an unsigned number. */
+  /** The primary sort key of a row, unsigned. */
   interface Key {
     long of(byte[] page, int at);
   }
@@ -25,10 +25,7 @@ final class RowMerge implements EntryCursor {
     private long order;
     private int frame;
 
-    /**
-     * @param length of a row
-     * @param frameAt where a row has its frame; what is before is what rows are ordered by
-     */
+    /** Rows are sorted by their bytes before the frame number at {@code frameAt}. */
     Source(RowReader rows, FrameNumbers frames, int length, int frameAt, Key key) {
       this.rows = rows;
       this.frames = frames;

@@ -3,10 +3,7 @@ package io.intarsia.store.index;
 import io.intarsia.store.error.DamagedException;
 import java.util.function.LongUnaryOperator;
 
-/**
- * Reads the rows of a section one after the other, each page copied and checked once. Not
- * thread-safe.
- */
+/** Reads the rows of a section in order, copying and checking each page once. Not thread-safe. */
 final class RowReader {
   private final SegmentPages pages;
   private final long count;
@@ -17,11 +14,7 @@ final class RowReader {
   private long next;
   private int row = -1;
 
-  /**
-   * @param count rows of the section
-   * @param length of a row in bytes
-   * @param pageNumbers the number in the file of each page of the section
-   */
+  /** Reads {@code count} rows; {@code pageNumbers} maps section pages to file pages. */
   RowReader(SegmentPages pages, long count, int length, LongUnaryOperator pageNumbers) {
     this.pages = pages;
     this.count = count;

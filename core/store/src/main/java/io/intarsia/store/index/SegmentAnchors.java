@@ -2,10 +2,7 @@ package io.intarsia.store.index;
 
 import io.intarsia.store.error.DamagedException;
 
-/**
- * The anchors of a mapped segment. It has only their upper 40 bits, so an equal one is worth a look
- * and no more. Thread-safe.
- */
+/** The anchors of a segment, truncated to 40 bits, so a match is only a hint. Thread-safe. */
 public final class SegmentAnchors {
   private static final int PER_PAGE = IndexLayout.perPage(IndexLayout.ANCHOR_LENGTH);
 
@@ -21,12 +18,11 @@ public final class SegmentAnchors {
     this.frameCount = shape.frames();
   }
 
-  /** Number of anchors. */
   public long count() {
     return count;
   }
 
-  /** Number of the first entry that an anchor is not above, as far as it is kept. */
+  /** The number of the first entry that is not below the truncated anchor. */
   public long find(long anchor) throws DamagedException {
     if (count == 0) {
       return 0;
@@ -47,7 +43,7 @@ public final class SegmentAnchors {
         high = line - 1;
         guess = line - step;
       }
-      // anchors are uniform, so the first guesses are right or nearly so; halving bounds the rest
+      // anchors are uniform, so interpolation gets close; bisection bounds the worst case
       if (step < 4) {
         step *= 2;
       } else {
@@ -71,7 +67,7 @@ public final class SegmentAnchors {
     return low;
   }
 
-  /** Whether an entry, if there is one of that number, may be of an anchor. */
+  /** Whether the entry exists and matches the truncated anchor. */
   public boolean mayBe(long entry, long anchor) throws DamagedException {
     return entry < count && kept(entry) == anchor >>> IndexLayout.ANCHOR_SHIFT;
   }
@@ -86,7 +82,6 @@ public final class SegmentAnchors {
     return frame;
   }
 
-  /** The rows of the anchors, in order. */
   RowReader rows() {
     return new RowReader(pages, count, IndexLayout.ANCHOR_LENGTH, page -> firstPage + page);
   }

@@ -48,10 +48,7 @@ final class SegmentFilter {
     }
   }
 
-  /**
-   * The first group that may have an entry with that first word, or the one before it; any other
-   * that may follows.
-   */
+  /** The first group that may contain this first word, or the group before it. */
   int firstGroup(long word) {
     int low = 0;
     int high = firsts.length - 1;
@@ -71,12 +68,7 @@ final class SegmentFilter {
     return group < firsts.length && Long.compareUnsigned(firsts[group], word) <= 0;
   }
 
-  /**
-   * Number, in its group, of the first entry that may have that first word.
-   *
-   * @param from where to look first: 0, or what followed the last one found
-   * @return negative if there is none
-   */
+  /** The next entry of the group, starting at {@code from}, that may match; negative if none. */
   int next(int group, long word, int from) throws DamagedException {
     if (Long.compareUnsigned(word, lasts[group]) > 0) {
       return -1;

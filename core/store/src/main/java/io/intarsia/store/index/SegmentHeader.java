@@ -10,7 +10,6 @@ import io.intarsia.store.frame.TwinCrc;
 final class SegmentHeader {
   private SegmentHeader() {}
 
-  /** The page of the header. */
   static byte[] encode(SegmentShape shape) {
     byte[] page = new byte[IndexLayout.PAGE_LENGTH];
     Magic.put(page, IndexLayout.HEADER_MAGIC, IndexLayout.VERSION);
@@ -24,11 +23,7 @@ final class SegmentHeader {
     return page;
   }
 
-  /**
-   * Reads and checks the header and the end of a segment.
-   *
-   * @throws StoreException if it is damaged, too old or too new
-   */
+  /** Reads the header and footer; throws if the segment is damaged, too old or too new. */
   static SegmentShape read(SegmentPages pages) throws StoreException {
     if (pages.length() < IndexLayout.HEADER_LENGTH + IndexLayout.FOOTER_LENGTH) {
       throw pages.damaged("it has only " + pages.length() + " bytes");

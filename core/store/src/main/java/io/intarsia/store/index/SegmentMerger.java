@@ -25,10 +25,8 @@ public final class SegmentMerger {
   private SegmentMerger() {}
 
   /**
-   * Writes one segment that covers what the given ones cover, less some packs. A pack that several
-   * cover is taken from the first.
-   *
-   * @return its length in bytes; 0 if nothing was left to write
+   * Merges segments, dropping some packs; a pack in several segments is taken from the first.
+   * Returns the length in bytes, or 0 if nothing was left to write.
    */
   public static long merge(
       BlobStore blobs, String key, List<IndexSegment> segments, Set<PackId> without)

@@ -12,7 +12,6 @@ public final class SegmentNames {
     this.session = session;
   }
 
-  /** The key of a new segment. */
   public String next() {
     return IndexLayout.PREFIX + new PackId(session, next.getAndIncrement()) + IndexLayout.SUFFIX;
   }

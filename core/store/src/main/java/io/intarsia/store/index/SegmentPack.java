@@ -2,11 +2,5 @@ package io.intarsia.store.index;
 
 import io.intarsia.store.PackId;
 
-/**
- * A pack that a segment covers.
- *
- * @param id the pack
- * @param kind as in {@link io.intarsia.store.pack.PackLayout}
- * @param length of the pack file in bytes
- */
+/** A pack that a segment covers, with its kind (see {@code PackLayout}) and file size. */
 public record SegmentPack(PackId id, byte kind, long length) {}

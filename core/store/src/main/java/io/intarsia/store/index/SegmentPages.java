@@ -10,15 +10,14 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pages of a segment, mapped; those of a long one that cannot be mapped, because it is
- * encrypted or lies elsewhere, come through a cache. A page is checked when it is first touched;
- * all access to what is in a page goes through {@link #page} or {@link #copy}. Thread-safe.
+ * The pages of a segment: memory-mapped, or cached if it is long and encrypted or remote. Each is
+ * checked on first access, which must go through {@link #page} or {@link #copy}. Thread-safe.
  */
 final class SegmentPages {
   private static final int WINDOW_BITS = 30;
   private static final int PAGE_BITS = 12;
 
-  /** What cannot be mapped and is not longer is read at once. */
+  /** Unmappable segments up to this size are read in full. */
   private static final int MAX_HEAP = 2 << 20;
 
   private static final int PAGES_PER_WINDOW_BITS = WINDOW_BITS - PAGE_BITS;
@@ -76,12 +75,11 @@ final class SegmentPages {
     return key;
   }
 
-  /** Bytes of the file. */
   long length() {
     return length;
   }
 
-  /** Copies bytes that are in no page that has a checksum of its own. */
+  /** Copies bytes from outside the checksummed pages. */
   void raw(long position, byte[] into) throws DamagedException {
     if (groups != null) {
       groups.read(position, into, into.length);
@@ -97,11 +95,7 @@ final class SegmentPages {
     }
   }
 
-  /**
-   * The buffer, little-endian, that has a page of the file, checked, from {@link #start} on.
-   *
-   * @throws DamagedException if the checksum of the page is wrong
-   */
+  /** Verifies a page and returns the little-endian buffer that holds it at {@link #start}. */
   ByteBuffer page(long number) throws DamagedException {
     if ((checked[(int) (number >>> 6)] & (1L << number)) == 0) {
       copy(number, new byte[IndexLayout.PAGE_LENGTH]);

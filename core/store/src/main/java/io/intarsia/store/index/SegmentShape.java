@@ -1,13 +1,6 @@
 package io.intarsia.store.index;
 
-/**
- * How many rows the sections of a segment have, and so at which pages they begin.
- *
- * @param packs rows of packs
- * @param frames rows of frames
- * @param entries rows of entries
- * @param anchors rows of anchors
- */
+/** The row counts of a segment's sections, which determine the pages where they begin. */
 record SegmentShape(int packs, int frames, long entries, long anchors) {
   /** The page of the header is the first. */
   static final long PACKS_PAGE = 1;
@@ -25,7 +18,6 @@ record SegmentShape(int packs, int frames, long entries, long anchors) {
     return (int) ((entries + IndexLayout.ENTRIES_PER_GROUP - 1) / IndexLayout.ENTRIES_PER_GROUP);
   }
 
-  /** Entries of a group. */
   int groupEntries(int group) {
     long before = (long) group * IndexLayout.ENTRIES_PER_GROUP;
     return (int) Math.min(IndexLayout.ENTRIES_PER_GROUP, entries - before);
@@ -57,12 +49,10 @@ record SegmentShape(int packs, int frames, long entries, long anchors) {
     return fencesPage() + IndexLayout.pages(groups(), IndexLayout.FENCE_LENGTH);
   }
 
-  /** All pages. */
   long pages() {
     return anchorsPage() + IndexLayout.pages(anchors, IndexLayout.ANCHOR_LENGTH);
   }
 
-  /** Bytes of the segment. */
   long length() {
     return pages() * IndexLayout.PAGE_LENGTH + IndexLayout.FOOTER_LENGTH;
   }

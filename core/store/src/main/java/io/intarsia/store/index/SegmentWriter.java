@@ -9,7 +9,6 @@ import java.util.List;
 
 /** Writes index segments, in one pass over what is in them. */
 final class SegmentWriter {
-  /** Rows, and how many there are. */
   record Rows(long count, EntryCursor cursor) {}
 
   private final PageWriter pages;
@@ -24,15 +23,7 @@ final class SegmentWriter {
     this.words = new long[shape.groups() == 0 ? 0 : shape.groupEntries(0)];
   }
 
-  /**
-   * Writes a segment, durably.
-   *
-   * @param packs that the segment covers; frames name them by their place in this list
-   * @param frames in the encoding of the segment
-   * @param entries fingerprints with their places
-   * @param anchors anchors with their frames
-   * @return its length in bytes
-   */
+  /** Durably writes a segment and returns its length. Frames refer to packs by list index. */
   static long write(
       BlobStore blobs, String key, List<SegmentPack> packs, Rows frames, Rows entries, Rows anchors)
       throws IOException {

@@ -5,43 +5,37 @@ import io.intarsia.store.FrameId;
 import java.util.ArrayDeque;
 
 /**
- * Decides which frames of old chunks are used as bases. Writing and reading a new chunk after a
- * base decompresses the frame of that base too. So such a frame has to serve an eighth of a frame
- * of new chunks. Long files are accepted on credit as long as earlier ones paid off: in a database,
- * single pages may have changed. For one thread.
+ * Decides which old frames to use as delta bases. Each use costs decompressing that frame, so it
+ * must serve at least an eighth of a frame of new chunks. Long files get credit as long as earlier
+ * ones paid off, since a database may change only single pages. Not thread-safe.
  */
 public final class BaseChoice {
   private static final int SERVED_PART = 8;
 
-  /** Frames of which it is remembered how much they would have served. */
+  /** Frames whose potential benefit is tracked. */
   private static final int MAX_FRAMES = 64;
 
-  /** A frame of new chunks is mostly compressed after chunks of so many others. */
+  /** The bases of a new frame usually come from at most this many frames. */
   private static final int MAX_AT_HAND = 4;
 
-  /** Frames that may be read for less than that, as long as others make up for them. */
+  /** Frames that may be used on credit, as long as others make up for them. */
   private static final int CREDIT = 8;
 
   private final int leastServed;
   private final RecentlyUsed<FrameId, Long> served = new RecentlyUsed<>(MAX_FRAMES);
   private final ArrayDeque<FrameId> atHand = new ArrayDeque<>();
 
-  /** Bytes that frames still have to serve of those that they promised. */
+  /** Bytes that frames used on credit have yet to serve. */
   private long owed;
 
-  /**
-   * @param frameSize of the store, in bytes
-   */
   public BaseChoice(int frameSize) {
     this.leastServed = frameSize / SERVED_PART;
   }
 
   /**
-   * Whether a frame is worth being read for a chunk.
+   * Whether a frame is worth reading as the base of a chunk.
    *
-   * @param length of the chunk
-   * @param run bytes from the chunk on that probably resemble what follows in the frame; counted as
-   *     long as this was mostly right before
+   * @param run bytes from the chunk on that probably match; trusted while it proves accurate
    */
   public boolean isWorth(FrameId frame, int length, long run) {
     if (atHand.remove(frame)) {

@@ -1,10 +1,8 @@
 package io.intarsia.store.insert;
 
 /**
- * Decides from past results whether new chunks are compressed after bases. After frames that gained
- * nothing, chunks go without bases for a while; then one frame is tried again. So an image whose
- * files have old names and new contents costs little more than one that resembles nothing.
- * Thread-safe.
+ * Backs off from delta compression after frames that gained nothing, and later tries one frame
+ * again. An image with old file names but new contents thus costs little extra. Thread-safe.
  */
 final class BaseTrust {
   /** Frames in a row without gain before a pause. */
@@ -17,21 +15,18 @@ final class BaseTrust {
   private int failures;
   private long nextPause;
 
-  /** Bytes that go without bases from here on. */
+  /** Bytes still to be written without bases. */
   private long pause;
 
-  /** Bytes that are tried then, before it is known how that turned out. */
+  /** Bytes to try after the pause, before the outcome is known. */
   private long trial;
 
-  /**
-   * @param frameSize of the store, in bytes
-   */
   BaseTrust(int frameSize) {
     this.frameSize = frameSize;
     this.nextPause = FIRST_PAUSE * this.frameSize;
   }
 
-  /** Whether a new chunk of that length is to be compressed after another one. */
+  /** Whether to delta-compress a new chunk of this length. */
   synchronized boolean allows(int length) {
     if (failures < MAX_MISSES) {
       return true;
@@ -44,7 +39,7 @@ final class BaseTrust {
     return trial >= 0;
   }
 
-  /** A frame was compressed after its bases. */
+  /** Records the outcome of a delta-compressed frame. */
   synchronized void turnedOut(boolean well) {
     if (well) {
       failures = 0;

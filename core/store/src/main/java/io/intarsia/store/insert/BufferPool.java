@@ -3,16 +3,13 @@ package io.intarsia.store.insert;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** Arrays that are used again. Thread-safe. */
+/** A pool of byte arrays. Thread-safe. */
 final class BufferPool {
   private final int maxIdle;
   private final int maxLength;
   private final ArrayDeque<byte[]> idle = new ArrayDeque<>();
 
-  /**
-   * @param maxIdle how many arrays to keep
-   * @param maxLength longer ones are not kept
-   */
+  /** Keeps at most {@code maxIdle} arrays of up to {@code maxLength} bytes. */
   BufferPool(int maxIdle, int maxLength) {
     this.maxIdle = maxIdle;
     this.maxLength = maxLength;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * it, then appended.
  */
 final class FrameJob {
-  /** The part that bases have to save of what a frame takes without; they are read with it. */
+  /** Bases must save at least 1/n of the frame's size, since they are read along with it. */
   private static final int MIN_GAIN = 4;
 
   private final int frameNumber;
@@ -44,17 +44,12 @@ final class FrameJob {
    * @param stored bytes as they go into the pack, from index 0
    */
   record Result(PackFrame frame, byte[] stored) {
-    /** Whether the frame needs other chunks. */
     boolean isPrefixed() {
       return frame.codec() == PackLayout.PREFIXED;
     }
   }
 
-  /**
-   * @param frameNumber in the pending index
-   * @param kind of the pack it is for
-   * @param plain room for the frame
-   */
+  /** The frame number refers to the pending index, and the kind to the target pack. */
   FrameJob(int frameNumber, byte kind, byte[] plain) {
     this.frameNumber = frameNumber;
     this.kind = kind;
@@ -73,7 +68,7 @@ final class FrameJob {
     return plain.length - length;
   }
 
-  /** Adds a chunk for which there is room; returns its place in the frame. */
+  /** Adds a chunk, which must fit, and returns its offset in the frame. */
   int add(Fingerprint fingerprint, byte[] bytes, int offset, int count) {
     if (chunkCount == chunkLengths.length) {
       chunkLengths = Arrays.copyOf(chunkLengths, chunkCount * 2);
@@ -87,7 +82,7 @@ final class FrameJob {
     return at;
   }
 
-  /** Whether this frame may be compressed after a chunk too. */
+  /** Whether this frame can take another base. */
   boolean hasRoomFor(Base base) {
     return bases.containsKey(base.fingerprint())
         || (baseBytes <= plain.length - base.length()
@@ -95,12 +90,11 @@ final class FrameJob {
             && (bases.isEmpty() || base.isDense() == hasDenseBases()));
   }
 
-  /** Whether the chunks after which this is compressed are dense; they all are, or none is. */
+  /** Whether the bases are incompressible; either all are or none. */
   boolean hasDenseBases() {
     return baseBytes > 0 && storedBaseBytes >= baseBytes;
   }
 
-  /** Adds a chunk after which this frame is compressed, for which there is room. */
   void add(Base base) {
     if (bases.putIfAbsent(base.fingerprint(), base) == null) {
       baseBytes += base.length();
@@ -150,7 +144,7 @@ final class FrameJob {
     }
   }
 
-  /** What this would take without its bases, if it can be compressed as well as they could. */
+  /** The estimated size without bases, assuming their compression ratio. */
   private int expected() {
     return (int) ((long) length * storedBaseBytes / baseBytes);
   }
@@ -187,7 +181,7 @@ final class FrameJob {
     return head + compressed;
   }
 
-  /** Bytes that are built upon have to be those that anybody will read later. */
+  /** Verifies that the prefix is what later readers will get. */
   private boolean areBases(byte[] prefix, Fingerprints fingerprinting) {
     int at = 1;
     for (Base base : bases.values()) {
@@ -253,7 +247,7 @@ final class FrameJob {
     }
   }
 
-  /** Lets this pass through as nothing. */
+  /** Marks the job as failed, so that it is skipped. */
   void fail() {
     failed = true;
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * frames. The thread that has compressed one appends the next ones in order.
  */
 final class PackLane {
-  /** A pack of that many chunks is sealed however short it is: its table is kept in memory. */
+  /** A pack is sealed at this many chunks, because its table of contents is kept in memory. */
   private static final int MAX_CHUNKS = 1 << 16;
 
   private final Pipeline pipeline;
@@ -26,7 +26,7 @@ final class PackLane {
 
   private @Nullable FrameJob filling;
 
-  /** The frame of chunks that stand apart from the others, in the same packs. */
+  /** The open frame for {@link #addApart}. */
   private @Nullable FrameJob fillingApart;
 
   private @Nullable PackWriter writer;
@@ -74,7 +74,7 @@ final class PackLane {
     }
   }
 
-  /** Adds a frame as it stands in another pack. Writer thread. */
+  /** Copies a frame from another pack. Writer thread. */
   void add(PackFrame frame, byte[] stored) throws IOException {
     flush();
     FrameJob job = new FrameJob(pending.addFrame(), kind, stored);
@@ -100,7 +100,7 @@ final class PackLane {
     drain();
   }
 
-  /** Sends the frames that are being filled on their way. Writer thread. */
+  /** Submits the partly filled frames. Writer thread. */
   void flush() throws IOException {
     if (filling != null) {
       submit(filling);
@@ -132,7 +132,7 @@ final class PackLane {
     }
   }
 
-  /** Appends the frames that are ready and next in order, unless another thread is at it. */
+  /** Appends the ready frames in order, unless another thread is doing so. */
   void drain() {
     while (headIsReady() && appendLock.tryLock()) {
       try {
@@ -191,7 +191,7 @@ final class PackLane {
     }
   }
 
-  /** Gives up the pack that is being written. Nothing is in flight. */
+  /** Discards the current pack. No frames may be in flight. */
   void abandon() throws IOException {
     PackWriter open = writer;
     if (open != null) {

@@ -33,12 +33,11 @@ public final class Pipeline {
   private static final int MAX_OBJECT_FRAME = 256 << 10;
 
   /**
-   * Plain and compressed bytes of the frames in flight, so that neither many processors nor large
-   * frames make them outgrow the heap.
+   * Bounds the bytes in flight, so that many processors or large frames cannot exhaust the heap.
    */
   private static final int MAX_IN_FLIGHT_BYTES = 96 << 20;
 
-  /** Plain, compressed, and compressed after other chunks. */
+  /** Plain, compressed and delta-compressed. */
   private static final int BUFFERS_PER_FRAME = 3;
 
   private static final int MAX_SEALINGS = 2;
@@ -110,14 +109,14 @@ public final class Pipeline {
     chunks.add(fingerprint, bytes, offset, length, null);
   }
 
-  /** The same for a chunk that stands in frames with others of its kind only. Writer thread. */
+  /** Adds a chunk to frames that are kept separate from ordinary chunks. Writer thread. */
   public void addChunkApart(Fingerprint fingerprint, byte[] bytes, int offset, int length)
       throws IOException {
     throwFailure();
     chunks.addApart(fingerprint, bytes, offset, length);
   }
 
-  /** Whether a chunk of that length is to be compressed after another one. */
+  /** Whether to delta-compress a chunk of this length. */
   public boolean trusts(Base base, int length) {
     return trust(base.isDense()).allows(length);
   }
@@ -126,23 +125,14 @@ public final class Pipeline {
     return inDense ? trustInDense : trust;
   }
 
-  /**
-   * Adds a chunk that is not pending, to be compressed after another one. Writer thread.
-   *
-   * @param base at most as long as a frame
-   */
+  /** Adds a chunk that is not pending, with a base no longer than a frame. Writer thread. */
   public void addChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length, Base base)
       throws IOException {
     throwFailure();
     dependents.add(fingerprint, bytes, offset, length, base);
   }
 
-  /**
-   * Adds a frame with a prefix as it stands in another pack, with chunks that are not pending.
-   * Writer thread.
-   *
-   * @param stored its bytes, which are kept for a while
-   */
+  /** Copies a dependent frame whose chunks are not pending; retains the array. Writer thread. */
   public void addFrame(PackFrame frame, byte[] stored) throws IOException {
     throwFailure();
     dependents.add(frame, stored);
@@ -154,7 +144,6 @@ public final class Pipeline {
     objects.add(fingerprint, encoded, 0, encoded.length, null);
   }
 
-  /** Bytes of the packs sealed so far. */
   public long storedBytes() {
     return storedBytes.get();
   }
@@ -183,7 +172,7 @@ public final class Pipeline {
     throwFailure();
   }
 
-  /** Gives up what is not sealed; an interrupt, often the reason for it, does not stop that. */
+  /** Discards unsealed packs, even if the thread is interrupted. */
   public void abandon() throws IOException {
     failure.compareAndSet(null, new IOException("the inserter was closed"));
     boolean interrupted = Thread.interrupted();
@@ -197,7 +186,7 @@ public final class Pipeline {
     }
   }
 
-  /** One after the other, whatever those before come to. */
+  /** Closes each in turn, even if an earlier one fails. */
   private static void closeAll(Closeable a, Closeable b, Closeable c, Closeable d)
       throws IOException {
     try (d;
@@ -303,10 +292,7 @@ public final class Pipeline {
     }
   }
 
-  /**
-   * Seals a pack beside what comes next, or at once where no thread can be started; waits while two
-   * are being sealed.
-   */
+  /** Seals in the background, or inline if no thread starts; waits while two are being sealed. */
   void seal(PackWriter pack, Runnable sealed) throws IOException {
     sealings.acquireUninterruptibly();
     try {

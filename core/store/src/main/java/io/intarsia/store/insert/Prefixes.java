@@ -4,7 +4,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads what frames are compressed after. Thread-safe. */
+/** Reads the compression prefixes of dependent frames. Thread-safe. */
 @FunctionalInterface
 public interface Prefixes {
   /**

@@ -4,15 +4,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * Where the work runs that goes on beside the thread that writes to a store. What runs there writes
- * packs or merges the index and holds nothing that the caller waits for, so the caller's own thread
- * will do.
+ * Executors for a store's background work. No task holds anything that the caller waits for, so
+ * running tasks on the caller's thread is safe.
  *
- * @param compressors for compression that has no executor of its own
- * @param sealers for the sealing of packs, which waits for the disk, and for merges of the index
+ * @param compressors the default for compression
+ * @param sealers for sealing packs, which blocks on the disk, and for index merges
  */
 public record Workers(Executor compressors, Executor sealers) {
-  /** Threads beside the caller's. */
+  /** Uses background threads. */
   public static final Workers THREADS =
       new Workers(task -> ForkJoinPool.commonPool().execute(task), Workers::start);
 

@@ -20,13 +20,7 @@ final class WriteCheck {
     this.isOn = isOn;
   }
 
-  /**
-   * Checks a compressed frame.
-   *
-   * @param prefix what it was compressed after; null if nothing
-   * @param stored compressed bytes, from {@code offset} to {@code end}
-   * @throws FaultyMachineException if it does not decompress to the plain bytes
-   */
+  /** Throws {@link FaultyMachineException} unless the frame decompresses to its plain bytes. */
   void check(byte @Nullable [] prefix, byte[] stored, int offset, int end, byte[] plain, int length)
       throws FaultyMachineException {
     if (!isOn) {

@@ -16,10 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds blocks among the chunks of the store. Neighbouring blocks are stored together, so a frame
- * that one anchor led to is kept for a while, and the next blocks are looked for there first.
- * Loading frames is paid from a budget that grows with the blocks asked for and found. So data that
- * only seems to be known costs little. Not thread-safe.
+ * Finds blocks among stored chunks. Neighbouring blocks are stored together, so recently matched
+ * frames are searched first. Frame loads draw on a budget that grows with lookups and hits, which
+ * keeps false leads cheap. Not thread-safe.
  *
  * <p>A match is a hint. Callers reference the chunk through the {@link io.intarsia.store.Inserter}.
  */
@@ -53,12 +52,10 @@ public final class BlockMatcher {
     return index.view().hasAnchors();
   }
 
-  /** Frames read so far. */
   public long loadedFrames() {
     return loadedFrames;
   }
 
-  /** Blocks found so far. */
   public long matchedBlocks() {
     return matchedBlocks;
   }
@@ -135,7 +132,7 @@ public final class BlockMatcher {
     try {
       frame = loader.load(id, spare);
     } catch (StoreException | NoSuchFileException | EOFException e) {
-      frame = null; // for verify to report; here it is only something that is not found
+      frame = null; // treat as not found; verify reports the damage
     }
     if (frame == null) {
       unusable.add(id);

@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Loads frames with what is in them, from packs of which it remembers a few tables of contents. */
+/** Loads frames with their contents, caching a few tables of contents. */
 final class FrameLoader {
   private static final int MAX_PACKS = 8;
   private static final int BUFFER_STEP = 256 << 10;
@@ -27,7 +27,6 @@ final class FrameLoader {
   private final Fingerprints fingerprints;
   private final RecentlyUsed<PackId, Contents> contents = new RecentlyUsed<>(MAX_PACKS);
 
-  /** A pack, and where each of its frames begins. */
   private record Contents(PackFile pack, Map<Long, Integer> numbers) {}
 
   FrameLoader(BlobStore blobs, PackReader packs, Fingerprints fingerprints) {
@@ -37,10 +36,9 @@ final class FrameLoader {
   }
 
   /**
-   * A frame, its checksum verified; null if its pack knows no such frame of chunks.
+   * Loads and verifies a frame; null if its pack has no such frame of chunks.
    *
-   * @param spare the buffer of a frame that is not used any more, used again if it is long enough,
-   *     since touching new memory costs more than loading the frame
+   * @param spare a buffer to reuse, since touching new memory costs more than loading the frame
    */
   @Nullable LoadedFrame load(FrameId frame, byte @Nullable [] spare) throws IOException {
     Contents known = contents.get(frame.pack(), () -> open(frame.pack()));
@@ -57,7 +55,7 @@ final class FrameLoader {
     return new LoadedFrame(buffer, known.pack.frames().get(number), fingerprints);
   }
 
-  /** So much that the frames of a store, which are nearly of one length, fit the same buffers. */
+  /** Rounds up, so that frames of similar length can share buffers. */
   private static int room(int length) {
     return Math.ceilDiv(length, BUFFER_STEP) * BUFFER_STEP;
   }

@@ -59,7 +59,7 @@ final class LoadedFrame {
     }
   }
 
-  /** The first block of a hash is kept: the others are as good only if they are the same. */
+  /** Keeps only the first block with each hash. */
   private void put(long hash, int offset) {
     int slot = slot(hash);
     if (offsets[slot] == NONE) {
@@ -81,7 +81,6 @@ final class LoadedFrame {
     return contents.plainLength();
   }
 
-  /** The array that holds the bytes. */
   byte[] buffer() {
     return plain;
   }
@@ -91,10 +90,7 @@ final class LoadedFrame {
     return offsets[slot(hash)];
   }
 
-  /**
-   * How many bytes of a block stand in the chunk at a place of the frame: as far as the block or
-   * the chunk goes; 0 if they are not these bytes, or the rest of the block is not zeros.
-   */
+  /** The bytes matched up to the end of the block or chunk; 0 unless the block's rest is zeros. */
   int matches(int offset, byte[] bytes, int at) {
     int length = Math.min(Anchor.BLOCK, chunkEnds[chunkAt(offset)] - offset);
     boolean same =

@@ -1,7 +1,4 @@
-/**
- * Finds blocks among stored chunks, wherever in them they lie: by the anchors of the index, and
- * then in the frames around what the anchors led to.
- */
+/** Finds blocks at any position in stored chunks, using the anchors of the index. */
 @NullMarked
 package io.intarsia.store.match;
 

@@ -25,7 +25,6 @@ public final class BodyReader {
     this.end = offset + length;
   }
 
-  /** Bytes not read yet. */
   public int remaining() {
     return end - at;
   }
@@ -86,8 +85,8 @@ public final class BodyReader {
   }
 
   /**
-   * How many items follow: at most {@code max}, and no more than fit into what remains when each
-   * takes at least {@code minItemLength} bytes, so that an array of that many may be allocated.
+   * Reads a count of at most {@code max} that is safe to allocate: the remaining bytes must suffice
+   * for that many items of {@code minItemLength} bytes.
    */
   public int count(int max, int minItemLength) throws InvalidObjectException {
     int count = varintInt(max);

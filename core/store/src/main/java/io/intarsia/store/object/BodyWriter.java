@@ -12,12 +12,10 @@ public final class BodyWriter {
     this(256);
   }
 
-  /** With room for {@code capacity} bytes before it has to grow. */
   public BodyWriter(int capacity) {
     bytes = new byte[Math.max(16, capacity)];
   }
 
-  /** Bytes written so far. */
   public int length() {
     return length;
   }

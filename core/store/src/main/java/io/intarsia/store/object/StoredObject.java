@@ -8,15 +8,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An object: what it references, a body in the encoding of its kind, and attributes. Specified in
- * docs/internals/formats/object.md. The arrays are not copied and must not be changed.
+ * An object. Specified in docs/internals/formats/object.md. The arrays must not be modified.
  *
- * @param kind which kind, an ASCII letter
- * @param objectRefs objects that this one references, each once, in order of first use
- * @param chunkRefs chunks that it references, each once, in order of first use
- * @param body the kind's own encoding; names references by their number in the lists
- * @param attributes what follows from the identity and is costly to compute again; not part of the
- *     fingerprint
+ * @param kind an ASCII letter
+ * @param objectRefs the distinct referenced objects, in order of first use
+ * @param chunkRefs the distinct referenced chunks, in order of first use
+ * @param body the kind's own encoding, which refers to references by list index
+ * @param attributes derived data that is costly to recompute; not part of the fingerprint
  */
 public record StoredObject(
     byte kind,

@@ -16,20 +16,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A pack opened by its table of contents: for indexing, verifying and rewriting. Ordinary reads
- * need none of this, only a frame's place.
+ * A pack's table of contents, for indexing, verifying and rewriting. Reads do not need it.
  *
- * @param id from the name
  * @param kind {@link PackLayout#CHUNKS}, {@link PackLayout#OBJECTS} or {@link PackLayout#DEPENDENT}
- * @param length of the file in bytes
- * @param frames in order
  */
 public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames) {
-  /**
-   * Reads and checks header, footer and table of contents; not the frames.
-   *
-   * @throws DamagedException if one of them is damaged, or the disk cannot read it
-   */
+  /** Reads and checks all but the frames; throws {@link DamagedException} even on I/O errors. */
   public static PackFile open(PackId id, Blob blob) throws IOException {
     String key = PackLayout.key(id);
     long length = blob.size();
@@ -52,7 +44,6 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         id, offset, frame.storedLength(), frame.plainLength(), frame.codec(), frame.checksum());
   }
 
-  /** Chunks or objects in all frames. */
   public long chunkCount() {
     long count = 0;
     for (PackFrame frame : frames) {

@@ -3,16 +3,13 @@ package io.intarsia.store.pack;
 import io.intarsia.store.chunk.Fingerprint;
 
 /**
- * What a table of contents says about a frame.
+ * A frame's entry in the table of contents.
  *
- * @param storedLength bytes in the pack
- * @param plainLength bytes after decompression; the sum of the chunks' lengths
+ * @param plainLength the sum of the chunk lengths
  * @param codec {@link PackLayout#STORED}, {@link PackLayout#ZSTD} or {@link PackLayout#PREFIXED}
  * @param checksum {@link io.intarsia.store.frame.TwinCrc} of the stored bytes
- * @param chunkLengths plain length of each chunk, in order
  * @param fingerprints of the chunks, 32 bytes each
- * @param anchors of the chunks, as {@link io.intarsia.store.frame.Anchor} has them; those of
- *     objects are all none
+ * @param anchors of the chunks; {@link io.intarsia.store.frame.Anchor#NONE} for objects
  */
 public record PackFrame(
     int storedLength,
@@ -27,7 +24,6 @@ public record PackFrame(
     return chunkLengths.length;
   }
 
-  /** Fingerprint of the chunk of that number, from 0. */
   public Fingerprint fingerprint(int chunk) {
     return Fingerprint.read(fingerprints, chunk * Fingerprint.LENGTH);
   }

@@ -8,10 +8,8 @@ import org.jspecify.annotations.Nullable;
 public final class PackLayout {
   public static final int VERSION = 3;
 
-  /** Kind of a pack of chunks. */
   public static final byte CHUNKS = 0;
 
-  /** Kind of a pack of objects. */
   public static final byte OBJECTS = 1;
 
   /** Kind of a pack of chunks of which some frames need chunks of other packs to be read. */
@@ -38,7 +36,6 @@ public final class PackLayout {
   /** Codec of a frame compressed with zstd after other chunks as a prefix. */
   public static final byte PREFIXED = 2;
 
-  /** Prefix of the keys of all packs. */
   public static final String PREFIX = "packs/";
 
   static final String HEADER_MAGIC = "INTPACK\n";
@@ -66,7 +63,6 @@ public final class PackLayout {
     return kind == CHUNKS || kind == OBJECTS || kind == DEPENDENT;
   }
 
-  /** The blob key of a pack. */
   public static String key(PackId id) {
     return directory(id) + id + SUFFIX;
   }

@@ -14,7 +14,6 @@ import java.util.List;
 public final class PackToc {
   private PackToc() {}
 
-  /** The bytes of the table. */
   public static byte[] encode(List<PackFrame> frames, byte kind) {
     byte[] out = new byte[maxLength(frames)];
     LittleEndian.put32(out, 0, frames.size());
@@ -62,12 +61,7 @@ public final class PackToc {
     return Math.toIntExact(length);
   }
 
-  /**
-   * The inverse of {@link #encode}. What it allocates is bounded by a small multiple of the length
-   * of {@code plain}.
-   *
-   * @throws InvalidObjectException if the bytes are not a table of contents within the limits
-   */
+  /** Allocates at most a small multiple of the input length, and rejects invalid tables. */
   public static List<PackFrame> decode(byte[] plain, byte kind) throws InvalidObjectException {
     BodyReader reader = new BodyReader(plain);
     int frameCount = reader.i32();

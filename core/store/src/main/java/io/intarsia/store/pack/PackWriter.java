@@ -22,10 +22,7 @@ public final class PackWriter implements Closeable {
   private final List<PackFrame> frames = new ArrayList<>();
   private int chunkCount;
 
-  /**
-   * @param kind {@link PackLayout#CHUNKS}, {@link PackLayout#OBJECTS} or {@link
-   *     PackLayout#DEPENDENT}
-   */
+  /** The kind is one of the constants in {@link PackLayout}. */
   public PackWriter(BlobStore blobs, PackId id, byte kind) throws IOException {
     this.id = id;
     this.kind = kind;
@@ -48,22 +45,15 @@ public final class PackWriter implements Closeable {
     return kind;
   }
 
-  /** Bytes written so far. */
   public long length() {
     return out.length();
   }
 
-  /** Chunks or objects appended so far. */
   public int chunkCount() {
     return chunkCount;
   }
 
-  /**
-   * Appends a frame.
-   *
-   * @param stored its {@link PackFrame#storedLength} bytes, from index 0
-   * @return its offset in the pack
-   */
+  /** Appends the first {@link PackFrame#storedLength} bytes; returns their offset in the pack. */
   public long append(PackFrame frame, byte[] stored) throws IOException {
     long offset = out.length();
     out.write(stored, 0, frame.storedLength());
@@ -115,7 +105,7 @@ public final class PackWriter implements Closeable {
     return header;
   }
 
-  /** Unless sealed, nothing of the pack remains. */
+  /** Discards the pack unless it was sealed. */
   @Override
   public void close() throws IOException {
     out.close();

@@ -6,16 +6,10 @@ import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.util.Arrays;
 
-/** Computes which fingerprint the plain bytes in a pack have. */
 public final class PackedFingerprint {
   private PackedFingerprint() {}
 
-  /**
-   * The fingerprint of a chunk or object.
-   *
-   * @param kind of the pack
-   * @return never the right one where a pack of objects has bytes that are no object
-   */
+  /** The fingerprint of a chunk or object; an invalid object gets one that never matches. */
   public static Fingerprint of(
       Fingerprints fingerprints, byte kind, byte[] plain, int offset, int length) {
     if (kind != PackLayout.OBJECTS) {

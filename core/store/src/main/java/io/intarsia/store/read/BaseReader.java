@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the chunks after which a frame was compressed, each of their frames once. These need no
- * others, so nothing is ever read through two. Thread-safe.
- */
+/** Reads a frame's delta bases, loading each base frame once. Bases have no bases. Thread-safe. */
 final class BaseReader {
   private final PlaceSource places;
   private final PackReader packs;
@@ -47,7 +44,7 @@ final class BaseReader {
       length += found[i].length();
       longest = Math.max(longest, found[i].frame().plainLength());
       if (length > PackLayout.MAX_FRAME) {
-        throw new MissingChunkException(bases.get(i)); // no frame was written after so much
+        throw new MissingChunkException(bases.get(i)); // no frame has so long a prefix
       }
     }
     byte[] prefix = new byte[(int) length];
@@ -74,7 +71,7 @@ final class BaseReader {
     return frame;
   }
 
-  /** Frames, in the order in which a disk likes to read, and which of the places lie in each. */
+  /** Groups the locations by frame, in sequential read order. */
   private static Map<FrameId, List<Integer>> byFrame(Place[] found) {
     Map<FrameId, List<Integer>> frames = new TreeMap<>();
     for (int i = 0; i < found.length; i++) {
@@ -109,7 +106,7 @@ final class BaseReader {
     throw failure;
   }
 
-  /** Where a chunk lies in frames without a prefix, so that nothing is read through two others. */
+  /** The copies of a chunk that need no base, so that delta chains have length one. */
   private List<Place> places(Fingerprint base) throws IOException {
     List<Place> alone = new ArrayList<>(places.places(base));
     alone.removeIf(place -> place.frame().codec() == PackLayout.PREFIXED);

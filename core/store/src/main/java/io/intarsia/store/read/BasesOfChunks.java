@@ -10,9 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bases of single chunks in dependent frames. The format lists bases by frame. They stand in
- * the order of their chunks and are mostly as long, so the place of a chunk in its frame suggests
- * its base. The answer is a hint. For one thread.
+ * Guesses a chunk's base from its offset in a dependent frame: bases are listed in chunk order and
+ * are usually as long as their chunks. Not thread-safe.
  */
 public final class BasesOfChunks {
   private static final int MAX_FRAMES = 64;
@@ -50,7 +49,7 @@ public final class BasesOfChunks {
         runs.add(new Run(base, end));
       }
     } catch (IOException e) {
-      return List.of(); // a hint that cannot be read is none
+      return List.of(); // an unreadable hint is ignored
     }
     return runs;
   }

@@ -8,22 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Frames that a cache dropped, in a file from which parts of them are read again. It is an aid
- * only: where it cannot be written, frames are just gone. Thread-safe.
- */
+/** A best-effort spill file for frames evicted from a cache. Thread-safe. */
 final class DroppedFrames {
   private static final long MAX_BYTES = 8L << 30;
 
-  /** Of the memory of the machine, since a frame is decompressed faster than a disk reads. */
+  /** At most 1/n of physical memory, since decompressing is faster than reading from disk. */
   private static final int MEMORY_PART = 4;
 
-  /** Of the room that is free on the disk. */
+  /** At most 1/n of the free disk space. */
   private static final int DISK_PART = 8;
 
   private final Path directory;
 
-  /** Made for the first frame; null before, and at the end. */
+  /** Created for the first frame; null before that and after closing. */
   private volatile @Nullable FrameFile file;
 
   private boolean isOver;
@@ -73,7 +70,6 @@ final class DroppedFrames {
     }
   }
 
-  /** Gives the room back. */
   synchronized void close() {
     isOver = true;
     FrameFile last = file;
@@ -82,7 +78,7 @@ final class DroppedFrames {
       try {
         last.close();
       } catch (IOException e) {
-        return; // it has no name, so nothing of it stays
+        return; // the file is already unlinked
       }
     }
   }

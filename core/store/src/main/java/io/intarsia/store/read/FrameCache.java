@@ -16,21 +16,19 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain frames, the least recently used dropped first. A frame that several threads request at once
- * is read once. Frames never change under their name, so the cache may outlive the sessions that
- * fill it, and serve several stores. Thread-safe.
+ * An LRU cache of uncompressed frames. Concurrent requests for a frame share one read. Frames are
+ * immutable, so the cache may outlive sessions and serve several stores. Thread-safe.
  *
- * <p>Frames that were loaded ahead take at most half of the room. So a reader that goes through a
- * whole disk leaves something to those that come back to the same frames.
+ * <p>Prefetched frames use at most half of it, so a sequential scan does not evict everything.
  */
 public final class FrameCache {
-  /** Frames that are read at once, each of which needs room beside the cache. */
+  /** Concurrent loads, each of which needs memory outside the cache. */
   private static final int MAX_LOADING = 8;
 
-  /** Of 2 MiB each: as many as the file takes that keeps them. */
+  /** As many frames of 2 MiB as the spill file holds. */
   private static final int MAX_DROPPED_ONCE = 4096;
 
-  /** Frames loaded ahead leave their room to others down to this part of all. */
+  /** Prefetched frames yield their space to others down to 1/n of the cache. */
   private static final int MIN_AHEAD_PART = 8;
 
   private final Semaphore room = new Semaphore(MAX_LOADING);
@@ -39,15 +37,12 @@ public final class FrameCache {
   private final Shelf ahead = new Shelf();
   private final Map<FrameId, CompletableFuture<byte[]>> loading = new HashMap<>();
 
-  /** Frames that were dropped once; the next time they are worth keeping. */
+  /** Frames evicted once; they are spilled if evicted again. */
   private final LinkedHashSet<FrameId> droppedOnce = new LinkedHashSet<>();
 
-  /** Takes what is dropped; null if it all goes. */
+  /** Receives evicted frames; null if they are discarded. */
   private volatile @Nullable DroppedFrames dropped;
 
-  /**
-   * @param maxBytes of plain frames to keep
-   */
   public FrameCache(long maxBytes) {
     this.maxBytes = maxBytes;
   }
@@ -74,11 +69,7 @@ public final class FrameCache {
     }
   }
 
-  /**
-   * Drops what is too much, but not the frame that was put last.
-   *
-   * @return the frames that are likely to be requested again
-   */
+  /** Evicts frames, but not the newest; returns those likely to be requested again. */
   private List<Map.Entry<FrameId, byte[]>> makeRoom(Shelf last) {
     List<Map.Entry<FrameId, byte[]>> worth = new ArrayList<>();
     while (ahead.bytes > maxBytes / 2 && ahead.frames.size() > 1) {
@@ -105,24 +96,14 @@ public final class FrameCache {
     }
   }
 
-  /**
-   * Keeps frames that are dropped for want of room, but likely to be requested again, in a
-   * temporary file without a name.
-   *
-   * @param directory has room for it
-   */
+  /** Spills evicted frames that are likely to be reused to an unlinked file in a directory. */
   public synchronized void keepDropped(Path directory) {
     if (dropped == null) {
       dropped = new DroppedFrames(directory);
     }
   }
 
-  /**
-   * Copies a part of a frame.
-   *
-   * @param from first byte in the frame
-   * @param packs reads it if it is not here
-   */
+  /** Copies part of a frame, loading it from {@code packs} on a miss. */
   void read(FrameId frame, PackReader packs, int from, byte[] into, int offset, int length)
       throws IOException {
     DroppedFrames file = dropped;
@@ -136,11 +117,7 @@ public final class FrameCache {
     return wanted.frames.containsKey(frame) || ahead.frames.containsKey(frame);
   }
 
-  /**
-   * The plain bytes of a frame, which the caller leaves unchanged.
-   *
-   * @param packs reads it if it is not here
-   */
+  /** Returns a frame, which must not be modified, loading it from {@code packs} on a miss. */
   byte[] get(FrameId frame, PackReader packs) throws IOException {
     while (true) {
       CompletableFuture<byte[]> mine = new CompletableFuture<>();
@@ -226,7 +203,6 @@ public final class FrameCache {
     }
   }
 
-  /** Gives the memory back. */
   public synchronized void clear() {
     wanted.clear();
     ahead.clear();

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Plain frames in a temporary file, the oldest overwritten first. The system keeps what is read of
- * it in memory that nothing else needs, so random reads of many frames need not decompress each
- * again. The file has no name, is encrypted with a key that only this process has, and is verified
- * when it is read. Thread-safe.
+ * A ring buffer of uncompressed frames in a temporary file, so that the page cache can serve random
+ * reads without decompression. The file is unlinked, encrypted with a key that only this process
+ * has, and verified on read. Thread-safe.
  */
 final class FrameFile implements AutoCloseable {
   private static final int BLOCK = 4 << 10;
@@ -31,21 +30,13 @@ final class FrameFile implements AutoCloseable {
   private final Map<FrameId, Written> frames = new ConcurrentHashMap<>();
   private final ArrayDeque<Written> byAge = new ArrayDeque<>();
 
-  /** Bytes written so far, those included that are overwritten by now. */
+  /** Total bytes written, including those since overwritten. */
   private volatile long end;
 
-  /**
-   * A frame in the file.
-   *
-   * @param start as {@link #end} was before it
-   * @param checksums of each block of plain bytes
-   */
+  /** A frame written when {@link #end} was {@code start}, with a checksum per plain block. */
   private record Written(FrameId frame, long start, long[] checksums) {}
 
-  /**
-   * @param directory where the file takes its room
-   * @param capacity in bytes
-   */
+  /** The capacity is in bytes. */
   FrameFile(Path directory, long capacity) throws IOException {
     Path path = Files.createTempFile(directory, "frames", "");
     try {
@@ -60,11 +51,7 @@ final class FrameFile implements AutoCloseable {
     return frames.containsKey(frame);
   }
 
-  /**
-   * Reads a part of a frame.
-   *
-   * @return false if it is not here, or no more
-   */
+  /** Reads part of a frame; returns false if it is absent or overwritten. */
   boolean read(FrameId frame, int from, byte[] into, int offset, int length) throws IOException {
     Written written = frames.get(frame);
     if (written == null) {
@@ -124,7 +111,7 @@ final class FrameFile implements AutoCloseable {
     long start = end;
     long length = (long) blocks * BLOCK;
     if (start % capacity + length > capacity) {
-      start += capacity - start % capacity; // frames are in one piece
+      start += capacity - start % capacity; // frames do not wrap around
     }
     while (!byAge.isEmpty() && byAge.getFirst().start + capacity < start + length) {
       Written oldest = byAge.removeFirst();

@@ -24,11 +24,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds chunks through the index. Where a file of the index is missing, a chunk that a pack has is
- * an error of the index, not a lost chunk. Thread-safe.
+ * Locates chunks through the index. A chunk that is in a pack but in a missing index segment is
+ * reported as index damage, not as lost. Thread-safe.
  */
 public final class IndexPlaces implements PlaceSource {
-  /** About 15 MB in memory. Check-ins that run leave fewer chunks out of the index. */
+  /** About 15 MB of memory; running check-ins leave fewer chunks than this unindexed. */
   private static final int MAX_UNINDEXED = 1 << 18;
 
   private final Index index;
@@ -39,9 +39,6 @@ public final class IndexPlaces implements PlaceSource {
 
   private @Nullable List<IndexSegment> searched;
 
-  /**
-   * @param blobs where the packs are
-   */
   public IndexPlaces(Index index, BlobStore blobs) {
     this.index = index;
     this.blobs = blobs;
@@ -65,7 +62,7 @@ public final class IndexPlaces implements PlaceSource {
     return places.isEmpty() ? placesNow(fingerprint) : places;
   }
 
-  /** The same, of the index as it is now. */
+  /** The locations according to the current index. */
   List<Place> placesNow(Fingerprint fingerprint) throws IOException {
     index.refresh();
     List<Place> places = index.places(fingerprint);
@@ -83,7 +80,7 @@ public final class IndexPlaces implements PlaceSource {
     return index.view().condemned().state(pack) == Condemned.CONDEMNED;
   }
 
-  /** Refuses a chunk that only packs have which no segment covers. */
+  /** Throws if the chunk exists only in unindexed packs. */
   private synchronized void requireIndexed(Fingerprint fingerprint) throws IOException {
     IndexView view = index.view();
     if (!view.segments().equals(searched)) {

@@ -39,9 +39,7 @@ public final class PackReader implements AutoCloseable {
   private final BaseReader bases;
   private final Consumer<PackId> suspects;
 
-  /**
-   * @param places of the chunks that frames with a prefix need
-   */
+  /** Uses {@code places} to locate the bases of dependent frames. */
   public PackReader(BlobStore blobs, FrameCodec codec, PlaceSource places) {
     this(blobs, codec, places, _ -> {});
   }
@@ -56,12 +54,9 @@ public final class PackReader implements AutoCloseable {
   }
 
   /**
-   * Reads and verifies a frame.
+   * Reads and verifies a frame into at least {@link FrameId#plainLength} bytes; returns its length.
    *
-   * @param into at least {@link FrameId#plainLength} bytes
-   * @return plain length
-   * @throws DamagedException if the bytes are not those written, the pack is missing, or the disk
-   *     cannot read it
+   * @throws DamagedException if the pack is damaged, missing or unreadable
    */
   public int read(FrameId frame, byte[] into) throws IOException {
     return healing(frame.pack(), () -> readOnce(frame, into));
@@ -76,10 +71,7 @@ public final class PackReader implements AutoCloseable {
     T run() throws IOException;
   }
 
-  /**
-   * Reads, and where the pack is damaged once more: from where it lies if this was a copy, then
-   * from the pack as it was measured.
-   */
+  /** Retries a damaged read, first bypassing cached copies and then using parity. */
   private <T> T healing(PackId pack, Reading<T> reading) throws IOException {
     try {
       return reading.run();
@@ -99,7 +91,7 @@ public final class PackReader implements AutoCloseable {
     }
   }
 
-  /** Has copies of a pack replaced; false if there are none, or it is being healed already. */
+  /** Refreshes a pack's cached copies; false if there are none or parity is already in use. */
   private boolean openAnew(PackId pack) throws IOException {
     synchronized (open) {
       if (healed.contains(pack) && open.containsKey(pack)) {
@@ -123,11 +115,11 @@ public final class PackReader implements AutoCloseable {
     }
   }
 
-  /** Has what is read of a pack from now on healed; false if that cannot be. */
+  /** Makes further reads of a pack use parity; false if that is not possible. */
   private boolean openHealed(PackId pack) throws IOException {
     synchronized (open) {
       if (healed.contains(pack) && open.containsKey(pack)) {
-        return true; // perhaps only since the reading began
+        return true; // possibly only since this read began
       }
       Blob blob;
       try {
@@ -164,11 +156,7 @@ public final class PackReader implements AutoCloseable {
     return decode(frame, stored, 0, into);
   }
 
-  /**
-   * The same of a frame whose stored bytes are at hand.
-   *
-   * @param stored holds them from {@code offset} on
-   */
+  /** Decodes a frame whose stored bytes are already in memory at {@code offset}. */
   public int decode(FrameId frame, byte[] stored, int offset, byte[] into) throws IOException {
     checkRoom(frame, into);
     checkStored(frame, stored, offset);
@@ -224,23 +212,12 @@ public final class PackReader implements AutoCloseable {
         });
   }
 
-  /**
-   * Reads what a frame is to be compressed after.
-   *
-   * @param needed chunks that lie in frames without a prefix
-   * @return a zero, then their bytes in order
-   * @throws StoreException if one of them cannot be read
-   */
+  /** Returns a zero followed by these bases; throws {@link StoreException} if one is unreadable. */
   public byte[] prefix(List<Fingerprint> needed) throws IOException {
     return bases.prefix(needed);
   }
 
-  /**
-   * The chunks that are needed to read a frame; none unless it has a prefix. The frame itself is
-   * not read.
-   *
-   * @throws DamagedException if what says it is damaged, or the pack is missing
-   */
+  /** Reads only a frame's list of bases; throws {@link DamagedException} if that fails. */
   public List<Fingerprint> bases(FrameId frame) throws IOException {
     return frame.codec() == PackLayout.PREFIXED
         ? healing(frame.pack(), () -> readBases(frame))
@@ -264,14 +241,12 @@ public final class PackReader implements AutoCloseable {
   }
 
   /**
-   * Reads what is left of a damaged frame: unverified bytes, as many as can be read and
-   * decompressed, then zeros. Their fingerprints show which chunks are intact.
-   *
-   * @param into at least {@link FrameId#plainLength} bytes
+   * Recovers what it can of a damaged frame, unverified and zero-padded to {@link
+   * FrameId#plainLength} bytes. Fingerprints show which chunks are intact.
    */
   public void readDamaged(FrameId frame, byte[] into) throws IOException {
     try {
-      read(frame, into); // it may be sound, or healed
+      read(frame, into); // it may be intact, or repaired from parity
       return;
     } catch (StoreException e) {
       Arrays.fill(into, 0, frame.plainLength(), (byte) 0);
@@ -343,7 +318,7 @@ public final class PackReader implements AutoCloseable {
         blob.read(frame.offset(), into, 0, length);
         return;
       } catch (ClosedChannelException e) {
-        // closed as the least recently used, or by an interrupt, which is the caller's business
+        // closed by eviction, or by an interrupt that the caller handles
         forget(frame.pack(), blob);
         if (attempt == 3 || Thread.currentThread().isInterrupted()) {
           throw e;

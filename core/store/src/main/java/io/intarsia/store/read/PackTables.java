@@ -18,9 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places of chunks and objects from the tables of contents of packs. Reading tables is paid from a
- * budget that grows with the places asked for, so that chunks scattered over many packs cost
- * little; when there are too many in memory, all are forgotten. Thread-safe.
+ * Locates chunks through the packs' tables of contents. Table reads draw on a budget that grows
+ * with lookups, which keeps scattered chunks cheap. Cleared when full. Thread-safe.
  */
 final class PackTables {
   private static final int MAX_CHUNKS = 1 << 18;

@@ -5,7 +5,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.List;
 
-/** Says where chunks lie. Thread-safe. */
+/** Locates chunks. Thread-safe. */
 @FunctionalInterface
 public interface PlaceSource {
   /**

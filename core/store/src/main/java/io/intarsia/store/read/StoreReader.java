@@ -52,11 +52,7 @@ public final class StoreReader implements ChunkReader {
     return new StoreReader(places, packs, fingerprints, cache, new PackTables(blobs));
   }
 
-  /**
-   * A reader of the same store with another cache.
-   *
-   * @param shared may be used by others, too
-   */
+  /** A reader of the same store that uses a shared cache. */
   public StoreReader with(FrameCache shared) {
     return new StoreReader(places, packs, fingerprints, shared, tables);
   }
@@ -158,7 +154,7 @@ public final class StoreReader implements ChunkReader {
     return place;
   }
 
-  /** Another place of what could not be read from {@code damaged}, its frame intact. */
+  /** Finds an intact copy other than {@code damaged}. */
   private Place otherPlace(Fingerprint fingerprint, Place damaged, DamagedException problem)
       throws IOException {
     for (Place other : places.placesNow(fingerprint)) {

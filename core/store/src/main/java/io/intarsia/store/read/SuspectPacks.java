@@ -17,9 +17,6 @@ public final class SuspectPacks {
 
   private final BlobStore raw;
 
-  /**
-   * @param raw the store's files, without encryption
-   */
   public SuspectPacks(BlobStore raw) {
     this.raw = raw;
   }

@@ -8,9 +8,7 @@ import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
 import java.util.Arrays;
 
-/** The bytes and the key of a record. */
 public final class RecordFile {
-  /** Prefix of the keys of all records. */
   public static final String PREFIX = "records/";
 
   static final int HEADER_LENGTH = 32;
@@ -23,7 +21,6 @@ public final class RecordFile {
 
   private RecordFile() {}
 
-  /** The blob key of a record. */
   public static String key(long number) {
     String digits = Long.toString(number);
     return PREFIX + "0".repeat(DIGITS - digits.length()) + digits + SUFFIX;

@@ -27,9 +27,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the packs of objects in which something below an object is missing, and the packs of
- * dependent frames of which bases are missing. Each pass reads all objects; there is one pass more
- * than levels between an object and what is missing below it.
+ * Finds packs whose objects or dependent frames reference missing data. Each pass reads all
+ * objects; it takes one pass per level above the missing data, plus one.
  */
 final class ClosureCheck {
   private final BlobStore blobs;
@@ -38,16 +37,13 @@ final class ClosureCheck {
   private final FingerprintSet incomplete = new FingerprintSet();
   private final Set<PackId> packs = new HashSet<>();
 
-  /**
-   * @param view of the index, with what is condemned
-   */
   ClosureCheck(BlobStore blobs, IndexView view) {
     this.blobs = blobs;
     this.view = view;
     this.condemned = view.condemned();
   }
 
-  /** Packs with something of which something else is missing. Under the commit lock. */
+  /** The packs that reference missing data. Requires the commit lock. */
   Set<PackId> incomplete() throws IOException {
     try (FrameCodec codec = new FrameCodec(1);
         PackReader reader = new PackReader(blobs, codec, view::places)) {

@@ -14,8 +14,8 @@ public final class CondemnedReset {
   private CondemnedReset() {}
 
   /**
-   * Replaces the file. Its epoch is beyond those that live sessions have seen. Afterwards the
-   * caller rebuilds the index, which retires objects with missing parts.
+   * Replaces the file, with an epoch later than any live session has seen. The caller must then
+   * rebuild the index, which retires incomplete objects.
    */
   public static void run(StoreLocation location, StoreKeys keys) throws IOException {
     Coordination coordination = location.coordination();

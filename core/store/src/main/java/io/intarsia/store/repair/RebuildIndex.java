@@ -32,10 +32,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes the index anew from the packs' tables of contents; needs no index to work. So many entries
- * at a time are sorted in memory and published as a segment; when all packs are covered, the old
- * segments are deleted and the new ones merged. Whenever it is interrupted, each pack that a
- * segment covered is still covered by one.
+ * Rebuilds the index from the packs' tables of contents. Batches of entries are sorted in memory
+ * and published as segments; then the old segments are deleted and the new ones merged. An
+ * interruption never leaves a previously indexed pack unindexed.
  */
 public final class RebuildIndex {
   /** About 60 MB in memory. */
@@ -60,12 +59,11 @@ public final class RebuildIndex {
   }
 
   /**
-   * What was done.
+   * The result of a rebuild.
    *
    * @param packs packs indexed
    * @param entries chunks and objects indexed
-   * @param unreadablePacks packs of which the table of contents is damaged; what the old index knew
-   *     about them was kept where it could be read
+   * @param unreadablePacks packs with a damaged table of contents; readable old entries were kept
    */
   public record RebuildResult(int packs, long entries, List<String> unreadablePacks) {}
 
@@ -78,11 +76,7 @@ public final class RebuildIndex {
     return run(location, StoreKeys.open(location, KeySource.NONE), (_, _) -> {});
   }
 
-  /**
-   * The same, of a store that may be encrypted.
-   *
-   * @param progress receives the bytes of the packs indexed
-   */
+  /** Also supports encrypted stores; {@code progress} receives the bytes of packs indexed. */
   public static RebuildResult run(StoreLocation location, StoreKeys keys, Progress progress)
       throws IOException {
     Coordination coordination = location.coordination();

@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts intact copies of what damaged packs hold into new packs, and condemns the damaged ones. No
- * garbage is collected meanwhile. Check-ins go on, and treat the contents of the damaged packs as
- * unknown. For one thread. See docs/internals/formats/session.md.
+ * Copies the intact data of damaged packs into new packs and condemns the old ones. It blocks gc;
+ * check-ins continue but ignore the damaged packs. Not thread-safe. See
+ * docs/internals/formats/session.md.
  */
 public final class Restoration implements AutoCloseable {
   private final StoreParts parts;
@@ -42,15 +42,10 @@ public final class Restoration implements AutoCloseable {
   private long foundObjects;
   private boolean finished;
 
-  /**
-   * What is known about a chunk whose bytes are lost.
-   *
-   * @param length in bytes
-   * @param anchor as {@link Anchor} has it, or none
-   */
+  /** The length in bytes and the {@link Anchor}, if any, of a lost chunk. */
   public record Lost(int length, long anchor) {}
 
-  /** Where objects may be found that this store has not. */
+  /** Another source of objects that this store lacks. */
   public interface Elsewhere {
     /** An object; null if it is not there, or damaged there too. */
     @Nullable StoredObject find(Fingerprint fingerprint) throws IOException;
@@ -67,12 +62,7 @@ public final class Restoration implements AutoCloseable {
     this.salvage = new Salvage(parts, this);
   }
 
-  /**
-   * Waits for a gc under way, then retires the damaged packs.
-   *
-   * @param store open for writing
-   * @param damaged packs that a verification found damaged
-   */
+  /** Waits for a running gc, then retires the damaged packs. The store must be writable. */
   public static Restoration begin(Store store, Set<PackId> damaged) throws IOException {
     store.requireWritable();
     Coordination.Held lock = store.parts().coordination().lock(Coordination.Lock.GC);
@@ -113,15 +103,12 @@ public final class Restoration implements AutoCloseable {
     salvageDependents();
   }
 
-  /**
-   * The chunks without which some other chunks, which are lost, cannot be read; also those that can
-   * be read themselves, but only by means of others.
-   */
+  /** The bases that these lost chunks need, including readable ones that are deltas themselves. */
   public Set<Fingerprint> missingBases(Set<Fingerprint> lostChunks) {
     return salvage.missingBases(lostChunks);
   }
 
-  /** Copies what can be read since missing chunks were put. */
+  /** Copies the chunks that have become readable now that their bases are restored. */
   public void salvageDependents() throws IOException {
     publish();
     salvage.putBases();
@@ -140,7 +127,7 @@ public final class Restoration implements AutoCloseable {
     return has(fingerprint, place -> place.frame().codec() != PackLayout.PREFIXED);
   }
 
-  /** Whether there is a copy in place of one in a pack of a kind: chunks may be built upon. */
+  /** Whether a copy can replace one in a pack of this kind, whose chunks may serve as bases. */
   boolean hasAsIn(byte kind, Fingerprint fingerprint) {
     return kind == PackLayout.CHUNKS ? hasAlone(fingerprint) : has(fingerprint);
   }
@@ -176,7 +163,7 @@ public final class Restoration implements AutoCloseable {
     lost.put(fingerprint, new Lost(length, anchor));
   }
 
-  /** A walk along references that puts those objects which it finds elsewhere. */
+  /** Returns a walk that restores the objects that it finds elsewhere. */
   public LossWalk walk(Elsewhere elsewhere) {
     return new LossWalk(object -> findObject(object, elsewhere), fingerprint -> !has(fingerprint));
   }
@@ -198,7 +185,6 @@ public final class Restoration implements AutoCloseable {
     return found;
   }
 
-  /** Objects that walks found elsewhere. */
   public long foundObjects() {
     return foundObjects;
   }
@@ -211,11 +197,7 @@ public final class Restoration implements AutoCloseable {
     }
   }
 
-  /**
-   * Puts a chunk unless it is there and can be read without others.
-   *
-   * @param fingerprint of the bytes; not computed again
-   */
+  /** Puts a chunk unless a self-contained copy exists. The fingerprint is not verified. */
   public void putChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
       throws IOException {
     if (!hasAlone(fingerprint)) {
@@ -224,7 +206,7 @@ public final class Restoration implements AutoCloseable {
     }
   }
 
-  /** Puts a chunk that can be read by means of others; does nothing if it cannot. */
+  /** Stores a self-contained copy of a delta-compressed chunk, if it is readable. */
   void putReadable(Fingerprint fingerprint) throws IOException {
     byte[] bytes;
     try {
@@ -236,8 +218,8 @@ public final class Restoration implements AutoCloseable {
   }
 
   /**
-   * Puts a frame as it is, some chunks of which cannot be read without what is lost. It is retired
-   * before it is published, so that check-ins do not take its chunks for known.
+   * Copies a frame whose bases are lost. It is retired before publication, so that check-ins do not
+   * deduplicate against it.
    */
   void keepFrame(PackFrame frame, byte[] stored) throws IOException {
     makeRoom();
@@ -250,7 +232,7 @@ public final class Restoration implements AutoCloseable {
     }
   }
 
-  /** Makes durable and findable what was put so far. */
+  /** Makes the data put so far durable and indexed. */
   public void publish() throws IOException {
     pipeline.seal();
     try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {
@@ -274,10 +256,8 @@ public final class Restoration implements AutoCloseable {
   }
 
   /**
-   * Publishes what was put, and condemns the damaged packs.
-   *
-   * @param complete whether nothing that a version needs is lost; else packs with something of
-   *     which something else is lost are retired, so that check-ins do not use them
+   * Publishes and condemns the damaged packs. Unless everything needed is {@code complete}, also
+   * retires packs that reference lost data, so that check-ins do not use them.
    */
   public void finish(boolean complete) throws IOException {
     if (!complete) {
@@ -304,7 +284,7 @@ public final class Restoration implements AutoCloseable {
     view = parts.index().refresh();
   }
 
-  /** Gives up what was not published. */
+  /** Discards unpublished data. */
   @Override
   public void close() throws IOException {
     try (gcLock) {

@@ -29,9 +29,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what is intact in damaged packs: each chunk whose bytes have its fingerprint, also in
- * frames whose checksum is wrong. Where the table of contents is lost, the index says what is
- * where. Frames that may only lack their bases are remembered.
+ * Recovers every chunk of a damaged pack that matches its fingerprint, even in frames with a bad
+ * checksum. The index replaces a lost table of contents. Frames that may only lack their bases are
+ * remembered for later.
  */
 final class Salvage {
   private final StoreParts parts;
@@ -43,7 +43,7 @@ final class Salvage {
     this.restoration = restoration;
   }
 
-  /** A frame of which not all could be read, with what it builds on. */
+  /** A partly unreadable frame and its bases. */
   private record Dependent(FrameId id, List<Entry> entries, List<Fingerprint> bases) {}
 
   private record Entry(Fingerprint fingerprint, int offset, int length, long anchor) {}
@@ -77,7 +77,7 @@ final class Salvage {
     return entries.stream().allMatch(entry -> restoration.has(entry.fingerprint));
   }
 
-  /** Chunks without which some others, that are lost, cannot be read. */
+  /** The bases that these lost chunks need. */
   Set<Fingerprint> missingBases(Set<Fingerprint> lost) {
     Set<Fingerprint> missing = new HashSet<>();
     for (Dependent dependent : dependents) {
@@ -89,7 +89,7 @@ final class Salvage {
     return missing;
   }
 
-  /** Puts what remembered frames build on and what can be read only by means of other chunks. */
+  /** Stores self-contained copies of the remembered frames' bases that are deltas themselves. */
   void putBases() throws IOException {
     for (Dependent dependent : dependents) {
       for (Fingerprint base : dependent.bases) {
@@ -100,7 +100,7 @@ final class Salvage {
     }
   }
 
-  /** Takes what can be read of the remembered frames by now; what was put is published. */
+  /** Retries the remembered frames; call after publishing. */
   void salvageDependents() throws IOException {
     for (Dependent dependent : dependents) {
       salvage(dependent.id, dependent.entries, PackLayout.DEPENDENT);
@@ -134,7 +134,7 @@ final class Salvage {
     for (int i = 0; i < count; i++) {
       Entry entry = dependent.entries.get(i);
       if (entry.offset != offset) {
-        break; // a damaged index has not all of them
+        break; // a damaged index may lack some of them
       }
       lengths[i] = entry.length;
       entry.fingerprint.write(fingerprints, i * Fingerprint.LENGTH);

@@ -42,12 +42,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
   private static final int ENTRY_LENGTH = 24;
   private static final int MAX_COUNT = 1 << 24;
 
-  /**
-   * State of a pack that is not live.
-   *
-   * @param state {@link #RETIRED} or {@link #CONDEMNED}
-   * @param epoch at which it got it
-   */
+  /** A pack's state, {@link #RETIRED} or {@link #CONDEMNED}, and the epoch when it was set. */
   public record State(byte state, long epoch) {}
 
   public Condemned {
@@ -67,11 +62,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     return new Condemned(epoch + 1, changed);
   }
 
-  /**
-   * Makes the next one the current one, unless nothing changes. Under the commit lock.
-   *
-   * @return the current one
-   */
+  /** Applies any changes and returns the current list. Requires the commit lock. */
   public Condemned change(Map<PackId, Byte> changes, BlobStore blobs) throws IOException {
     if (changes.isEmpty()) {
       return this;
@@ -100,9 +91,9 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
   }
 
   /**
-   * Makes another one the current one, if this is it. Under the commit lock.
+   * Replaces this list by compare-and-set. Requires the commit lock.
    *
-   * @throws ChangedException if another process has replaced this one
+   * @throws ChangedException if another process has replaced it
    */
   public void replaceBy(Condemned next, BlobStore blobs) throws IOException {
     Replacement replacement = Replacement.begin(blobs, KEY);
@@ -112,7 +103,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     replacement.with(next.encode());
   }
 
-  /** Makes this the current one, whatever was there. Under the commit lock. */
+  /** Overwrites the stored list unconditionally. Requires the commit lock. */
   public void write(BlobStore blobs) throws IOException {
     Blobs.write(blobs, KEY, encode());
   }

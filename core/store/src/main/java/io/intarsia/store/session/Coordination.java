@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Locks and sessions of the processes that use a store at once. Thread-safe. */
 public interface Coordination {
-  /** What only one thread of one process does at a time. */
+  /** Locks that exclude all other threads and processes. */
   enum Lock {
     /** Publishing objects, writing records, changing what is condemned. */
     COMMIT("commit"),
@@ -31,7 +31,6 @@ public interface Coordination {
     }
   }
 
-  /** A lock that is held. */
   interface Held extends AutoCloseable {
     @Override
     void close() throws IOException;
@@ -46,17 +45,13 @@ public interface Coordination {
   /** Begins a session, which has seen no epoch yet. */
   Session begin() throws IOException;
 
-  /**
-   * Deletes what dead sessions left behind.
-   *
-   * @return the live sessions, each with the epoch that it saw; -1 for one that has seen none
-   */
+  /** Cleans up after dead sessions; returns each live session's last seen epoch, or -1. */
   Map<Long, Long> sweep() throws IOException;
 
-  /** The same sessions; deletes nothing, and needs no permission to write. */
+  /** Like {@link #sweep}, but read-only. */
   Map<Long, Long> live() throws IOException;
 
-  /** The time by the clock that all processes share, however those of their hosts differ. */
+  /** The time on a clock shared by all processes, regardless of host clock skew. */
   default Instant now() throws IOException {
     return Instant.now();
   }

@@ -23,11 +23,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordination by operating-system locks on files of the store's directory.
+ * Coordination through file locks in the store's directory.
  *
- * <p>Such locks belong to the process, and closing any descriptor of a file gives up the process's
- * lock on it. So the session files that this process holds stand in a table of the whole JVM and
- * are never opened a second time, and a lock file is opened only under the JVM's own lock for it.
+ * <p>Closing any descriptor of a file releases the process's lock on it. So this process's session
+ * files are tracked JVM-wide and never reopened, and a lock file is opened only under the JVM's own
+ * lock for it.
  */
 public final class LocalCoordination implements Coordination {
   private static final Map<Path, LocalSession> SESSIONS = new ConcurrentHashMap<>();
@@ -37,9 +37,6 @@ public final class LocalCoordination implements Coordination {
 
   private final Path root;
 
-  /**
-   * @param root the directory of the store
-   */
   public LocalCoordination(Path root) throws IOException {
     this.root = root.toRealPath();
   }
@@ -94,7 +91,7 @@ public final class LocalCoordination implements Coordination {
     return channel;
   }
 
-  /** Tries again and again: a waiting lock would let the kernel see deadlocks where none are. */
+  /** Polls, because the kernel would report false deadlocks for a blocking lock. */
   private static FileChannel lockFile(Path file) throws IOException {
     FileChannel channel = open(file);
     try {

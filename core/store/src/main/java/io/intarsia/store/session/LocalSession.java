@@ -39,7 +39,7 @@ final class LocalSession implements Session {
     return BEGINNING.contains(temporary);
   }
 
-  /** Null if a gc took the file for one that a dead process left, before it was locked. */
+  /** Returns null if gc deleted the file as stale before it was locked. */
   static @Nullable LocalSession tryBegin(Path root) throws IOException {
     long id = LittleEndian.i64(RandomId.bytes(root.getFileSystem(), 8), 0);
     String name = SessionFile.name(id);
@@ -102,9 +102,7 @@ final class LocalSession implements Session {
     epoch = newEpoch;
   }
 
-  /**
-   * On a full disk nothing is written, so that this counts as the oldest session; gc still works.
-   */
+  /** On a full disk nothing is written, so this counts as the oldest session; gc still works. */
   private void write(long seen) throws IOException {
     try {
       channel.write(ByteBuffer.wrap(SessionFile.encode(id, seen)), 0);

@@ -6,15 +6,11 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 
-/** Random bytes for names that must never meet again. */
+/** Random bytes for names that must never collide. */
 public final class RandomId {
   private RandomId() {}
 
-  /**
-   * That many bytes from the kernel: {@link SecureRandom} alone takes 50 ms to start.
-   *
-   * @param system the file system in which the kernel's device is sought
-   */
+  /** Reads the kernel's random device, because {@link SecureRandom} takes 50 ms to start. */
   public static byte[] bytes(FileSystem system, int count) {
     try (InputStream kernel = Files.newInputStream(system.getPath("/dev/urandom"))) {
       byte[] bytes = kernel.readNBytes(count);

@@ -5,10 +5,7 @@ import java.util.HexFormat;
 
 /** A session that this process holds. */
 public interface Session extends AutoCloseable {
-  /**
-   * The epoch of a session that reads nothing of the store, so that gc need not wait for it. No
-   * epoch of {@code condemned} gets that far.
-   */
+  /** An unreachable epoch, for a session that reads nothing and that gc need not wait for. */
   long ALL_SEEN = Long.MAX_VALUE - 1;
 
   /** Random; begins the names of the packs that this session writes. */
@@ -22,7 +19,6 @@ public interface Session extends AutoCloseable {
   /** Publishes the epoch of {@code condemned} that this session has read, or {@link #ALL_SEEN}. */
   void saw(long epoch) throws IOException;
 
-  /** Ends the session. */
   @Override
   void close() throws IOException;
 }

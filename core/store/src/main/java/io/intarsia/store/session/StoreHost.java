@@ -9,18 +9,16 @@ public interface StoreHost {
   /** Unique among them, and the same after each start. */
   String id();
 
-  /** For people; several hosts may have the same. */
+  /** The display name; not necessarily unique. */
   String name();
 
   /**
-   * Tells the others that this host uses something, until that is closed or this host is gone.
-   * Where they cannot be told now, they hear of it later.
-   *
-   * @param what a path, of something that only this host uses
+   * Advertises that this host uses a path, until the result is closed or the host is gone. If the
+   * other hosts cannot be notified now, they are notified later.
    */
   Coordination.Held use(String what);
 
-  /** The ids of the hosts that gave a sign lately, and what they use; this one included. */
+  /** The ids of the hosts with a recent heartbeat, including this one, and the paths they use. */
   Set<String> present() throws IOException;
 
   /** The nodes and servers on the store, by kind and address. */

@@ -5,16 +5,16 @@ import java.time.Duration;
 /**
  * A node or a server on a shared store.
  *
- * @param id of a node, the {@linkplain StoreHost#id id of its host}
+ * @param id for a node, the {@linkplain StoreHost#id id of its host}
  * @param kind {@code node} or {@code server}
- * @param address HOST:PORT; the host's name alone if other hosts cannot reach it
+ * @param address HOST:PORT; only the host name if other hosts cannot reach it
  * @param state {@code active}, {@code unreachable} or {@code gone}
- * @param cacheBytes what a node has cached
- * @param silence since its last sign, by the clock of the database
+ * @param cacheBytes the size of a node's cached data
+ * @param silence the time since its last heartbeat, by the database's clock
  */
 public record StoreNode(
     String id, String kind, String address, String state, long cacheBytes, Duration silence) {
-  /** Whether it gives signs, and other nodes reach it. */
+  /** Whether it sends heartbeats and other nodes can reach it. */
   public boolean isActive() {
     return state.equals("active");
   }

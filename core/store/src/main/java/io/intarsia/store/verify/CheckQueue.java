@@ -9,16 +9,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Work that one thread hands out to several others, with the buffers that it fills for them. The
- * amount under way is bounded: enough to keep all threads busy without exhausting memory. With a
- * single thread, the caller does the work at once.
- */
+/** A bounded work queue with pooled buffers and one producer. With one thread, work runs inline. */
 final class CheckQueue implements AutoCloseable {
-  /**
-   * At four megabytes each, 64 MB: the disk goes on while the threads are slow for a moment, and
-   * the other way round.
-   */
+  /** 64 MB at 4 MB each, enough to absorb short stalls of the disk or the workers. */
   private static final int MIN_UNDER_WAY = 16;
 
   /** 96 MB, however many threads there are. */
@@ -54,11 +47,7 @@ final class CheckQueue implements AutoCloseable {
     }
   }
 
-  /**
-   * Hands out a piece of work, when there is room for it.
-   *
-   * @throws IOException what work handed out before has thrown
-   */
+  /** Blocks while the queue is full, and rethrows failures of earlier work. */
   void submit(Callable<?> work) throws IOException {
     acquire(1);
     if (threads == null) {

@@ -7,12 +7,7 @@ import java.util.List;
 
 /** Collects damage; what is lost is known only at the end. Thread-safe. */
 final class Damages {
-  /**
-   * Damage of which it is not yet known what is lost.
-   *
-   * @param affected chunks and objects whose copy in this file cannot be read
-   * @param isLeftBehind as in {@link VerifyResult.Damage}
-   */
+  /** Damage whose losses are not yet known; see {@link VerifyResult.Damage}. */
   record Found(String file, String what, List<Fingerprint> affected, boolean isLeftBehind) {}
 
   private final List<Found> found = new ArrayList<>();

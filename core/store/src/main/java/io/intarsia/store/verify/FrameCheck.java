@@ -42,12 +42,10 @@ final class FrameCheck {
     this.damagedFrames = damagedFrames;
   }
 
-  /** Chunks and objects whose fingerprints were computed. */
   long checkedChunks() {
     return checkedChunks.get();
   }
 
-  /** A frame in a buffer. */
   record Stored(FrameId id, PackFrame frame, byte kind, byte[] bytes, int offset) {}
 
   /** Checks a frame and all its chunks. */
@@ -100,8 +98,8 @@ final class FrameCheck {
   }
 
   /**
-   * False where a missing base is no damage: while the index is damaged, for a frame that was never
-   * published, or when its pack is retired and its bases may be gone.
+   * False if a missing base is not damage: the index is damaged, or the pack unpublished or
+   * retired.
    */
   private boolean canBeRead(Stored stored) throws IOException {
     FrameId id = stored.id;
@@ -119,7 +117,7 @@ final class FrameCheck {
       }
       return true;
     } catch (InvalidObjectException | DamagedException e) {
-      return true; // which shows when it is read
+      return true; // reading it will reveal that
     }
   }
 

@@ -4,9 +4,8 @@ import io.intarsia.store.PackId;
 import java.util.Set;
 
 /**
- * Which frames are read. Each frame has a number that its pack and its place in it decide, spread
- * over all of 64 bits; a sample takes those in a range, which goes on at 0 after the largest. So
- * samples of adjoining ranges have no frame in common and cover all in the end.
+ * Samples frames. Each frame hashes to a 64-bit number, and a sample is a wrapping range of these
+ * numbers. Consecutive samples are thus disjoint and eventually cover all frames.
  */
 final class FrameChoice {
   private static final double ALL = 0x1p64;
@@ -16,11 +15,7 @@ final class FrameChoice {
   private final long width;
   private final Set<PackId> whole;
 
-  /**
-   * @param percent of the frames, 0 to 100
-   * @param start where the range begins
-   * @param whole packs of which all frames are taken
-   */
+  /** Samples {@code percent} (0 to 100) from {@code start}, plus all frames of some packs. */
   FrameChoice(double percent, long start, Set<PackId> whole) {
     this.all = percent >= 100;
     this.start = start;

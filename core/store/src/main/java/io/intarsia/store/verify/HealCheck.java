@@ -11,37 +11,30 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Checks the measurements of packs: what they can heal, and whether they are sound themselves. */
+/** Checks the parity files, and which damaged packs they can repair. */
 final class HealCheck {
   private final BlobStore raw;
   private final Damages damages;
   private final Set<PackId> healable = new HashSet<>();
   private final Set<PackId> unprotected = new HashSet<>();
 
-  /**
-   * @param raw the files as they are
-   * @param damages of all packs, which were checked before
-   */
+  /** The packs must already have been checked into {@code damages}. */
   HealCheck(BlobStore raw, Damages damages) {
     this.raw = raw;
     this.damages = damages;
   }
 
-  /** Damaged packs that can be healed as a whole. */
+  /** Damaged packs that can be fully repaired from parity. */
   Set<PackId> healable() {
     return healable;
   }
 
-  /** Sound packs whose measurements are missing, damaged or outdated. */
+  /** Intact packs whose parity is missing, damaged or outdated. */
   Set<PackId> unprotected() {
     return unprotected;
   }
 
-  /**
-   * Checks the measurements of some packs.
-   *
-   * @param whole whether they are read in full
-   */
+  /** Checks the parity of these packs; with {@code whole}, reads all of it. */
   void check(Set<PackId> packs, boolean whole) throws IOException {
     Set<String> damaged = new HashSet<>();
     damages.list().forEach(found -> damaged.add(found.file()));

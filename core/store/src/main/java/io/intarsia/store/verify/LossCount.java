@@ -32,10 +32,7 @@ final class LossCount {
   private final Condemned now;
   private final FrameSet damagedFrames;
 
-  /**
-   * @param condemned read before the index
-   * @param now read after it
-   */
+  /** Takes the condemned list as read before the index and, as {@code now}, after it. */
   LossCount(
       BlobStore blobs,
       PackReader reader,
@@ -88,7 +85,7 @@ final class LossCount {
     boolean test(FrameId frame) throws IOException;
   }
 
-  /** Frames of retired packs that build on what is gone. */
+  /** Adds frames of retired packs whose bases are gone. */
   private void addLeftBehind(Damages damages) throws IOException {
     addDependents(
         frame -> now.state(frame.pack()) != 0 && !hasBases(frame, this::isThere),
@@ -98,7 +95,7 @@ final class LossCount {
         });
   }
 
-  /** Frames that were not read this time may build on what turned out to be damaged. */
+  /** Frames that were not sampled may depend on damaged bases. */
   private void addDependents(Damages damages) throws IOException {
     addDependents(
         frame -> !hasBases(frame, this::isIntact),
@@ -132,7 +129,7 @@ final class LossCount {
     try {
       return index.mayHave(reader.bases(frame), isIntact);
     } catch (StoreException e) {
-      return true; // what is wrong with the frame itself is for its own check
+      return true; // the frame's own check reports this
     }
   }
 
@@ -140,7 +137,7 @@ final class LossCount {
     return now.state(frame.pack()) != Condemned.CONDEMNED;
   }
 
-  /** What is condemned may be gone tomorrow. */
+  /** Ignores condemned packs, which may be deleted at any time. */
   private boolean hasOtherPlace(Fingerprint fingerprint) throws IOException {
     return index.hasPlace(fingerprint, this::isIntact);
   }

@@ -44,31 +44,25 @@ public final class LossWalk {
     }
   }
 
-  /** Says what is lost. */
   @FunctionalInterface
   public interface Losses {
     boolean test(Fingerprint fingerprint) throws IOException;
   }
 
-  /** Where objects come from. */
   public interface Objects {
     /** An object; null if it cannot be read. */
     @Nullable StoredObject find(Fingerprint fingerprint) throws IOException;
   }
 
-  /**
-   * @param isLost asked about objects, found or not, and chunks
-   */
+  /** The test {@code isLost} is applied to chunks and to objects, whether found or not. */
   public LossWalk(Objects objects, Losses isLost) {
     this.objects = objects;
     this.isLost = isLost;
   }
 
   /**
-   * A walk through a store. It fails where the index is damaged, since nothing can then be said of
-   * what is not found.
-   *
-   * @param damaged chunks and objects of which it is known that no copy is intact
+   * Walks a store, given the entries known to have no intact copy. Fails if the index is damaged,
+   * since absence then proves nothing.
    */
   public static LossWalk of(Store store, Set<Fingerprint> damaged) throws IOException {
     store.parts().index().refresh();

@@ -70,7 +70,6 @@ final class PackCheck implements AutoCloseable {
     this.queue = new CheckQueue(threads, STEP_BYTES);
   }
 
-  /** Chunks and objects whose fingerprints were computed. */
   long checkedChunks() {
     return frames.checkedChunks();
   }
@@ -80,12 +79,12 @@ final class PackCheck implements AutoCloseable {
     return frameBytes;
   }
 
-  /** Those of them that were read. */
+  /** Stored bytes of the frames that were read. */
   long readBytes() {
     return readBytes;
   }
 
-  /** Those of packs that an interrupted verification found sound. */
+  /** Stored bytes skipped because an interrupted verification found their packs intact. */
   long skippedBytes() {
     return skippedBytes;
   }
@@ -101,10 +100,11 @@ final class PackCheck implements AutoCloseable {
   private void check(PackId id) throws IOException {
     String key = PackLayout.key(id);
     try {
-      long stamp = blobs.stamp(key); // before it is opened: what comes in its place is read again
+      long stamp =
+          blobs.stamp(key); // stamped before opening, so that a replacement is checked again
       check(id, key, stamp);
     } catch (NoSuchFileException e) {
-      if (index.covers(id)) { // else a gc took it back that had no room to go on
+      if (index.covers(id)) { // otherwise a gc that ran out of space deleted it
         damagedFrames.addAll(id);
         damages.add(key, "it is missing", affected(id));
       }
@@ -211,7 +211,7 @@ final class PackCheck implements AutoCloseable {
     });
   }
 
-  /** Some of the frames lie where the disk cannot read: only these are lost. */
+  /** Isolates the unreadable frames after an I/O error. */
   private void readSingly(PackFile pack, Blob blob, Step step, byte[] buffer, PackFindings findings)
       throws IOException {
     long at = step.at;

@@ -17,7 +17,6 @@ final class PackFindings {
     this.file = file;
   }
 
-  /** The file that is checked. */
   VerifyState.File file() {
     return file;
   }
@@ -27,7 +26,7 @@ final class PackFindings {
     underWay++;
   }
 
-  /** A part has been checked, or no part comes any more; true if it was the last. */
+  /** Ends a part, or signals that no more will begin; returns true if none remain. */
   synchronized boolean end() {
     return --underWay == 0;
   }
@@ -37,12 +36,7 @@ final class PackFindings {
     checkedAll = false;
   }
 
-  /**
-   * Something is wrong with a frame.
-   *
-   * @param at offset of the frame in the pack
-   * @param chunks of the frame that cannot be read
-   */
+  /** Records damage to the frame at pack offset {@code at}, with its unreadable chunks. */
   synchronized void problem(long at, String what, List<Fingerprint> chunks) {
     problems.put(at, what);
     affected.put(at, List.copyOf(chunks));
@@ -57,7 +51,7 @@ final class PackFindings {
     return checkedAll && problems.isEmpty();
   }
 
-  /** What is wrong, of the first frame, and in how many more. */
+  /** Describes the first damaged frame and counts the others. */
   synchronized String what() {
     String first = problems.firstEntry().getValue();
     int more = problems.size() - 1;

@@ -101,17 +101,14 @@ final class SegmentCheck {
     }
   }
 
-  /** Bytes of all segments. */
   long bytes() {
     return bytes;
   }
 
-  /** Packs that sound segments cover. */
   Iterable<PackId> packs() {
     return covered.keySet();
   }
 
-  /** Whether a sound segment covers a pack. */
   boolean covers(PackId pack) {
     return covered.containsKey(pack);
   }
@@ -198,12 +195,12 @@ final class SegmentCheck {
     return frames;
   }
 
-  /** Whether no segment is damaged or missing: what is in none of them is nowhere. */
+  /** Whether no segment is damaged or missing, so that unindexed data does not exist. */
   boolean isComplete() {
     return isComplete;
   }
 
-  /** Whether chunks that frames build on have a place, or may have one in a damaged segment. */
+  /** Whether these bases are indexed, or might be in a damaged segment. */
   boolean mayHave(List<Fingerprint> bases, Predicate<FrameId> test) throws IOException {
     for (Fingerprint base : bases) {
       boolean isThere =

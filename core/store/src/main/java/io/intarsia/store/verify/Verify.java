@@ -64,7 +64,6 @@ public final class Verify {
     return run(location, StoreKeys.open(location, KeySource.NONE), options, progress);
   }
 
-  /** The same, of a store that may be encrypted. */
   public static VerifyResult run(
       StoreLocation location, StoreKeys keys, VerifyOptions options, Progress progress)
       throws IOException {
@@ -200,12 +199,12 @@ public final class Verify {
     }
   }
 
-  /** After the index was read: what is retired before it is published is known to be then. */
+  /** Rereads after the index, to see packs that were retired before they were published. */
   private Condemned readAgain(Condemned before) throws IOException {
     try {
       return Condemned.read(blobs);
     } catch (StoreException e) {
-      return before; // reported already, unless it gets damaged in this moment
+      return before; // already reported, unless it was damaged just now
     }
   }
 

@@ -6,12 +6,11 @@ import java.util.Set;
 /**
  * How thoroughly to verify.
  *
- * @param percent of the packs' frames whose bytes are read, 0 to 100; 0 is the quick mode:
- *     structure, tables of contents and index only
- * @param threads how many check what the caller's thread reads; with one, the caller does both
- * @param resume whether to leave out the packs that a verification of all, which was interrupted,
- *     has found sound
- * @param suspects packs that are read as a whole in any case
+ * @param percent share of frames to read, 0 to 100; 0 checks only structure, tables of contents and
+ *     index
+ * @param threads number of checking threads; with one, the calling thread reads and checks
+ * @param resume whether to skip packs that an interrupted full verification found intact
+ * @param suspects packs that are always read in full
  */
 public record VerifyOptions(double percent, int threads, boolean resume, Set<PackId> suspects) {
   public static VerifyOptions full() {
@@ -41,7 +40,7 @@ public record VerifyOptions(double percent, int threads, boolean resume, Set<Pac
     suspects = Set.copyOf(suspects);
   }
 
-  /** The same, going on where an interrupted verification ended. */
+  /** Returns a copy that resumes an interrupted verification. */
   public VerifyOptions resuming() {
     return new VerifyOptions(percent, threads, true, suspects);
   }

@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a verification found.
+ * The result of a verification.
  *
  * @param checkedChunks chunks and objects whose fingerprints were computed
- * @param checkedBytes bytes read, of all files
- * @param frameBytes stored bytes of all frames of the packs that are in use
- * @param readFrameBytes those of them that were read
- * @param skippedBytes those that were not read because an interrupted verification had found their
- *     packs sound
- * @param damaged what is damaged; empty if the store is sound
- * @param healable damaged packs that can be healed as a whole
- * @param unprotected sound packs of which nothing is known from which they could be healed
+ * @param checkedBytes bytes read from all files
+ * @param frameBytes stored bytes of all frames in the packs in use
+ * @param readFrameBytes the part of {@code frameBytes} that was read
+ * @param skippedBytes the part skipped because an interrupted verification found it intact
+ * @param damaged the damage found; empty if the store is intact
+ * @param healable damaged packs that can be fully repaired from parity
+ * @param unprotected intact packs without usable parity
  */
 public record VerifyResult(
     long checkedChunks,

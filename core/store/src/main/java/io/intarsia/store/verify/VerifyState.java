@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * How far verifications have come: the file {@code verified} of docs/internals/formats/verified.md.
- * Nothing depends on it but what the next verification reads. Thread-safe.
+ * Verification progress, used only to choose what to read next. Specified in
+ * docs/internals/formats/verified.md. Thread-safe.
  */
 final class VerifyState {
   static final String KEY = "verified";
@@ -35,12 +35,7 @@ final class VerifyState {
   private long lastSaved = System.nanoTime();
   private boolean onDisk;
 
-  /**
-   * Distinguishes a pack's file from another one of the same name.
-   *
-   * @param length in bytes
-   * @param stamp as {@link BlobStore#stamp} has it
-   */
+  /** A length and {@link BlobStore#stamp}, which reveal that a pack's file was replaced. */
   record File(long length, long stamp) {}
 
   private VerifyState(BlobStore blobs, boolean writable) {
@@ -48,12 +43,7 @@ final class VerifyState {
     this.writable = writable;
   }
 
-  /**
-   * Reads the file. Without one, or with one that is damaged or of another version, everything
-   * begins anew.
-   *
-   * @param writable whether it is kept up to date
-   */
+  /** Starts afresh if the file is missing, damaged or of another version. */
   static VerifyState load(BlobStore blobs, boolean writable) throws IOException {
     VerifyState state = new VerifyState(blobs, writable);
     try {
@@ -80,7 +70,7 @@ final class VerifyState {
     sound.clear();
   }
 
-  /** Notes that all frames of a pack are sound; saves now and then. */
+  /** Records that a pack is intact; saves periodically. */
   synchronized void sound(PackId pack, File file) {
     sound.put(pack, file);
     if (System.nanoTime() - lastSaved > SAVE_NANOS) {
@@ -88,14 +78,14 @@ final class VerifyState {
     }
   }
 
-  /** Saves as far as it has come, for the next verification to go on. */
+  /** Saves the progress so that the next verification can resume. */
   synchronized void interrupted() {
     if (!sound.isEmpty()) {
       save();
     }
   }
 
-  /** Notes that a verification of all has ended. */
+  /** Records that a full verification has finished. */
   synchronized void allDone() {
     sound.clear();
     if (onDisk) {
@@ -115,7 +105,7 @@ final class VerifyState {
         Blobs.write(blobs, KEY, encode());
         onDisk = true;
       } catch (IOException e) {
-        // on a full disk, or a failing one, the next verification begins anew
+        // if the state cannot be saved, the next verification starts over
       }
       lastSaved = System.nanoTime();
     }
