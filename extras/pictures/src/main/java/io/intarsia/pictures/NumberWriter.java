@@ -7,7 +7,7 @@ final class NumberWriter extends NumberCoder {
   private byte[] bytes = new byte[1 << 12];
   private int length;
 
-  /** The number must have {@link #MOST_BITS} bits at most. */
+  /** The number must fit in {@link #MAX_BITS} bits. */
   void write(int number) {
     code(number);
   }
