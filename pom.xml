@@ -230,8 +230,17 @@
 
   <profiles>
     <profile>
-      <!-- Compiles the program for its users: without the checks of Error Prone, which take most of the time, and apart from checked classes. -->
+      <!-- Compiles without Error Prone, which takes most of the time, and keeps the result apart from checked classes. Builds the program
+           for its users, and the upstream modules in a quick check, which marks the other modules with target/tested. -->
       <id>program</id>
+      <activation>
+        <property><name>intarsia.quick</name></property>
+        <file><missing>${basedir}/target/tested</missing></file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
       <build>
         <directory>${project.basedir}/target/program</directory>
         <pluginManagement>
