@@ -77,7 +77,7 @@ def main():
     except measure.Failed as failure:
         sys.exit(f"compare.sh: {failure}")
     what = args.name or ("large" if args.large else "small")
-    title = f"Intarsia and its peers: {what} images"
+    title = f"Comparison with other tools: {what} images"
     targets = report.LARGE_TARGETS if args.large else report.SMALL_TARGETS
     command = f"benchmarks/compare.sh {'--large' if args.large else '--corpus DIR'} --runs {args.runs}"
     text = report.markdown(title, command, rounds, args.runs, every, space, sparse, [*programs, *variants], targets)
