@@ -9,20 +9,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A blob that is read by ranges. An index is looked at in many places again and again, so that it
- * is fetched in large parts, which stay on this host's disk.
- */
+/** A blob read by ranges. Index segments are fetched in large parts and kept on the local disk. */
 public final class CachedBlob implements Blob {
   private final String key;
   private final Row row;
   private final RangeCache.Source ranges;
   private final @Nullable ReadParts parts;
 
-  /**
-   * @param ranges reads through a cache
-   * @param temporary directory for what is needed while the blob is open
-   */
   public CachedBlob(String key, Row row, RangeCache.Source ranges, Path temporary) {
     this.key = key;
     this.row = row;
@@ -54,7 +47,7 @@ public final class CachedBlob implements Blob {
     }
   }
 
-  /** Has the cache keep all parts in which an index is read. */
+  /** Fetches all parts of an index segment into the cache. */
   public void fetchAll() throws IOException {
     if (parts != null) {
       parts.fetchAll();

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Large blobs in a bucket, small values in the database. A blob exists once the database has a row
- * for it: what the bucket lists decides nothing. Thread-safe.
+ * Large blobs in a bucket, small values in the database. A blob exists if the database has its row;
+ * bucket listings are never used. Thread-safe.
  */
 final class ClusterBlobs implements BlobStore {
   private final Values values;
@@ -33,9 +33,7 @@ final class ClusterBlobs implements BlobStore {
   private final String session;
 
   /**
-   * @param sources of the bytes of each blob
-   * @param temporary where blobs grow before they are sent
-   * @param session name of the one that writes, or {@code none}
+   * Blobs are staged in {@code temporary}; {@code session} names the writer, or is {@code none}.
    */
   ClusterBlobs(
       Values values,
@@ -77,7 +75,7 @@ final class ClusterBlobs implements BlobStore {
   private BlobWriter writer(String key, boolean replaces) throws IOException {
     Files.createDirectories(temporary);
     Path file = Files.createTempFile(temporary, session + "-", ".blob");
-    // no two blobs ever share an object, so that a late deletion hits nothing else
+    // object names are unique, so that a late deletion cannot hit a newer blob
     String object = key + "." + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
     return new UploadedBlob(
         file,

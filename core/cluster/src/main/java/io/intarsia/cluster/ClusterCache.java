@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.util.function.Function;
 
 /**
- * The cache of a host, to be filled.
- *
- * @param blobs the files of the store, read from a source
+ * A host's cache as a target for prefilling; {@code blobs} gives the store's files for a source.
  */
 record ClusterCache(
     RangeCache cache, Bucket bucket, long cacheBytes, Function<RangeCache.Source, BlobStore> blobs)

@@ -45,17 +45,11 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   private final long hostId;
   private final HostUses host;
 
-  /** Makes this host's directory; connects at the first use. */
   public ClusterLocation(ClusterSettings settings) throws IOException {
     this(settings, null);
   }
 
-  /**
-   * The same.
-   *
-   * @param warnings is told when the database or bucket does not respond for some seconds, and what
-   *     is wrong with a new store
-   */
+  /** Reports outages of a few seconds, and problems with a new store, to {@code warnings}. */
   public ClusterLocation(ClusterSettings settings, @Nullable Consumer<String> warnings)
       throws IOException {
     Outages outages = new Outages(settings.timeout(), warnings);
@@ -86,7 +80,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     this.host = new HostUses(database, hostId, Files.readString(HOST_NAME).strip());
   }
 
-  /** Parts of all disks lie there. */
+  /** The directory holds data from all disks. */
   private static void makePrivate(Path directory) throws IOException {
     Files.createDirectories(directory);
     Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
@@ -100,11 +94,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     return hostId;
   }
 
-  /**
-   * What the location consists of, for a node that goes on where one of them does not answer.
-   *
-   * @param database for rows that are none of the store
-   */
+  /** The components of the location, for a node that must survive an outage of one of them. */
   public record Parts(
       Database database, Values values, BlobRows rows, Bucket bucket, RangeCache cache) {}
 
@@ -207,7 +197,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     return rows.keptBytes();
   }
 
-  /** A bucket has room. */
+  /** A bucket needs no reserve. */
   @Override
   public Reserve reserve() {
     return new Reserve() {

@@ -20,16 +20,14 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * What the file of a cluster says. It is documented in docs/guides/cluster.md.
+ * The cluster file, documented in docs/guides/cluster.md.
  *
- * @param endpoint of the S3 service; null for Amazon's own
- * @param pathStyle whether the bucket is named behind the host of the service, not before it
- * @param prefix begins the names of all objects
- * @param sessionToken of keys that end, as those of a role do; null for others
- * @param database a JDBC address
- * @param directory what this host keeps: caches, and what is written to its live images
- * @param cacheBytes most bytes of blobs that are kept there
- * @param timeout how long an operation waits for a database or S3 that does not answer
+ * @param endpoint of the S3 service; null for AWS
+ * @param pathStyle whether to use path-style instead of virtual-hosted bucket addressing
+ * @param sessionToken for temporary credentials; otherwise null
+ * @param database a JDBC URL
+ * @param directory the host-local directory for caches and overlays
+ * @param timeout how long an operation waits during an outage of the database or S3
  */
 public record ClusterSettings(
     @Nullable URI endpoint,
@@ -47,7 +45,7 @@ public record ClusterSettings(
     long cacheBytes,
     Duration timeout) {
 
-  /** For a service of one's own, and keys that do not end. */
+  /** For a self-hosted service with permanent credentials. */
   public ClusterSettings(
       @Nullable URI endpoint,
       String region,
@@ -82,10 +80,8 @@ public record ClusterSettings(
   private static final long DEFAULT_TIMEOUT_SECONDS = 60;
 
   /**
-   * Reads a file. Secrets that are not in it come from the environment.
-   *
-   * @param warnings receives warnings about unknown settings
-   * @throws ClusterException if something is missing or no TOML
+   * Reads a cluster file; missing secrets come from the environment, unknown settings are warned
+   * of.
    */
   public static ClusterSettings read(
       Path file, Map<String, String> environment, Consumer<String> warnings) throws IOException {
@@ -102,7 +98,7 @@ public record ClusterSettings(
     return settings;
   }
 
-  /** Without the words that are wrong: they may be a password. */
+  /** Omits the offending text, which may be a password. */
   private static String reason(TomlParseError error) {
     String expected = String.valueOf(error.getMessage()).replaceFirst("(?s)^.*, expected ", "");
     return "line "
@@ -140,7 +136,6 @@ public record ClusterSettings(
         Duration.ofSeconds(entries.number("local.timeout", DEFAULT_TIMEOUT_SECONDS)));
   }
 
-  /** The same with another size of the cache. */
   public ClusterSettings withCacheBytes(long bytes) {
     return new ClusterSettings(
         endpoint,
@@ -159,7 +154,7 @@ public record ClusterSettings(
         timeout);
   }
 
-  /** Beside the file, if it does not say another one: it is found again then. */
+  /** Defaults to a directory beside the cluster file, so that it is found again. */
   private static Path directory(Entries entries) throws IOException {
     Path beside = entries.file.toRealPath();
     String name = String.valueOf(beside.getFileName()).replaceFirst("\\.toml$", "");
@@ -171,9 +166,7 @@ public record ClusterSettings(
     return Files.isRegularFile(path);
   }
 
-  /**
-   * @param known those that were asked for
-   */
+  /** The settings; {@code known} collects the keys that were read. */
   private record Entries(
       Path file, TomlParseResult toml, Map<String, String> environment, Set<String> known) {
     private @Nullable Object value(String key) {
@@ -195,9 +188,7 @@ public record ClusterSettings(
       throw new ClusterException(file + ": " + key + " must be a quoted string");
     }
 
-    /**
-     * @param otherwise counts before the environment
-     */
+    /** The fallback {@code otherwise} takes precedence over the environment. */
     String needed(String key, @Nullable String otherwise, @Nullable String variable)
         throws IOException {
       String said = text(key);

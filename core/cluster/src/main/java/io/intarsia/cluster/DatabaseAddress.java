@@ -9,12 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a database is, as PostgreSQL's own programs read it: {@code
- * postgresql://USER:PASSWORD@HOST/DATABASE?sslmode=require}.
- *
- * @param jdbc the address without user and password, so that no error of a library repeats them
- * @param user null if the address does not say it
- * @param password likewise
+ * A libpq-style URL: {@code postgresql://USER:PASSWORD@HOST/DATABASE?sslmode=require}. The JDBC URL
+ * omits the credentials, so that error messages cannot leak them.
  */
 record DatabaseAddress(String jdbc, @Nullable String user, @Nullable String password) {
   private static final Pattern ADDRESS =
@@ -22,7 +18,7 @@ record DatabaseAddress(String jdbc, @Nullable String user, @Nullable String pass
           "(?:jdbc:)?postgres(?:ql)?:(?://(?:([^/?@:]*)(?::([^/?]*))?@)?([^/?@]*/[^@?]*)|([^/@?]*))"
               + "(?:\\?(.*))?");
 
-  /** Null if a text is no such address. */
+  /** Returns null if the text is not such a URL. */
   static @Nullable DatabaseAddress parse(String text) {
     Matcher parts = ADDRESS.matcher(text);
     if (!parts.matches()) {
@@ -46,7 +42,7 @@ record DatabaseAddress(String jdbc, @Nullable String user, @Nullable String pass
       return new DatabaseAddress(
           "jdbc:postgresql:" + place + options, decoded(user), decoded(password));
     } catch (IllegalArgumentException e) {
-      return null; // a percent sign that begins no number
+      return null; // an invalid percent escape
     }
   }
 

@@ -7,28 +7,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Which store a host's directory is for. Two stores would each take the other's catalog for damaged
- * and its live images for discarded ones.
+ * Binds a host's directory to one store. If two shared it, each would treat the other's catalog as
+ * damaged and its live images as discarded.
  */
 final class HostStore {
   private static final String FILE = "store";
 
   private HostStore() {}
 
-  /** Has the directory belong to a store from now on, unless it belongs to one. */
+  /** Claims the directory for a store, unless it is already claimed. */
   static void own(Path directory, String store) {
     try {
       HostValue.of(directory.resolve(FILE), word -> !word.isEmpty(), store);
     } catch (IOException e) {
-      return; // a full disk can be read on: the next command notes it
+      return; // reading must work on a full disk; the next command retries
     }
   }
 
-  /**
-   * To be asked before anything in the directory is used.
-   *
-   * @throws ClusterException if it belongs to another store
-   */
+  /** Call before using the directory; fails if it belongs to another store. */
   static void require(Path directory, String store) throws IOException {
     Path file = directory.resolve(FILE);
     if (Files.exists(file) && !List.of("", store).contains(Files.readString(file).strip())) {
@@ -36,11 +32,7 @@ final class HostStore {
     }
   }
 
-  /**
-   * To be asked before a store is made.
-   *
-   * @throws ClusterException if the directory belongs to one
-   */
+  /** Call before creating a store; fails if the directory belongs to one. */
   static void requireNone(Path directory) throws ClusterException {
     if (Files.exists(directory.resolve(FILE))) {
       throw another(directory);

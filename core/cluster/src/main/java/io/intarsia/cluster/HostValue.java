@@ -10,15 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Predicate;
 
-/** A word in a file of this host. Its first user chooses it, and all others follow. */
+/** A value in a host-local file, chosen by its first user. */
 final class HostValue {
   private HostValue() {}
 
-  /**
-   * Reads the word, or writes one where there is none.
-   *
-   * @param valid what is not, as after a power failure, is written anew
-   */
+  /** Reads the value, or writes one if it is missing or invalid (as after a power failure). */
   static String of(Path file, Predicate<String> valid, String otherwise) throws IOException {
     try {
       String kept = Files.readString(file).strip();

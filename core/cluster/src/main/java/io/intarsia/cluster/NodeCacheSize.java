@@ -6,19 +6,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of the cache with which this host's node was started last. Commands share that cache,
- * and would otherwise shrink it to the size in the cluster's file.
+ * The cache size that this host's node last started with. Commands share the cache, and would
+ * otherwise shrink it to the size in the cluster file.
  */
 public final class NodeCacheSize {
   private static final String FILE = "cache-size";
 
   private NodeCacheSize() {}
 
-  /**
-   * Notes the size of a node that starts.
-   *
-   * @param bytes null if it is that of the cluster's file
-   */
+  /** Records the size in bytes; null means the size in the cluster file. */
   public static void note(ClusterSettings settings, @Nullable Long bytes) {
     Path file = settings.directory().resolve(FILE);
     try {

@@ -13,14 +13,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What was read of an object that is looked at again and again, in a file without a name. It takes
- * no heap, and the disk has its room back when this is closed. Thread-safe.
- */
+/** Caches parts of a frequently read object in an unlinked file, off the heap. Thread-safe. */
 final class ReadParts implements AutoCloseable {
   private static final int PART = 1 << 20;
 
-  /** The first mapping of a process takes 50 ms; to read this much takes 1 ms. */
+  /** A process's first mapping takes 50 ms; reading this many bytes takes 1 ms. */
   private static final int MAX_HEAP_BYTES = 2 << 20;
 
   private final Path directory;
@@ -28,21 +25,13 @@ final class ReadParts implements AutoCloseable {
   private final Source source;
   private volatile @Nullable Kept kept;
 
-  /** Reads a part of the object. */
   @FunctionalInterface
   interface Source {
     byte[] read(long position, int length) throws IOException;
   }
 
-  /**
-   * @param parts numbers of those that the file has
-   */
   private record Kept(FileChannel file, Set<Long> parts) {}
 
-  /**
-   * @param directory for the file
-   * @param size of the object
-   */
   ReadParts(Path directory, long size, Source source) {
     this.directory = directory;
     this.size = size;
@@ -90,7 +79,7 @@ final class ReadParts implements AutoCloseable {
     return read;
   }
 
-  /** Has the source give all parts, as it keeps them. */
+  /** Reads every part from the source, so that the source caches it. */
   void fetchAll() throws IOException {
     for (long part = 0; part * PART < size; part++) {
       fetch(null, part);
@@ -109,7 +98,7 @@ final class ReadParts implements AutoCloseable {
     }
   }
 
-  /** Null where there can be none. */
+  /** Returns null if the file cannot be created. */
   private @Nullable Kept file() {
     Kept now = kept;
     return now != null && now.file.isOpen() ? now : begin();

@@ -17,7 +17,6 @@ final class SessionTempFiles {
 
   private SessionTempFiles() {}
 
-  /** The ids of the sessions that live now. */
   @FunctionalInterface
   interface Sessions {
     Set<Long> live() throws IOException;
@@ -37,7 +36,7 @@ final class SessionTempFiles {
     if (files.isEmpty()) {
       return;
     }
-    // asked after the files: a session begins before it writes one
+    // queried after listing, since a session begins before it writes files
     Set<Long> live = sessions.live();
     for (Map.Entry<Path, Long> file : files.entrySet()) {
       if (!live.contains(file.getValue())) {

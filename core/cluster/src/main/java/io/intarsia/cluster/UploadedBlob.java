@@ -7,22 +7,19 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A blob that grows in a file of this host, and is sent when it is whole. */
+/** A blob that is staged in a local file and uploaded on commit. */
 final class UploadedBlob implements BlobWriter {
   private final Path file;
   private final OutputStream out;
   private final Sending sending;
   private long length;
 
-  /** Sends the file and makes the blob exist. */
   @FunctionalInterface
   interface Sending {
     void send(long length) throws IOException;
   }
 
-  /**
-   * @param file empty; deleted in the end
-   */
+  /** The file must be empty, and is deleted afterwards. */
   UploadedBlob(Path file, Sending sending) throws IOException {
     this.file = file;
     this.out = Files.newOutputStream(file);

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a version of a sealed live image, and has the live image stand on it. A process that dies
- * in between leaves what was written where it is: the next commit has it.
+ * Stores a sealed live image as a version and rebases the live image onto it. After a crash in
+ * between, the writes remain for the next commit.
  */
 final class Commit {
   private Commit() {}
@@ -51,7 +51,7 @@ final class Commit {
     return noted(sealed.live(), result);
   }
 
-  /** Says why a version is not one of the image that the live image stood on. */
+  /** Adds a note if the version went to a different image than the backing version's. */
   private static CheckInResult noted(LiveRecord live, CheckInResult result) {
     LiveRecord.Base base = live.base();
     String name = live.formerName();
@@ -65,7 +65,7 @@ final class Commit {
                 + "', and this version was committed from it");
   }
 
-  /** The base by its name, since other versions may have the same disk. Null once it is removed. */
+  /** The backing version by name, since other versions may share its disk; null if removed. */
   private static @Nullable ImageReference madeFrom(Library library, LiveRecord.@Nullable Base base)
       throws IOException {
     if (base == null || library.list().stream().noneMatch(is -> is.name().equals(base.image()))) {
@@ -81,7 +81,7 @@ final class Commit {
   private static String sameImage(Library library, LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
     if (live.formerName() != null) {
-      return live.name(); // apart from the versions of the one that went on
+      return live.name(); // separate from the versions of the live image that took over
     }
     if (base == null) {
       throw new LibraryException(

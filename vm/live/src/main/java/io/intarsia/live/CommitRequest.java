@@ -4,13 +4,11 @@ import io.intarsia.library.reference.ImageReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a commit of a live image makes.
+ * The options of a commit.
  *
- * @param image to add the version to; null for that of the version that the live image stands on
- * @param message free text for people, or null
- * @param derivedFrom the version that the new one counts as made from; null for the one that the
- *     live image stands on
- * @param keepDefault whether the bare name goes on meaning the version that it meant before
+ * @param image the image to add the version to; null for that of the backing version
+ * @param derivedFrom the parent of the new version; null for the backing version
+ * @param keepDefault whether to keep the current default version
  */
 public record CommitRequest(
     @Nullable String image,

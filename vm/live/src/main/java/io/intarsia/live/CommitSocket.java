@@ -22,21 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Where the process that has a live image open lets others commit it. They say {@link #SEAL}, read
- * the sealed layers themselves, and then name the version that they made. Texts are as {@link
- * DataOutputStream#writeUTF} has them.
+ * Lets other processes commit an open live image. They send {@link #SEAL}, read the sealed layers,
+ * then send the name of the new version. Strings use {@link DataOutputStream#writeUTF}.
  */
 final class CommitSocket implements AutoCloseable {
   /** The request; the answer is the number of the first layer that is not sealed. */
   static final String SEAL = "seal";
 
-  /**
-   * The request where the layers were sealed before this process opened the live image. The version
-   * and the first layer that it does not have follow.
-   */
+  /** For layers sealed before we opened the image; followed by the version and the next layer. */
   static final String REBASE = "rebase";
 
-  /** The answer when the live image stands on the version that was named. */
+  /** The reply once the live image is backed by the new version. */
   static final String DONE = "done";
 
   /** Begins the answer to a request that failed. */
@@ -45,7 +41,7 @@ final class CommitSocket implements AutoCloseable {
   private static final String NAME = "socket";
   private static final String SHORT_PLACE = "intarsia-live";
 
-  /** What fits into the address of a Unix socket. */
+  /** The limit of a Unix socket address. */
   private static final int MAX_PATH_BYTES = 107;
 
   private static final long PAUSE_NANOS = 100_000_000;
@@ -59,11 +55,7 @@ final class CommitSocket implements AutoCloseable {
     this.listener = listener;
   }
 
-  /**
-   * Listens beside the lock, which the caller holds.
-   *
-   * @param directory of the live image, which no other user can open
-   */
+  /** Listens in the live image's private directory. The caller must hold its lock. */
   static CommitSocket open(Path directory) throws IOException {
     deleteLeftOver(directory);
     Path path = directory.resolve(NAME);
@@ -84,7 +76,7 @@ final class CommitSocket implements AutoCloseable {
     return new CommitSocket(path, listener);
   }
 
-  /** That of an owner that died. */
+  /** Deletes the socket of a dead owner. */
   private static void deleteLeftOver(Path directory) throws IOException {
     Files.deleteIfExists(directory.resolve(NAME));
     Owner dead = Owner.read(directory.resolve("owner"));
@@ -93,7 +85,7 @@ final class CommitSocket implements AutoCloseable {
     }
   }
 
-  /** Does nothing to other files: the one that names the socket may be of another user. */
+  /** Never deletes other files, since another user may have written the socket's path. */
   private static void deleteShortPlace(Path socket) throws IOException {
     Path place = socket.getParent();
     if (place != null
@@ -141,7 +133,7 @@ final class CommitSocket implements AutoCloseable {
         sealed.rebase(ImageReference.parse(in.readUTF()));
         out.writeUTF(DONE);
       } catch (EOFException | ClosedChannelException e) {
-        // it made no version, or died: the next commit has all that this one had
+        // the client failed or died; the next commit includes these writes
       } catch (IOException e) {
         out.writeUTF(FAILED + e.getMessage());
       }
@@ -163,7 +155,7 @@ final class CommitSocket implements AutoCloseable {
     }
   }
 
-  /** Ends commits that wait for others, too. */
+  /** Also aborts waiting commits. */
   @Override
   public void close() throws IOException {
     listener.close();

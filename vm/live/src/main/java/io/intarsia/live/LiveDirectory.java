@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Where live images keep what is written to them: a directory for each, named by its id. */
+/** Stores the overlays of live images, each in a directory named by its id. */
 final class LiveDirectory {
   private static final Pattern ID = Pattern.compile("[0-9]{1,18}");
   private static final String TEMPORARY = "temporary";
@@ -33,7 +33,7 @@ final class LiveDirectory {
     this.root = store.resolve("live");
   }
 
-  /** The lock and the socket of a live image, and the overlay below. */
+  /** The directory with a live image's lock, socket and overlay. */
   Path of(LiveRecord live) {
     return of(live.id());
   }
@@ -42,7 +42,7 @@ final class LiveDirectory {
     return root.resolve(Long.toString(id));
   }
 
-  /** False if somebody deleted what was written to it. */
+  /** False if the overlay was deleted. */
   boolean exists(LiveRecord live) {
     return Files.exists(of(live));
   }
@@ -51,7 +51,7 @@ final class LiveDirectory {
     return of(live).resolve("layers");
   }
 
-  /** Makes the durable place of a live image that no record names yet. */
+  /** Durably creates the directory of a live image before its record is written. */
   void create(long id, long virtualBytes, byte[] key) throws IOException {
     DirectoryOwner.createDirectories(root);
     delete(id); // left behind by a process that died before it wrote the record
@@ -69,12 +69,12 @@ final class LiveDirectory {
     }
   }
 
-  /** Says that a live image goes with the process that has it open. */
+  /** Marks a live image to be discarded when its process ends. */
   void markTemporary(LiveRecord live) throws IOException {
     DirectoryOwner.give(Files.createFile(of(live).resolve(TEMPORARY)));
   }
 
-  /** Whether a live image was to go with a process that is gone. */
+  /** Whether this is a temporary live image whose process has died. */
   boolean isAbandoned(LiveRecord live) throws IOException {
     return Files.exists(of(live).resolve(TEMPORARY)) && !LiveLock.isTaken(of(live));
   }
@@ -97,7 +97,7 @@ final class LiveDirectory {
     }
   }
 
-  /** Deletes all that was written; somebody else may do the same. */
+  /** Deletes the overlay; tolerates a concurrent deletion. */
   private void delete(long id) throws IOException {
     if (!Files.exists(of(id))) {
       return;

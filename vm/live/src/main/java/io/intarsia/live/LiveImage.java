@@ -3,15 +3,14 @@ package io.intarsia.live;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live image, as lists show it.
+ * A live image in a listing.
  *
- * @param name by the rules of image names; exports call it {@code live/NAME}
- * @param base the version that it stands on, {@code NAME@V}; null if it began empty
- * @param virtualBytes size of the disk
- * @param writtenBytes space on the host that its writes take; 0 where another host has them
- * @param usedBy process that has it open, as in {@code process 4711 (intarsia nbd)}; null if none
- * @param host the one that has its writes; null where no other host has the store
- * @param gone whether that host gave no sign lately
+ * @param name follows the rules of image names; exported as {@code live/NAME}
+ * @param base the backing version, {@code NAME@V}; null if it started empty
+ * @param writtenBytes space used by its overlay; 0 if that is on another host
+ * @param usedBy the process that has it open, such as {@code process 4711 (intarsia nbd)}
+ * @param host the host with the overlay; null unless the store is shared
+ * @param gone whether that host has sent no recent heartbeat
  */
 public record LiveImage(
     String name,
@@ -22,7 +21,7 @@ public record LiveImage(
     @Nullable String host,
     boolean gone) {
 
-  /** One that no other host has. */
+  /** A live image in a store that is not shared. */
   public LiveImage(
       String name,
       @Nullable String base,

@@ -29,20 +29,17 @@ public final class LiveImages implements LiveService {
   private final LiveDirectory directory;
   private final LiveStates states;
 
-  /** By id. One that was closed may still be here. */
+  /** By id; may include closed images. */
   private final Map<Long, OpenImage> open = new HashMap<>();
 
-  /** Names of those that were opened to be written. */
+  /** The names of the images that were opened for writing. */
   private final Set<String> used = new TreeSet<>();
 
   private @Nullable Consumer<CheckInResult> committed;
 
-  /** Ends when this host serves live images no more. */
+  /** Closed when this host stops serving live images. */
   private @Nullable Closeable attendance;
 
-  /**
-   * @param library outlives this
-   */
   public LiveImages(Library library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
@@ -54,7 +51,7 @@ public final class LiveImages implements LiveService {
     return describe(records().list());
   }
 
-  /** The same without those that other hosts have, which cannot be opened here. */
+  /** Lists only the live images on this host. */
   public List<LiveImage> listHere() throws IOException {
     return describe(records().list().stream().filter(LiveRecord::isHere).toList());
   }
@@ -113,11 +110,7 @@ public final class LiveImages implements LiveService {
     records().takeOver(name, directory::create);
   }
 
-  /**
-   * The same, if the live image is still as somebody saw it.
-   *
-   * @param seen its {@linkplain LiveState#mark mark} then
-   */
+  /** Takes over only if the live image still has the {@linkplain LiveState#mark mark} seen. */
   public void takeOver(String name, String seen) throws IOException {
     LiveState now = states.find(name);
     now.require(seen);
@@ -126,11 +119,8 @@ public final class LiveImages implements LiveService {
   }
 
   /**
-   * Makes a live image of the only disk of a version for a piece of work. It goes with the work, or
-   * after the death of this process when the next one is made.
-   *
-   * @param name what it begins with; the rest makes it unique
-   * @throws LibraryException if the version has several disks
+   * Creates a live image of a single-disk version, using {@code name} as a prefix. If this process
+   * dies, the next call discards it.
    */
   public TemporaryImage createTemporary(String name, ImageReference base) throws IOException {
     for (LiveRecord live : records().list()) {
@@ -154,10 +144,9 @@ public final class LiveImages implements LiveService {
   }
 
   /**
-   * Opens a live image. Each caller closes what it got; the last one closes the disk.
+   * Opens a shared handle; the disk is closed with the last handle.
    *
-   * @throws LibraryException if there is none of that name, or another process or host has it; says
-   *     which
+   * @throws LibraryException if it does not exist, or another process or host has it
    */
   public synchronized WritableDisk open(String name) throws IOException {
     if (attendance == null) {
@@ -169,7 +158,7 @@ public final class LiveImages implements LiveService {
     return new SharedDisk(image);
   }
 
-  /** The caller is a user of it from now on. */
+  /** Registers the caller as a user. */
   private synchronized OpenImage enter(LiveRecord live) throws IOException {
     OpenImage image = open.get(live.id());
     if (image == null || !image.enter()) {
@@ -179,7 +168,6 @@ public final class LiveImages implements LiveService {
     return image;
   }
 
-  /** The same with what is said most often. */
   public @Nullable CheckInResult commit(
       String name, @Nullable String image, @Nullable String message, Progress progress)
       throws IOException {
@@ -192,11 +180,7 @@ public final class LiveImages implements LiveService {
     return commit(name, request, progress, () -> {});
   }
 
-  /**
-   * Likewise, for callers that keep others from writing meanwhile.
-   *
-   * @param pause is closed as soon as new writes are no part of the version
-   */
+  /** Closes {@code pause} as soon as new writes can no longer become part of the version. */
   public @Nullable CheckInResult commit(
       String name, CommitRequest request, Progress progress, Closeable pause) throws IOException {
     try (SealedImage sealed = seal(name)) {
@@ -217,7 +201,7 @@ public final class LiveImages implements LiveService {
     try {
       if (image.isShared()) {
         image.announce();
-        return image.seal(); // a user itself
+        return image.seal(); // the commit counts as a user
       }
       try (SealedImage sealed = image.seal()) {
         live = sealed.live();
@@ -229,7 +213,7 @@ public final class LiveImages implements LiveService {
     return OfflineCommit.of(library, directory, live, nextLayer, this::rebase);
   }
 
-  /** Whoever has the live image open by now. */
+  /** Rebases through whichever process now has the live image open. */
   private void rebase(LiveRecord live, ImageReference version, int nextLayer) throws IOException {
     OpenImage image;
     try {
@@ -245,11 +229,7 @@ public final class LiveImages implements LiveService {
     }
   }
 
-  /**
-   * Has {@link #close} commit what was written to each live image that was opened here.
-   *
-   * @param committed gets each version that this makes
-   */
+  /** Makes {@link #close} commit each live image opened here and report the new versions. */
   public synchronized void commitOnClose(Consumer<CheckInResult> committed) {
     this.committed = committed;
   }
@@ -259,11 +239,7 @@ public final class LiveImages implements LiveService {
     discard(name, null);
   }
 
-  /**
-   * The same, if the live image is still as somebody saw it.
-   *
-   * @param seen its {@linkplain LiveState#mark mark} then; null for any state
-   */
+  /** Discards only if the {@linkplain LiveState#mark mark} matches; null matches any state. */
   public void discard(String name, @Nullable String seen) throws IOException {
     LiveRecord live = OtherHosts.toDiscard(records(), name);
     try (LiveLock _ = directory.exists(live) ? LiveLock.take(directory.of(live), name) : null) {
@@ -276,9 +252,9 @@ public final class LiveImages implements LiveService {
   }
 
   /**
-   * Commits if {@link #commitOnClose} asked for it, and closes all disks. The library stays open.
+   * Commits if {@link #commitOnClose} was called, and closes all disks but not the library.
    *
-   * @throws IOException if a commit failed; the others were tried, and nothing is lost
+   * @throws IOException if a commit failed; the others were tried, and no data is lost
    */
   @Override
   public synchronized void close() throws IOException {

@@ -14,9 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock that lets one process at a time have a live image open. The operating system gives it up
- * when the process ends. Closing any descriptor of a locked file gives up the lock, too, so the
- * locks of this process stand in a table, and their files are not opened again.
+ * The exclusive file lock of a live image. Closing any descriptor of a file releases its lock, so
+ * this process's locks are tracked in a table and their files are never reopened.
  */
 final class LiveLock implements AutoCloseable {
   private static final Set<Path> HELD = new HashSet<>();
@@ -34,11 +33,9 @@ final class LiveLock implements AutoCloseable {
   }
 
   /**
-   * Takes the lock. This waits for a holder that has not {@linkplain #announce announced} itself:
-   * it is opening or closing the live image, or has it only for a step of a commit.
+   * Takes the lock, waiting for a short-term holder that has not {@link #announce}d itself.
    *
-   * @param directory of the live image
-   * @throws LiveInUseException if another process has it
+   * @throws LiveInUseException if another process has the image open
    */
   static LiveLock take(Path directory, String name) throws IOException {
     long start = System.nanoTime();
@@ -88,7 +85,7 @@ final class LiveLock implements AutoCloseable {
       try {
         DirectoryOwner.give(directory.resolve(LOCK));
         if (channel.tryLock() != null) {
-          Files.deleteIfExists(directory.resolve(OWNER)); // that of an owner that died
+          Files.deleteIfExists(directory.resolve(OWNER)); // left by a dead owner
           HELD.add(directory);
           return new LiveLock(directory, channel);
         }
@@ -122,10 +119,7 @@ final class LiveLock implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes down the owner of the lock and its socket, for other processes. Without this file they
-   * only see that the lock is taken, so a live image on a full disk can still be opened.
-   */
+  /** Publishes the owner and its socket. Best effort, so that opening works on a full disk. */
   void announce(Owner owner) {
     try {
       owner.write(directory.resolve(OWNER));
@@ -134,7 +128,7 @@ final class LiveLock implements AutoCloseable {
     }
   }
 
-  /** Has other processes wait for the lock, which is about to be given up. */
+  /** Makes other processes wait for the lock, which is about to be released. */
   void withdraw() throws IOException {
     Files.deleteIfExists(directory.resolve(OWNER));
   }

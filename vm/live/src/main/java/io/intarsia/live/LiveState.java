@@ -3,11 +3,11 @@ package io.intarsia.live;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.live.LiveRecord;
 
-/** A live image at one moment: its record, and what its files say. */
+/** A snapshot of a live image's record and files. */
 public record LiveState(LiveRecord record, LiveImage image) {
   /**
-   * Names this state, for somebody who decides on it and acts later. A commit, writes that take
-   * more space and a new live image of the same name each have another mark.
+   * A token for optimistic concurrency. It changes with a commit, with writes that allocate space,
+   * and when the live image is recreated.
    */
   public String mark() {
     return record.id() + "." + record.firstLayer() + "." + image.writtenBytes();
@@ -18,11 +18,7 @@ public record LiveState(LiveRecord record, LiveImage image) {
     return mark.startsWith(record.id() + ".");
   }
 
-  /**
-   * Asked before something is done that was decided on an earlier look.
-   *
-   * @throws LibraryException if this state has another mark
-   */
+  /** Throws {@link LibraryException} if the state has changed since that mark was seen. */
   public void require(String seen) throws LibraryException {
     if (!mark().equals(seen)) {
       throw new LibraryException(

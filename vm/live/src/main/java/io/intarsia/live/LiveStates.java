@@ -8,36 +8,27 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what the records of live images do not say. That reads files of each, so a long list
- * asks only about those that it shows. Thread-safe.
+ * Reads the state of live images from their files, which is too slow for long lists. Thread-safe.
  */
 public final class LiveStates {
   private final Library library;
   private final LiveDirectory directory;
 
-  /**
-   * @param library outlives this
-   */
   public LiveStates(Library library) {
     this.library = library;
     this.directory = new LiveDirectory(library.directory());
   }
 
-  /**
-   * The live image of that name.
-   *
-   * @throws io.intarsia.library.error.NotFoundException if the user has none
-   */
+  /** Throws {@code NotFoundException} if the user has no such live image. */
   public LiveState find(String name) throws IOException {
     return of(library.liveRecords().find(name));
   }
 
-  /** One that the records of the library have listed. */
   public LiveState of(LiveRecord live) throws IOException {
     return new LiveState(live, describe(live));
   }
 
-  /** Whether a process on any host has it open. This looks at its lock alone. */
+  /** Whether a process on any host has it open, judging by its lock alone. */
   public boolean isOpen(LiveRecord live) throws IOException {
     return usedBy(live) != null;
   }
@@ -62,7 +53,7 @@ public final class LiveStates {
           ? LayeredDisk.size(directory.layers(live), live.firstLayer())
           : live.virtualBytes();
     } catch (NoSuchFileException e) {
-      return live.virtualBytes(); // somebody deleted what was written to it, or a commit ends
+      return live.virtualBytes(); // the overlay was deleted, or a commit is finishing
     }
   }
 

@@ -18,7 +18,6 @@ final class OfflineCommit implements SealedImage {
   private final LayerStack disk;
   private final Rebase rebase;
 
-  /** Has a live image stand on a version that has its layers before that number. */
   @FunctionalInterface
   interface Rebase {
     void run(LiveRecord live, ImageReference version, int nextLayer) throws IOException;
@@ -31,12 +30,7 @@ final class OfflineCommit implements SealedImage {
     this.rebase = rebase;
   }
 
-  /**
-   * Opens what was sealed.
-   *
-   * @param live as it was then
-   * @param nextLayer the first layer that is not sealed
-   */
+  /** Opens the sealed layers, which are those before {@code nextLayer}. */
   static OfflineCommit of(
       Library library, LiveDirectory directory, LiveRecord live, int nextLayer, Rebase rebase)
       throws IOException {

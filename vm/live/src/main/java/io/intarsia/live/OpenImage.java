@@ -40,11 +40,7 @@ final class OpenImage {
     this.socket = socket;
   }
 
-  /**
-   * Opens a live image for a first user.
-   *
-   * @throws LiveInUseException if another process has it open
-   */
+  /** Throws {@link LiveInUseException} if another process has it open. */
   static OpenImage open(Library library, LiveDirectory directory, LiveRecord found)
       throws IOException {
     LiveLock lock = LiveLock.take(directory.of(found), found.name());
@@ -65,7 +61,7 @@ final class OpenImage {
   private static OpenImage open(
       Library library, LiveDirectory directory, LiveRecord found, LiveLock lock, Closeable use)
       throws IOException {
-    // others may have committed or discarded it, or gone on with it, before it was locked
+    // it may have been committed, discarded or taken over before we locked it
     LiveRecord live = library.liveRecords().find(found.name());
     if (live.id() != found.id()) {
       throw new LibraryException("the live image '" + live.name() + "' was recreated; try again");
@@ -87,7 +83,7 @@ final class OpenImage {
     }
   }
 
-  /** The stored disk that a live image stands on; an empty one where it began empty. */
+  /** The backing disk of a live image; empty if it has none. */
   static ByteSource base(Library library, LiveRecord live) throws IOException {
     LiveRecord.Base base = live.base();
     return base == null
@@ -108,7 +104,7 @@ final class OpenImage {
     return true;
   }
 
-  /** Says that this process keeps it open. Other processes wait for it until then. */
+  /** Announces this process as the owner; until then, others wait for the lock. */
   synchronized void announce() {
     if (!isAnnounced) {
       isAnnounced = true;
@@ -116,7 +112,6 @@ final class OpenImage {
     }
   }
 
-  /** Whether it has several users. */
   synchronized boolean isShared() {
     return users > 1;
   }
@@ -130,7 +125,7 @@ final class OpenImage {
     }
   }
 
-  /** Closes the disk, durably, whoever uses it. */
+  /** Flushes and closes the disk, even if it has users. */
   synchronized void end() throws IOException {
     if (users > 0) {
       users = 0;
@@ -140,7 +135,7 @@ final class OpenImage {
         try {
           lock.withdraw();
         } finally {
-          socket.close(); // before the disk: no commit begins any more
+          socket.close(); // closed before the disk, so that no new commit starts
         }
       }
     }
@@ -162,11 +157,7 @@ final class OpenImage {
     }
   }
 
-  /**
-   * Has the live image stand on a version with all that was sealed, unless another commit did so.
-   *
-   * @param nextLayer the first layer that the version does not have
-   */
+  /** Rebases onto a version of the layers before {@code nextLayer}, unless already done. */
   void rebase(ImageReference version, int nextLayer) throws IOException {
     committing.acquireUninterruptibly();
     try {
@@ -179,7 +170,7 @@ final class OpenImage {
     }
   }
 
-  /** The same with its present name: another host may have gone on with the one that it had. */
+  /** Refreshes the name, which changes if another host takes the live image over. */
   private LiveRecord named(LiveRecord live) throws IOException {
     if (live.home() == null) {
       return live;

@@ -7,15 +7,11 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What this host can do with live images whose overlays other hosts may have. */
+/** Resolves live image names when the overlays may be on other hosts. */
 final class OtherHosts {
   private OtherHosts() {}
 
-  /**
-   * The live image of that name, which this host has.
-   *
-   * @throws LibraryException if another one has it
-   */
+  /** Throws {@link LibraryException} if the live image is on another host. */
   static LiveRecord toOpen(LiveRecords records, String name) throws IOException {
     LiveRecord live = records.find(name);
     if (live.isHere()) {
@@ -29,12 +25,7 @@ final class OtherHosts {
     throw new LibraryException(where(live) + takeOver(live) + left);
   }
 
-  /**
-   * What a host commits by a name: that live image, or what it wrote itself under the name before
-   * another host went on with it.
-   *
-   * @throws LibraryException if this host has neither
-   */
+  /** The live image if it is here, else this host's writes from before a takeover, else throws. */
   static LiveRecord toCommit(LiveRecords records, String name) throws IOException {
     LiveRecord live = records.find(name);
     return live.isHere()
@@ -43,11 +34,7 @@ final class OtherHosts {
             .orElseThrow(() -> new LibraryException(where(live) + ": commit it there"));
   }
 
-  /**
-   * The live image of that name, unless a host that is there has it.
-   *
-   * @throws LibraryException if one has
-   */
+  /** Throws {@link LibraryException} if the live image is on another host that is running. */
   static LiveRecord toDiscard(LiveRecords records, String name) throws IOException {
     LiveRecord live = records.find(name);
     if (live.isHere() || state(live) == LiveRecord.State.GONE) {
@@ -56,7 +43,7 @@ final class OtherHosts {
     throw new LibraryException(where(live) + ": discard it there");
   }
 
-  /** What this host wrote last under a name with which another one goes on. */
+  /** This host's last writes under a name that another host has taken over. */
   private static Optional<LiveRecord> left(LiveRecords records, String name) throws IOException {
     return records.list().stream()
         .filter(LiveRecord::isHere)

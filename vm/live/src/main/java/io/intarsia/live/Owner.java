@@ -9,17 +9,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The process that has a live image open, as it says in a file beside the lock.
- *
- * @param command for people
- * @param socket where it takes the requests of commits
- */
+/** The process that has a live image open and its commit socket, as stored beside the lock. */
 record Owner(long pid, String command, Path socket) {
   private static final int MAX_COMMAND = 100;
   private static final String PROGRAM = "io.intarsia.cli.Main";
 
-  /** This process. */
   static Owner ofProcess(Path socket) {
     ProcessHandle process = ProcessHandle.current();
     List<String> words = List.of(process.info().arguments().orElse(new String[0]));
@@ -33,7 +27,7 @@ record Owner(long pid, String command, Path socket) {
         process.pid(), line.substring(0, Math.min(line.length(), MAX_COMMAND)), socket);
   }
 
-  /** What the file says; null if there is none, or it is not whole. */
+  /** Returns null if the file is missing or incomplete. */
   static @Nullable Owner read(Path file) throws IOException {
     try {
       List<String> lines = Files.readAllLines(file);

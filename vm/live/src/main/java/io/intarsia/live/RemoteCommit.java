@@ -36,7 +36,7 @@ final class RemoteCommit implements SealedImage {
     this.disk = disk;
   }
 
-  /** Has the owner seal the live image, and opens what it sealed. */
+  /** Asks the owner to seal the live image, and opens the sealed layers. */
   static RemoteCommit begin(Library library, LiveDirectory directory, String name, Owner owner)
       throws IOException {
     SocketChannel channel = connect(name, owner);
@@ -67,8 +67,8 @@ final class RemoteCommit implements SealedImage {
   }
 
   /**
-   * Has an owner that opened the live image during a commit put the new version below it. An older
-   * program does not answer: its next commit has all that this one had.
+   * Asks an owner that opened the live image during the commit to rebase. Older releases do not
+   * reply; their next commit includes these writes again.
    */
   static void rebase(Owner owner, String name, ImageReference version, int nextLayer)
       throws IOException {

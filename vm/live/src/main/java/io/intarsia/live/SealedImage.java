@@ -5,26 +5,23 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
 
-/**
- * A live image as it was at one moment, for a commit, while it may be written on. No other commit
- * of it begins before this is closed.
- */
+/** A point-in-time view of a live image for a commit. Other commits wait until it is closed. */
 interface SealedImage extends AutoCloseable {
 
-  /** What it stood on at that moment. */
+  /** The record at the time of sealing. */
   LiveRecord live();
 
   /** Its bytes, and which of them were written. */
   LayerStack disk();
 
   /**
-   * Has the live image stand on a version with these bytes, and drops what that has.
+   * Rebases the live image onto a version with these bytes, and drops the committed layers.
    *
    * @throws io.intarsia.library.error.LibraryException if the version was removed meanwhile
    */
   void rebase(ImageReference version) throws IOException;
 
-  /** Whatever was not rebased stays as it is, and is part of the next commit. */
+  /** Layers that were not rebased remain for the next commit. */
   @Override
   void close() throws IOException;
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The disk of a live image in the hands of one of its users. */
 final class SharedDisk implements WritableDisk {
   private final OpenImage image;
   private final AtomicBoolean closed = new AtomicBoolean();

@@ -3,7 +3,7 @@ package io.intarsia.live;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 
-/** A live image for one piece of work. Closing it discards it with all that was not committed. */
+/** A live image that is discarded on close, along with its uncommitted writes. */
 public final class TemporaryImage implements AutoCloseable {
   private final LiveImages images;
   private final String name;
@@ -15,14 +15,13 @@ public final class TemporaryImage implements AutoCloseable {
     this.disk = disk;
   }
 
-  /** Its name among the live images. */
   public String name() {
     return name;
   }
 
   @Override
   public void close() throws IOException {
-    boolean interrupted = Thread.interrupted(); // else the image would stay
+    boolean interrupted = Thread.interrupted(); // otherwise the image would be left behind
     try {
       disk.close();
       images.discard(name);

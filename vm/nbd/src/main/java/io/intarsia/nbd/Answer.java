@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Does what requests ask for, and replies. An {@link IOException} is one of the wire. */
+/** Executes requests and sends the replies. An {@link IOException} is a connection error. */
 final class Answer {
   /** The number of {@code base:allocation}, the only context. */
   static final int ALLOCATION = 1;
@@ -13,7 +13,7 @@ final class Answer {
   /** Extents in one reply. A client asks again for those behind them. */
   private static final int MAX_EXTENTS = 4096;
 
-  /** Bytes from which on it pays to ask whether a piece is a hole. */
+  /** The smallest piece, in bytes, for which checking for a hole pays off. */
   private static final int MIN_HOLE = 64 << 10;
 
   private final Export export;
@@ -28,7 +28,6 @@ final class Answer {
     this.replies = new Replies(wire, structured);
   }
 
-  /** Says why a request is not done. */
   void refuse(Request request, RequestException why) throws IOException {
     replies.failed(request, why);
   }
@@ -111,9 +110,7 @@ final class Answer {
     }
   }
 
-  /**
-   * After the first piece the client counts on the others: an error can only end the connection.
-   */
+  /** Once the first piece is sent, an error can only be reported by closing the connection. */
   private void readPlainly(Request request, byte[] buffer) throws IOException, RequestException {
     int length = (int) Math.min(request.length(), Buffers.DATA);
     export.read(request.offset(), buffer, length);
@@ -164,7 +161,7 @@ final class Answer {
     for (long at = request.offset(); at < end && extents.hasRemaining(); ) {
       long data = Math.min(export.nextData(at), end);
       long next = data > at ? data : Math.min(export.nextHole(at), end);
-      if (next > at) { // else others changed the place between the two questions
+      if (next > at) { // otherwise a concurrent write changed the range between the two queries
         extents.putInt((int) (next - at)).putInt(data > at ? Protocol.STATE_HOLE_ZERO : 0);
         at = next;
       }

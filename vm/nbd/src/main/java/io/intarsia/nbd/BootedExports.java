@@ -15,16 +15,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Disks from which VMs start. What the last start of a version read is loaded ahead when a disk of
- * it is opened; the store keeps that for all hosts.
- */
+/** Exports that prefetch what the last boot of a version read, using the store's boot traces. */
 public final class BootedExports implements Exports, AutoCloseable {
   private static final String LIVE = "live/";
   private static final String FIRST_DISK = "[^/]*(/d?0+)?";
   private static final long BOOT_SECONDS = 120;
 
-  /** After so long, what the VM has not read is fetched, too. */
+  /** After this delay, the rest of the disk is fetched too. */
   private static final long SETTLED_SECONDS = 300;
 
   private static final Duration LAST = Duration.ofSeconds(5);
@@ -36,9 +33,7 @@ public final class BootedExports implements Exports, AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Set<Thread> running = new HashSet<>();
 
-  /**
-   * @param fetchesAll whether VMs are to go on without the store after some minutes
-   */
+  /** With {@code fetchesAll}, VMs become independent of the store after a few minutes. */
   public BootedExports(Exports exports, Boots boots, LiveImages live, boolean fetchesAll) {
     this.exports = exports;
     this.boots = boots;
@@ -74,7 +69,7 @@ public final class BootedExports implements Exports, AutoCloseable {
     return RecordedDisk.of(disk, recorder);
   }
 
-  /** Without a trace, or without the database to keep it, a boot takes longer, and that is all. */
+  /** Best effort: without a trace or the database, the boot is only slower. */
   private void boot(String name, BootRecorder recorder) {
     try {
       ImageReference version = version(name);
@@ -96,7 +91,7 @@ public final class BootedExports implements Exports, AutoCloseable {
     }
   }
 
-  /** The version that a disk begins with; null for an empty one. */
+  /** The backing version of a disk; null if it started empty. */
   private @Nullable ImageReference version(String name) throws IOException {
     String base =
         name.startsWith(LIVE)
@@ -105,7 +100,6 @@ public final class BootedExports implements Exports, AutoCloseable {
     return base == null ? null : ImageReference.parse(base);
   }
 
-  /** Keeps what was recorded so far. */
   @Override
   public void close() {
     closing.countDown();

@@ -3,12 +3,9 @@ package io.intarsia.nbd;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
 
-/**
- * Buffers for the data of requests: so many for all clients together, whatever they send. A thread
- * holds one at most, so that none waits for ever.
- */
+/** A fixed pool of request buffers for all clients. Holding at most one prevents deadlock. */
 final class Buffers {
-  /** Bytes before the data, for the head of a reply. */
+  /** Bytes reserved before the data for the reply header. */
   static final int HEAD = 28;
 
   /** Bytes of data in one buffer. */
@@ -33,7 +30,7 @@ final class Buffers {
     free.release();
   }
 
-  /** Whether somebody waits for one. */
+  /** Whether a thread is waiting for a buffer. */
   boolean areShort() {
     return free.hasQueuedThreads();
   }

@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to an NBD server, on which any number of requests are under way. Thread-safe. When
- * it breaks, all of them fail. A {@link LibraryException} is the server's answer to one request.
+ * A connection to an NBD server with any number of requests in flight, all of which fail if it
+ * breaks. A {@link LibraryException} is the server's error for one request. Thread-safe.
  */
 final class ClientConnection implements Closeable {
   private static final int CONNECT_MILLIS = 30_000;
@@ -49,11 +49,10 @@ final class ClientConnection implements Closeable {
   }
 
   /**
-   * Connects to an export.
+   * Connects to an export; throws {@link LibraryException} if the server refuses.
    *
    * @param bitmap see {@link ClientHandshake#choose}
-   * @param silence after which the connection counts as broken, where the server owes an answer
-   * @throws LibraryException if the server refuses it
+   * @param silence how long to wait for a reply before the connection counts as broken
    */
   static ClientConnection open(NbdAddress address, @Nullable String bitmap, Duration silence)
       throws IOException {
@@ -106,12 +105,11 @@ final class ClientConnection implements Closeable {
     return agreed;
   }
 
-  /** Reads bytes. */
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     ask(Protocol.CMD_READ, new ClientRequest(offset, length, target, targetOffset));
   }
 
-  /** Asks what each context says of a range. An answer may end before or after the range does. */
+  /** Queries the block status in each context. A reply may cover more or less than the range. */
   Map<Integer, List<Extent>> extents(long offset, int length) throws IOException {
     ClientRequest request = new ClientRequest(offset, length, null, 0);
     ask(Protocol.CMD_BLOCK_STATUS, request);
@@ -132,7 +130,7 @@ final class ClientConnection implements Closeable {
         out.flush();
       }
     } catch (IOException e) {
-      watch.close(); // the receiver ends all requests, once it writes no more into their arrays
+      watch.close(); // the receiver fails all requests once it has stopped writing to their arrays
     }
     IOException failure = broken;
     if (failure != null) {

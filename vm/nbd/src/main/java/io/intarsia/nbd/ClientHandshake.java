@@ -18,10 +18,10 @@ final class ClientHandshake {
   private static final String ALLOCATION = "base:allocation";
   private static final String BITMAP = "qemu:dirty-bitmap:";
 
-  /** The protocol's bound of the smallest request. */
+  /** The protocol's limit on the minimum block size. */
   private static final int MAX_SMALLEST = 1 << 16;
 
-  /** Of a message that is no data of the disk. */
+  /** The limit for messages other than disk data. */
   static final int MAX_MESSAGE = 1 << 16;
 
   /** Zeros that end the reply to NBD_OPT_EXPORT_NAME. */
@@ -47,14 +47,13 @@ final class ClientHandshake {
   }
 
   /**
-   * What a server says of an export.
+   * The negotiated properties of an export.
    *
-   * @param size of the disk in bytes
-   * @param smallest offsets and lengths of requests are multiples of this, but at the disk's end
-   * @param largest bytes that one request may ask for
-   * @param structured whether it sends structured replies
-   * @param holes its number for what it tells of holes; null where it tells nothing
-   * @param dirty its number for the bitmap; null where none was asked for
+   * @param smallest the alignment of requests in bytes, except at the end of the disk
+   * @param largest the maximum request length in bytes
+   * @param structured whether the server sends structured replies
+   * @param holes the id of the allocation context; null if unsupported
+   * @param dirty the id of the dirty bitmap context; null if not requested
    */
   record Agreed(
       long size,
@@ -64,10 +63,8 @@ final class ClientHandshake {
       @Nullable Integer holes,
       @Nullable Integer dirty) {}
 
-  /** What the server says to an option. */
   private record Reply(int type, DataInputStream data, String text) {}
 
-  /** Comes first. */
   void greet() throws IOException {
     if (in.readLong() != Protocol.NBDMAGIC || in.readLong() != Protocol.IHAVEOPT) {
       throw new LibraryException(
@@ -87,11 +84,7 @@ final class ClientHandshake {
     require(reply(Protocol.OPT_STARTTLS), "TLS");
   }
 
-  /**
-   * Chooses an export. Its bytes can be asked for after that.
-   *
-   * @param bitmap name of a dirty bitmap of QEMU that the export must have, or null
-   */
+  /** Selects an export and, unless {@code bitmap} is null, requires that QEMU dirty bitmap. */
   Agreed choose(String export, @Nullable String bitmap) throws IOException {
     boolean isFixed = (flags & Protocol.FLAG_FIXED_NEWSTYLE) != 0;
     boolean structured = isFixed && negotiateStructuredReplies();
@@ -179,8 +172,8 @@ final class ClientHandshake {
       size = info.readLong();
     } else if (kind == Protocol.INFO_BLOCK_SIZE) {
       smallest = Math.max(1, info.readInt());
-      info.skipNBytes(Integer.BYTES); // what it prefers
-      int bound = info.readInt(); // without a sign
+      info.skipNBytes(Integer.BYTES); // preferred block size
+      int bound = info.readInt(); // unsigned
       largest = bound <= 0 ? largest : Math.min(largest, bound);
     }
   }

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/** A request of the client that is under way. One thread takes the replies, another one waits. */
+/** A request in flight. One thread receives the replies while another waits. */
 final class ClientRequest {
   private static final int MAX_EXTENTS = 1 << 16;
   private static final int MAX_CONTEXTS = 2;
 
-  /** An error chunk has its number and the length of its text before that text. */
+  /** An error chunk starts with the error number and the message length. */
   private static final int ERROR_HEAD = 6;
 
   private final long offset;
@@ -34,9 +34,7 @@ final class ClientRequest {
   /** A range of the disk, and the flags that a context has for it. */
   record Extent(long start, long end, int flags) {}
 
-  /**
-   * @param target takes the bytes; null where extents are asked for
-   */
+  /** The target is null for a block status request. */
   ClientRequest(long offset, int length, byte @Nullable [] target, int targetOffset) {
     this.offset = offset;
     this.length = length;

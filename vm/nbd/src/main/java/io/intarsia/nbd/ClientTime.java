@@ -1,9 +1,6 @@
 package io.intarsia.nbd;
 
-/**
- * How long a client has taken so far. The time stands still while the server opens a disk for it,
- * which takes long where the store is far away. Thread-safe.
- */
+/** A client's elapsed time, excluding the server's time to open a remote disk. Thread-safe. */
 final class ClientTime {
   private long since = System.nanoTime();
   private long before;

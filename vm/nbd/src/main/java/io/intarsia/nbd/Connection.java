@@ -48,11 +48,7 @@ final class Connection {
     }
   }
 
-  /**
-   * Ends the connection of a client that keeps others waiting.
-   *
-   * @param full clients wait for a place: the negotiation must then be done in a tenth of the time
-   */
+  /** Disconnects a slow client. When the server is {@code full}, the handshake limit is a tenth. */
   void checkTime(Limits limits, boolean full) {
     boolean late =
         transmission == null
@@ -63,7 +59,7 @@ final class Connection {
     }
   }
 
-  /** Answers what is being done until a time, then hangs up. */
+  /** Finishes the requests in flight until the deadline, then disconnects. */
   void finish(long deadlineNanos) {
     Transmission transmitting = transmission;
     if (transmitting != null) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A disk that clients have open. Its failures are errors of the protocol, and lines in the log. */
+/** A disk that clients have open. Its failures are logged and become protocol errors. */
 final class Export {
   private final String name;
   private final ByteSource source;
@@ -14,7 +14,7 @@ final class Export {
   private final boolean single;
   private final Consumer<String> log;
 
-  /** A full disk fails thousands of requests; the log needs it once. */
+  /** A full disk fails thousands of requests; log it only once. */
   private volatile String logged = "";
 
   Export(String name, ByteSource source, Exports rules, Consumer<String> log) {
@@ -42,7 +42,7 @@ final class Export {
     return disk == null;
   }
 
-  /** What the protocol calls transmission flags. */
+  /** The protocol's transmission flags. */
   int flags(boolean structured) {
     return Protocol.EXPORT_HAS_FLAGS
         | (single ? 0 : Protocol.EXPORT_CAN_MULTI_CONN)
@@ -71,7 +71,7 @@ final class Export {
     run(() -> target.zero(offset, length));
   }
 
-  /** Makes durable what was written; nothing where nothing can be. */
+  /** Does nothing for a read-only disk. */
   void flush() throws RequestException {
     if (disk != null) {
       run(disk::flush);

@@ -6,10 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fixed newstyle negotiation: a client's options, up to the one that chooses an export. What a
- * client agreed on before TLS counts no more after it.
- */
+/** The fixed newstyle negotiation. Options negotiated before TLS are discarded after it. */
 final class Handshake {
   private static final int MAX_OPTIONS = 32;
   private static final int MAX_OPTION_BYTES = 64 << 10;
@@ -38,7 +35,7 @@ final class Handshake {
     this.identity = identity;
   }
 
-  /** Returns what was agreed on; null if the client wants no more, or cannot go on. */
+  /** Returns null if the client aborts or the negotiation fails. */
   @Nullable Session run() throws IOException {
     int offered = Protocol.FLAG_FIXED_NEWSTYLE | Protocol.FLAG_NO_ZEROES;
     send(
@@ -218,7 +215,7 @@ final class Handshake {
     }
   }
 
-  /** The oldest way to choose an export, which knows no errors: the connection ends instead. */
+  /** The oldest way to select an export. It has no error reply, so errors end the connection. */
   private void exportName(byte[] data) throws IOException {
     if (identity != null && !encrypted) {
       return;

@@ -13,10 +13,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a server shows, from files that may be replaced while it runs: the next client gets the new
- * certificate. Files that do not work leave the old one. Thread-safe.
- */
+/** A server certificate that is reloaded when its files change, if they are valid. Thread-safe. */
 final class KeyFiles extends X509ExtendedKeyManager {
   private final Path certificates;
   private final Path key;

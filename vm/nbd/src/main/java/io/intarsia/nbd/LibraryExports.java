@@ -27,9 +27,7 @@ public final class LibraryExports implements Exports {
   private final boolean single;
 
   /**
-   * @param live outlives this, as the library does
-   * @param only exports; empty for whatever the library has at the time
-   * @param single whether a live image takes one client at a time
+   * Exports {@code only} these, or all if empty; {@code single} allows one client per live image.
    */
   public LibraryExports(
       Library library, LiveImages live, List<String> only, boolean readOnly, boolean single) {

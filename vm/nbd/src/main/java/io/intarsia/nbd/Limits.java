@@ -3,12 +3,12 @@ package io.intarsia.nbd;
 import java.time.Duration;
 
 /**
- * What clients can take from a server at most.
+ * The resource limits of a server.
  *
- * @param clients at one time; others wait until one leaves
- * @param buffers of 256 KiB for the data of all their requests
- * @param handshake for the whole negotiation, which takes milliseconds
- * @param stall how long a client may neither send nor take data while others wait for its buffer
+ * @param clients concurrent clients; others wait
+ * @param buffers request buffers of 256 KiB, shared by all clients
+ * @param handshake the timeout of the whole negotiation
+ * @param stall how long a client may stall while others wait for its buffer
  */
 record Limits(int clients, int buffers, Duration handshake, Duration stall) {
   static final Limits USUAL = new Limits(1000, 256, Duration.ofSeconds(10), Duration.ofSeconds(10));

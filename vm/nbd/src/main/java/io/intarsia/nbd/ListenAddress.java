@@ -26,11 +26,7 @@ public record ListenAddress(SocketAddress address) {
   private static final int S_IFSOCK = 0140000;
   private static final int BACKLOG = 1024;
 
-  /**
-   * Reads what people write.
-   *
-   * @throws IllegalArgumentException when it is no address, with a message for them
-   */
+  /** Throws {@link IllegalArgumentException}, with a message for the user, if it is invalid. */
   public static ListenAddress parse(String text) {
     if (text.startsWith(UNIX) && text.length() > UNIX.length()) {
       return ofSocket(Path.of(text.substring(UNIX.length())));
@@ -47,13 +43,12 @@ public record ListenAddress(SocketAddress address) {
         throw new IllegalArgumentException("'" + text + "': unknown host '" + host + "'");
       }
     } catch (NumberFormatException e) {
-      // said below
+      // reported below
     }
     throw new IllegalArgumentException(
         "invalid address '" + text + "': expected unix:PATH or HOST:PORT, such as 127.0.0.1:10809");
   }
 
-  /** A Unix socket. */
   public static ListenAddress ofSocket(Path path) {
     return new ListenAddress(UnixDomainSocketAddress.of(path.toAbsolutePath().normalize()));
   }
@@ -118,11 +113,7 @@ public record ListenAddress(SocketAddress address) {
     }
   }
 
-  /**
-   * Has the socket that {@link #bind} made belong to a user, who alone can open it then.
-   *
-   * @param user a name or a number
-   */
+  /** Makes a user (name or uid) the owner, and so the only client, of the bound socket. */
   public void giveTo(String user) throws IOException {
     Path socket = ((UnixDomainSocketAddress) address).getPath();
     try {

@@ -11,14 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that an NBD server exports, as the URIs of the NBD project name it: {@code
- * nbd://HOST:PORT/EXPORT}, {@code nbds://...} with TLS, {@code nbd+unix:///EXPORT?socket=PATH}.
+ * An NBD URI: {@code nbd://HOST:PORT/EXPORT}, {@code nbds://...} with TLS, or {@code
+ * nbd+unix:///EXPORT?socket=PATH}. Either the host or the socket is null.
  *
- * @param host null where it is a Unix socket
- * @param socket null where it is a host
- * @param export may be empty: the server then has a default one
- * @param certificates directory of {@code ca-cert.pem}, and perhaps of {@code client-cert.pem} and
- *     {@code client-key.pem}; null for the authorities that the system knows
+ * @param export empty for the server's default export
+ * @param certificates directory with {@code ca-cert.pem} and optionally {@code client-cert.pem} and
+ *     {@code client-key.pem}; null to trust the system's CAs
  */
 public record NbdAddress(
     @Nullable String host,
@@ -34,11 +32,7 @@ public record NbdAddress(
     return text.matches("nbds?(\\+[a-z]+)?://.*");
   }
 
-  /**
-   * Reads a URI.
-   *
-   * @throws LibraryException where it names no server that can be reached
-   */
+  /** Throws {@link LibraryException} if the URI does not name a server. */
   public static NbdAddress parse(String text) throws LibraryException {
     URI uri;
     try {

@@ -5,9 +5,9 @@ import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Which error of the protocol a failure of a disk is. */
+/** Maps disk failures to protocol errors. */
 final class NbdErrors {
-  /** What the C library calls ENOSPC, EDQUOT and EFBIG; QEMU pauses a VM that meets them. */
+  /** The C library's messages for ENOSPC, EDQUOT and EFBIG, on which QEMU pauses the VM. */
   private static final String[] FULL = {
     "no space left on device", "disk quota exceeded", "file too large"
   };

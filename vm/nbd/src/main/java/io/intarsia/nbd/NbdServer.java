@@ -13,10 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An NBD server on one socket. Memory does not depend on what clients send: 64 MiB hold the data of
- * all requests, and further clients than 1,000 wait until others leave.
- */
+/** An NBD server on one socket, with fixed limits: 64 MiB of request data and 1,000 clients. */
 public final class NbdServer implements AutoCloseable {
   private static final int CHECKS = 10;
 
@@ -49,11 +46,11 @@ public final class NbdServer implements AutoCloseable {
   }
 
   /**
-   * Begins to serve.
+   * Starts serving.
    *
-   * @param listener is the caller's to close, after the server
-   * @param identity clients must then use TLS; null for none
-   * @param log gets a line for each failure, from any thread
+   * @param listener closed by the caller, after the server
+   * @param identity if not null, clients must use TLS
+   * @param log receives a line for each failure, from any thread
    */
   public static NbdServer start(
       ServerSocketChannel listener,
@@ -127,7 +124,7 @@ public final class NbdServer implements AutoCloseable {
     }
   }
 
-  /** For a fraction of the shortest time that a limit names. */
+  /** Sleeps for a fraction of the shortest timeout. */
   private void pause() {
     try {
       Thread.sleep(limits.handshake().dividedBy(CHECKS));
@@ -136,10 +133,7 @@ public final class NbdServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Takes no more clients and requests, finishes what is being done, and closes all exports, which
-   * makes durable what was written.
-   */
+  /** Stops accepting work, finishes the requests in flight, and flushes and closes all exports. */
   @Override
   public void close() {
     closed = true;

@@ -20,7 +20,7 @@ final class OpenExports {
   private static final class Shared {
     final Export export;
 
-    /** The first one. */
+    /** The first client. */
     final String client;
 
     int users;
@@ -35,12 +35,7 @@ final class OpenExports {
     return exports.names();
   }
 
-  /**
-   * An export for one more client, who gives it back with {@link #release}.
-   *
-   * @param name empty for the only one
-   * @param client who it is, for others who want the same disk
-   */
+  /** Acquires an export (empty name: the only one) for a client, which must {@link #release} it. */
   synchronized Export acquire(String name, String client) throws IOException {
     String meant = name.isEmpty() ? only() : name;
     Shared shared = open.get(meant);
@@ -72,7 +67,7 @@ final class OpenExports {
     return names.getFirst();
   }
 
-  /** Takes an export back, and closes it if nobody else has it: others need not wait for that. */
+  /** Closes the export after its last client, without blocking other clients. */
   void release(Export export) {
     if (isLast(export)) {
       export.close();

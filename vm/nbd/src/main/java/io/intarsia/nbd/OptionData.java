@@ -4,7 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** The data of an option, read from its beginning; whatever is wrong in it refuses the option. */
+/** Parses the data of an option; malformed data rejects the option. */
 final class OptionData {
   private final ByteBuffer bytes;
 
@@ -28,7 +28,7 @@ final class OptionData {
     }
   }
 
-  /** A string behind its length. */
+  /** A length-prefixed string. */
   String string() throws OptionException {
     return string(number());
   }

@@ -1,10 +1,9 @@
 package io.intarsia.nbd;
 
-/** An option that is refused: the reply's type and the words that the client gets. */
+/** A rejected option, with the {@code REP_ERR} reply type and the message for the client. */
 final class OptionException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** A {@code REP_ERR} of {@link Protocol}. */
   final int reply;
 
   OptionException(int reply, String message) {

@@ -28,11 +28,7 @@ final class PemKey {
 
   private PemKey() {}
 
-  /**
-   * Reads the first key in a file.
-   *
-   * @param certified the public key of its certificate, which determines the algorithm
-   */
+  /** Reads the first key in a file, using the algorithm of the certificate's public key. */
   static PrivateKey read(Path file, PublicKey certified)
       throws IOException, GeneralSecurityException {
     String pem =

@@ -11,9 +11,9 @@ import java.time.Duration;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** The way to an export, on which requests that fail are sent again. Thread-safe. */
+/** A client that reconnects and retries failed requests. Thread-safe. */
 final class ReconnectingClient implements Closeable {
-  /** How often a request is sent that the server answers with an error. */
+  /** Attempts for a request that the server answers with an error. */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final long PAUSE_MILLIS = 20;
@@ -26,28 +26,19 @@ final class ReconnectingClient implements Closeable {
   private volatile @Nullable IOException gone;
 
   /**
-   * How long a client waits.
-   *
-   * @param silence for a server that owes an answer and sends nothing
-   * @param restart for a new connection after one broke; zero where none is made
+   * The timeouts for a reply ({@code silence}) and for reconnecting ({@code restart}; 0: never).
    */
   record Timeout(Duration silence, Duration restart) {
     static final Timeout USUAL = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
     static final Timeout ONE_CONNECTION = new Timeout(USUAL.silence, Duration.ZERO);
   }
 
-  /** A request, and the wait for its answer. */
   @FunctionalInterface
   interface Question<T> {
     T ask(ClientConnection connection) throws IOException;
   }
 
-  /**
-   * Connects.
-   *
-   * @param bitmap see {@link ClientHandshake#choose}; only with one connection
-   * @throws LibraryException if the server cannot be reached, or refuses the export
-   */
+  /** Connects, or throws {@link LibraryException}. A bitmap requires a single connection. */
   ReconnectingClient(NbdAddress address, @Nullable String bitmap, Timeout timeout)
       throws IOException {
     this.address = address;
@@ -73,7 +64,6 @@ final class ReconnectingClient implements Closeable {
     this.agreed = connection.agreed();
   }
 
-  /** What the server said at first. */
   Agreed agreed() {
     return agreed;
   }

@@ -15,10 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A disk that an NBD server exports, for reading. Several requests are under way where reading goes
- * on in order. Holes are not fetched. Thread-safe.
- */
+/** A read-only NBD client disk that pipelines sequential reads and skips holes. Thread-safe. */
 public final class RemoteDisk implements ByteSource {
   private final NbdAddress address;
   private final ReconnectingClient server;
@@ -36,21 +33,16 @@ public final class RemoteDisk implements ByteSource {
     this.fetched = new ReadAhead(wanted.size(), this::fetch);
   }
 
-  /**
-   * Opens a disk. A connection that breaks is made again.
-   *
-   * @throws LibraryException if the server cannot be reached, or refuses it
-   */
+  /** Opens a disk that reconnects when needed; throws {@link LibraryException} on failure. */
   public static RemoteDisk open(NbdAddress address) throws IOException {
     return open(address, null, Timeout.USUAL);
   }
 
   /**
-   * Opens a disk as it was at one moment. A broken connection is an error at once, since a new one
-   * might reach another moment.
+   * Opens a point-in-time export. It never reconnects, since that might reach a different snapshot.
    *
-   * @param bitmap name of a dirty bitmap that QEMU exports; only its dirty bytes can be read then
-   * @throws LibraryException if the server cannot be reached, refuses the disk, or lacks the bitmap
+   * @param bitmap a QEMU dirty bitmap; if given, only the dirty bytes can be read
+   * @throws LibraryException if the server is unreachable, refuses the disk, or lacks the bitmap
    */
   public static RemoteDisk openSnapshot(NbdAddress address, @Nullable String bitmap)
       throws IOException {

@@ -10,12 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an NBD server tells of a whole disk. A disk in too many pieces gets coarser ranges.
- *
- * @param data what may be other than zeros
- * @param dirty what the bitmap marks; all without one
- */
+/** A disk's possibly non-zero and dirty ranges (all, without a bitmap); coarser if too many. */
 record RemoteMap(RangeList data, RangeList dirty) {
   private static final int MAX_RANGES = 1 << 19;
   private static final int STEP_BYTES = 1 << 30;
@@ -27,7 +22,6 @@ record RemoteMap(RangeList data, RangeList dirty) {
   /** The flag of {@code qemu:dirty-bitmap}. */
   private static final int DIRTY = 1;
 
-  /** Asks the server. */
   static RemoteMap of(ReconnectingClient server) throws IOException {
     long size = server.agreed().size();
     if (size > MAX_DISK_BYTES) {

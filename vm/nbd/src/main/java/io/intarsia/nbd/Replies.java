@@ -24,7 +24,6 @@ final class Replies {
     this.structured = structured;
   }
 
-  /** Success without data. */
   void done(Request request) throws IOException {
     simple(request, 0);
   }
@@ -77,12 +76,7 @@ final class Replies {
     wire.send(chunk.array(), 0, chunk.position());
   }
 
-  /**
-   * The extents of a range.
-   *
-   * @param buffer holds them behind the head's room
-   * @param length of them in bytes
-   */
+  /** Sends the {@code length} bytes of extents that follow the buffer's header space. */
   void status(Request request, int context, byte[] buffer, int length) throws IOException {
     int start = HEAD - Integer.BYTES - CHUNK_HEAD;
     ByteBuffer head = ByteBuffer.wrap(buffer, start, HEAD - start);

@@ -8,7 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Closes the connection to a server that owes an answer and sends none for too long. */
+/** Closes the connection if the server takes too long to send an expected reply. */
 final class ReplyWatchdog implements Closeable {
   private static final int CHECKS_PER_TIMEOUT = 20;
 
@@ -24,25 +24,24 @@ final class ReplyWatchdog implements Closeable {
     this.silence = silence;
   }
 
-  /** Begins to watch a server, which owes an answer from the start. */
+  /** Starts watching; a reply is expected from the start. */
   static ReplyWatchdog start(Channel channel, Duration silence) {
     ReplyWatchdog watch = new ReplyWatchdog(channel, silence);
     Thread.ofVirtual().name("nbd-silence").start(watch::run);
     return watch;
   }
 
-  /** From here on, the server owes an answer only while this holds. */
+  /** From now on, a reply is expected only while this condition holds. */
   void owesWhile(BooleanSupplier condition) {
     owes = condition;
     heard();
   }
 
-  /** Says that the server has sent something. */
   void heard() {
     isHeard = true;
   }
 
-  /** Counts looks and not the time, so that a stopped process does not blame the server. */
+  /** Counts checks rather than time, so that a suspended process does not blame the server. */
   private void run() {
     try {
       int silentLooks = 0;
@@ -59,14 +58,13 @@ final class ReplyWatchdog implements Closeable {
     }
   }
 
-  /** The silence if that closed the connection, else the failure itself. */
+  /** Returns a timeout error if the watchdog closed the connection, else the failure itself. */
   IOException explain(IOException failure) {
     return wasSilent
         ? new IOException("it did not respond for " + silence.toSeconds() + " s", failure)
         : failure;
   }
 
-  /** Closes the connection. */
   @Override
   public void close() {
     closed.countDown();

@@ -5,15 +5,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a client asks for.
- *
- * @param offset in bytes; negative for one that no disk reaches
- * @param length in bytes, up to 4 GiB - 1
- */
+/** A request. The offset is negative if out of range; the length is up to 4 GiB - 1 bytes. */
 record Request(int flags, int command, long cookie, long offset, long length) {
 
-  /** The next one, without its data; null if the client has said or shown that it is done. */
+  /** Reads the next request without its payload; null if the client has disconnected. */
   static @Nullable Request read(DataInputStream in) throws IOException {
     int magic;
     try {
@@ -38,11 +33,7 @@ record Request(int flags, int command, long cookie, long offset, long length) {
     return (flags & flag) != 0;
   }
 
-  /**
-   * Checks it before anything is done.
-   *
-   * @throws RequestException when it makes no sense for this export
-   */
+  /** Throws {@link RequestException} if the request is invalid for this export. */
   void check(Export export, boolean allocation) throws RequestException {
     int allowed = Protocol.CMD_FLAG_FUA;
     boolean writes = false;

@@ -1,10 +1,9 @@
 package io.intarsia.nbd;
 
-/** A request that cannot be done: the error and the words that the client gets. */
+/** A failed request, with the {@link Protocol} error number and the message for the client. */
 final class RequestException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** A number of {@link Protocol}. */
   final int error;
 
   RequestException(int error, String message) {

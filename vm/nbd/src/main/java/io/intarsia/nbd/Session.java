@@ -1,9 +1,4 @@
 package io.intarsia.nbd;
 
-/**
- * What a client and the server agreed on.
- *
- * @param structured whether the client takes structured replies
- * @param allocation whether it may ask which ranges are holes
- */
+/** The negotiated export, and whether structured replies and allocation queries are enabled. */
 record Session(Export export, boolean structured, boolean allocation) {}

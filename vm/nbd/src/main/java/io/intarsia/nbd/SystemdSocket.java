@@ -10,22 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The socket that systemd hands to a service which it starts for the first client. It arrives as
- * descriptor 3; the JDK takes over sockets only from standard input, so it is put there.
- *
- * <p>Whoever closes it closes standard output and error, too: the JDK does so. It is left to the
- * end of the process.
+ * The socket from systemd's socket activation. It arrives as descriptor 3 and is moved to standard
+ * input, the only place where the JDK inherits sockets. It is never closed, because the JDK would
+ * then also close standard output and error.
  */
 public final class SystemdSocket {
   private static final int FIRST = 3;
 
   private SystemdSocket() {}
 
-  /**
-   * Takes the socket over.
-   *
-   * @return null if the process got none
-   */
+  /** Returns null if the process was not given a socket. */
   public static @Nullable ServerSocketChannel take(Map<String, String> environment)
       throws IOException {
     String process = Long.toString(ProcessHandle.current().pid());

@@ -27,7 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The certificate that a server shows, and whose clients it takes. */
+/** A server's certificate, and the CA that its clients must use. */
 public final class TlsIdentity {
 
   private final SSLContext context;
@@ -41,9 +41,9 @@ public final class TlsIdentity {
   /**
    * Reads PEM files.
    *
-   * @param certificates the server's own first, then those that vouch for it
-   * @param authority clients need a certificate that it signed; null to take all clients
-   * @param notes told when the first two were replaced by files that do not work
+   * @param certificates the chain, with the server's certificate first
+   * @param authority the CA that must have signed client certificates; null to accept all clients
+   * @param notes notified if the certificate or key is replaced by an invalid file
    */
   public static TlsIdentity load(
       Path certificates, Path key, @Nullable Path authority, Consumer<String> notes)
@@ -58,7 +58,6 @@ public final class TlsIdentity {
     }
   }
 
-  /** Reads a certificate and its key. */
   static X509ExtendedKeyManager keys(Path certificates, Path key) throws IOException {
     try {
       char[] noPassword = new char[0];
@@ -125,11 +124,7 @@ public final class TlsIdentity {
     return all;
   }
 
-  /**
-   * Encrypts the connection to a server, which must show a certificate for its host.
-   *
-   * @param address names the certificates to use, if any
-   */
+  /** Starts TLS as a client, verifying the host name with the address's certificates, if any. */
   static Socket connect(Socket plain, NbdAddress address) throws IOException {
     Path directory = address.certificates();
     try {

@@ -9,9 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the requests of one client. Up to 16 threads take turns reading one, and answer it while
- * the next thread reads: a slow request keeps no other waiting. A thread is started when a request
- * comes and no other thread waits for its turn.
+ * Serves one client's requests. Up to 16 threads, started on demand, take turns reading a request
+ * and then answer it while the next reads, so a slow request does not block others.
  */
 final class Transmission {
   private static final int WORKERS = 16;
@@ -64,7 +63,7 @@ final class Transmission {
           ended = true;
         }
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
-        // The client is gone, or must go since the rest of its bytes means nothing.
+        // The client has disconnected, or its stream can no longer be parsed.
         ended = true;
         wire.cut();
         return;
@@ -89,7 +88,7 @@ final class Transmission {
     inFlight.incrementAndGet();
     try {
       if (ended) {
-        return false; // no answer: QEMU asks again when it has connected anew
+        return false; // no reply: QEMU retries after reconnecting
       }
       if (!turn.hasQueuedThreads() && workers < WORKERS) {
         workers++;

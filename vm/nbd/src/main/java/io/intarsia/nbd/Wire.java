@@ -47,7 +47,7 @@ final class Wire implements Closeable {
             + channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
   }
 
-  /** Goes on encrypted. Bytes that came too early are dropped: nobody vouches for them. */
+  /** Switches to TLS. Bytes received earlier are unauthenticated and are dropped. */
   void encrypt(TlsIdentity identity) throws IOException {
     Socket socket = identity.accept(channel.socket());
     encrypted = socket;
@@ -87,7 +87,7 @@ final class Wire implements Closeable {
     sending.unlock();
   }
 
-  /** Whether the client has neither sent nor taken what it must for so long. */
+  /** Whether the client has blocked a send or receive for this long. */
   boolean isStalled(long nanos) {
     return isOver(sendingSince, nanos) || isOver(receivingSince, nanos);
   }

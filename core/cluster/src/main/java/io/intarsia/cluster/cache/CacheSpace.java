@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
 /**
- * The room that the files of a cache take. They lie in 256 folders by their names' hash. A large
- * cache makes room in one folder at a time, so that this costs the same at any size. Thread-safe.
+ * Tracks a cache's disk usage. Files are hashed into 256 folders, and a large cache evicts from one
+ * folder at a time, so the cost is independent of its size. Thread-safe.
  */
 final class CacheSpace {
   /** Begins the names of files that are being written. */
@@ -25,10 +25,10 @@ final class CacheSpace {
 
   private static final int FOLDERS = 256;
 
-  /** Folders make room together as long as they have less. */
+  /** Folders are grouped for eviction until a group holds at least this much. */
   private static final long MIN_BYTES = 256 << 20;
 
-  /** A part that is full is emptied so far, so that its files are seldom looked through. */
+  /** A full part is evicted down to this fraction, so that it is rarely scanned. */
   private static final double KEPT = 0.9;
 
   private final Path directory;
@@ -40,7 +40,7 @@ final class CacheSpace {
 
   private final Object[] locks;
 
-  /** A file whose time changes when a process has added much that others have not counted. */
+  /** Touched when a process has added much data that others have not counted. */
   private final File sign;
 
   private volatile long signSeen;
@@ -62,7 +62,6 @@ final class CacheSpace {
     return name.hashCode() & FOLDERS - 1;
   }
 
-  /** Where a file lies. */
   static String folder(String name) {
     return folder(number(name));
   }
@@ -71,7 +70,7 @@ final class CacheSpace {
     return String.format("%02x", number);
   }
 
-  /** Makes room for a file. */
+  /** Evicts enough for a new file. */
   void make(String name, int more) throws IOException {
     long signed = sign.lastModified();
     if (signed != signSeen) {
@@ -91,14 +90,14 @@ final class CacheSpace {
     }
   }
 
-  /** Has all processes count the files anew before they add one. */
+  /** Makes all processes recount the files before they add one. */
   void haveAllCount() throws IOException {
     long next = Math.max(System.currentTimeMillis(), sign.lastModified() + 1000);
     Files.write(sign.toPath(), new byte[0]);
     Files.setLastModifiedTime(sign.toPath(), FileTime.fromMillis(next));
   }
 
-  /** Deletes what is too much, in all parts. */
+  /** Evicts from all parts that are over their limit. */
   void fit() throws IOException {
     for (int part = 0; part < parts; part++) {
       synchronized (locks[part]) {
@@ -122,7 +121,7 @@ final class CacheSpace {
     }
   }
 
-  /** Gives the disk a part of its room back, since it is full. */
+  /** Frees some space because the disk is full. */
   void giveBack(String name) {
     int part = number(name) % parts;
     synchronized (locks[part]) {
@@ -158,7 +157,7 @@ final class CacheSpace {
     bytes.set(part, sum);
   }
 
-  /** Names all files that are whole, and returns the bytes that all take. */
+  /** Lists the complete files and returns the size of all files. */
   long list(Consumer<String> names) throws IOException {
     long[] sum = new long[1];
     for (int folder = 0; folder < FOLDERS; folder++) {

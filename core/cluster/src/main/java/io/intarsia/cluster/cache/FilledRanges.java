@@ -10,15 +10,12 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One filling of a cache. Its files get a time of last use that lies in the future. So every
- * process that makes room deletes them last. Thread-safe.
- */
+/** One prefill of a cache. Its files get a future timestamp, so are evicted last. Thread-safe. */
 public final class FilledRanges {
-  /** Ranges of packs that gc has replaced meanwhile do not stay for ever. */
+  /** Lets ranges expire, since gc may have replaced their packs. */
   private static final Duration KEPT = Duration.ofDays(30);
 
-  /** Processes count their room anew when so many parts of the cache's size were fetched. */
+  /** Other processes recount each time 1/n of the cache size has been fetched. */
   private static final int STEPS = 64;
 
   private final RangeCache cache;
@@ -47,7 +44,7 @@ public final class FilledRanges {
     Files.setLastModifiedTime(last, until);
   }
 
-  /** The same source with the cache before it; what is read is filled. */
+  /** Wraps a source so that reads prefill the cache. */
   public RangeCache.Source before(RangeCache.Source source) {
     return new RangeCache.Source() {
       @Override
@@ -85,7 +82,6 @@ public final class FilledRanges {
     fetchedBytes += fetched;
   }
 
-  /** What the files of this filling take. */
   public synchronized long filledBytes() {
     return filledBytes;
   }
@@ -95,7 +91,6 @@ public final class FilledRanges {
     return fetchedBytes;
   }
 
-  /** Makes the other files of earlier fillings ordinary ones. */
   public void finish() throws IOException {
     room.release(until);
     room.haveAllCount();

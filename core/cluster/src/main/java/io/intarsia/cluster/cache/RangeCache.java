@@ -18,9 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranges of objects that were read before, each in a file with a checksum. Objects never change, so
- * a range is valid for ever. When the cache is full, what was not read for longest goes. Several
- * processes may share one. Thread-safe.
+ * An LRU cache of ranges of immutable objects, one checksummed file each. Thread-safe, and may be
+ * shared by several processes.
  */
 public final class RangeCache {
   private static final int CHECKSUM_BYTES = 8;
@@ -31,31 +30,23 @@ public final class RangeCache {
   private final SuspectObjects distrust = new SuspectObjects();
   private final AtomicReference<@Nullable IOException> trouble = new AtomicReference<>();
 
-  /**
-   * @param mostBytes that the files take together
-   */
   public RangeCache(Path directory, long mostBytes) {
     this.directory = directory;
     this.mostBytes = mostBytes;
     this.room = new CacheSpace(directory, mostBytes);
   }
 
-  /** Reads what is not in the cache. */
   @FunctionalInterface
   public interface Source {
     byte[] read(String object, long position, int length) throws IOException;
 
-    /**
-     * Has an object read anew of which somebody got wrong bytes.
-     *
-     * @return false if nothing is kept of objects here
-     */
+    /** Invalidates an object after a bad read; returns false if this source does not cache. */
     default boolean renew(String object) {
       return false;
     }
   }
 
-  /** The same source with this cache before it. */
+  /** Wraps a source with this cache. */
   public Source before(Source source) {
     return new Source() {
       @Override
@@ -91,19 +82,17 @@ public final class RangeCache {
         : known(file(name(object, position, length)), length);
   }
 
-  /**
-   * Has each range of an object read anew once, since a reader found wrong bytes in one of them.
-   */
+  /** Refetches each range of an object once, after a reader found wrong bytes in it. */
   public void distrust(String object) {
     distrust.add(object, System.nanoTime());
   }
 
-  /** Whether a range has to come from where the object lies, and not from another cache. */
+  /** Whether a range must come from the bucket, not from another cache. */
   public boolean isDistrusted(String object, long position, int length) {
     return distrust.covers(object, position, length);
   }
 
-  /** Why a range could not be kept since this was asked last; null if all could. */
+  /** The last failure to cache a range since the previous call, if any. */
   public @Nullable IOException takeTrouble() {
     return trouble.getAndSet(null);
   }
@@ -112,7 +101,7 @@ public final class RangeCache {
     return object.replace('/', '-') + "-" + position + "-" + length;
   }
 
-  /** Begins to fill this cache. One filling at a time may run. */
+  /** Starts a prefill; only one may run at a time. */
   public FilledRanges fill() throws IOException {
     return new FilledRanges(this, room, directory, mostBytes);
   }
@@ -142,11 +131,11 @@ public final class RangeCache {
     return Arrays.copyOf(all, length);
   }
 
-  /** What cannot be noted, as on a disk that is read-only now, goes earlier. */
+  /** Best effort: on a read-only disk, the file is just evicted earlier. */
   private static void touch(Path file) {
     try {
       FileTime now = FileTime.from(Instant.now());
-      if (Files.getLastModifiedTime(file).compareTo(now) < 0) { // a later time is that of a filling
+      if (Files.getLastModifiedTime(file).compareTo(now) < 0) { // a later time marks a prefill
         Files.setLastModifiedTime(file, now);
       }
     } catch (IOException e) {
@@ -175,15 +164,13 @@ public final class RangeCache {
     } catch (IOException e) {
       trouble.set(e);
       if (DirectoryBlobs.translate(name, e) instanceof StoreFullException) {
-        room.giveBack(name); // others may need the disk, and the next range finds room
+        room.giveBack(name); // others may need the space, and the next range will then fit
       }
     }
   }
 
   /**
-   * Names all ranges, as {@code OBJECT-POSITION-LENGTH}, the object with dashes for slashes.
-   *
-   * @return the bytes that they take
+   * Lists ranges as {@code OBJECT-POSITION-LENGTH}, with dashes for slashes; returns their size.
    */
   public long list(Consumer<String> names) throws IOException {
     return room.list(names);

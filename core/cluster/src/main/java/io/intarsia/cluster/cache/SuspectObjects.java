@@ -5,23 +5,18 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Objects of which a reader got wrong bytes, though their checksum in the cache was right: they
- * were wrong when they came. What was read anew since is trusted again. Thread-safe.
- */
+/** Objects that were already corrupt when cached. Refetched ranges are trusted. Thread-safe. */
 final class SuspectObjects {
   private static final int MAX_OBJECTS = 1024;
 
-  /** An object that is itself damaged is not read anew again and again. */
+  /** Stops an object that is itself damaged from being refetched repeatedly. */
   private static final long REPEAT_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private volatile boolean any;
 
   private final RecentlyUsed<String, Renewal> objects = new RecentlyUsed<>(MAX_OBJECTS);
 
-  /**
-   * @param ranges that were read anew
-   */
+  /** The ranges refetched since a given time. */
   private record Renewal(long since, Set<Range> ranges) {}
 
   private record Range(long position, int length) {}

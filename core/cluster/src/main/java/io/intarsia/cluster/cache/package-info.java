@@ -1,4 +1,4 @@
-/** What this host has read of the blobs. */
+/** The host-local cache of blobs. */
 @NullMarked
 package io.intarsia.cluster.cache;
 

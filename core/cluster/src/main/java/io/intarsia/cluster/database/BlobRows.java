@@ -22,19 +22,15 @@ public final class BlobRows {
     this.coordination = coordination;
   }
 
-  /**
-   * A blob.
-   *
-   * @param object that has its bytes
-   */
+  /** The object that holds a blob's bytes, and its size. */
   public record Row(String object, long size) {
-    /** Another one for each object, most likely. */
+    /** Almost certainly different for each object. */
     public long stamp() {
       return object.hashCode() | 1L;
     }
   }
 
-  /** Sets how long objects stay whose blobs are deleted from now on. */
+  /** Sets the retention of objects whose blobs are deleted from now on. */
   public void keep(int days) {
     keepDays = days;
   }
@@ -56,12 +52,7 @@ public final class BlobRows {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /**
-   * Makes a blob exist, in one transaction with the check that the writer's session and locks are
-   * still its own.
-   *
-   * @param replaces whether the key may be taken already
-   */
+  /** Inserts a blob's row, checking in the same transaction that the writer's leases are valid. */
   public void insert(long session, String key, Row row, boolean replaces) throws IOException {
     boolean done =
         database.call(connection -> {
@@ -86,8 +77,8 @@ public final class BlobRows {
   }
 
   /**
-   * Notes from when on the object may go. Until then it is there for a database that is restored
-   * from a backup, also where hosts with an older Intarsia delete.
+   * Records when the object may be deleted. Until then even older releases keep it, for a database
+   * restored from a backup.
    */
   private int delete(Connection connection, String key, String but) throws SQLException {
     try (PreparedStatement statement =
@@ -104,7 +95,7 @@ public final class BlobRows {
     }
   }
 
-  /** Makes a blob exist no more. Its object stays until {@link #unused} names it. */
+  /** Deletes a blob's row. Its object remains until {@link #unused} returns it. */
   public void delete(long session, String key) throws IOException {
     database.call(connection -> {
       Leases.require(connection, session, coordination.heldHere());
@@ -112,10 +103,7 @@ public final class BlobRows {
     });
   }
 
-  /**
-   * Objects of deleted blobs that were kept for long enough, and that no live session can be
-   * reading: all of these began later. More may follow.
-   */
+  /** A batch of deleted objects that are past retention and predate every live session. */
   public List<String> unused() throws IOException {
     return database.call(connection -> {
       try (PreparedStatement statement =

@@ -6,10 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.util.List;
 
-/**
- * What the database has written since a transaction, for hosts that keep a copy of its list. Rows
- * have the number of the transaction that wrote them. Thread-safe.
- */
+/** A change feed for hosts that mirror the database, based on transaction ids. Thread-safe. */
 public final class Changes {
   /** Notes the keys of {@code gone}. */
   static final String NOTING =
@@ -25,24 +22,17 @@ public final class Changes {
   }
 
   /**
-   * How far the database is.
+   * A position in the feed.
    *
-   * @param change all transactions with lower numbers have ended
-   * @param seconds since 1970, on its clock
-   * @param copy another one after a backup was restored, and after a failover: changes that were
-   *     seen may be gone
+   * @param change all transactions with lower ids have ended
+   * @param seconds Unix time on the database's clock
+   * @param copy changes after a restore or failover, which may have lost changes already seen
    */
   public record Mark(long change, long seconds, String copy) {
-    /** Of a host that has seen nothing. */
     public static final Mark NONE = new Mark(0, 0, "");
   }
 
-  /**
-   * A value or a blob.
-   *
-   * @param number stamp of the value, or size of the blob
-   * @param bytes of the value, or the name of the blob's object without the key that it begins with
-   */
+  /** A value with its stamp and bytes, or a blob with its size and its object name's suffix. */
   public record Entry(String key, long number, byte[] bytes) {
     /** The row of a blob. */
     public BlobRows.Row row() {
@@ -51,10 +41,9 @@ public final class Changes {
     }
   }
 
-  /** Takes rows in the order of their keys. */
   @FunctionalInterface
   public interface Taker {
-    /** The first row comes next, perhaps once more: the database may fail over meanwhile. */
+    /** Called before the first row, and again if a failover restarts the query. */
     default void begin() throws IOException {}
 
     void take(Entry entry) throws IOException;
@@ -78,10 +67,7 @@ public final class Changes {
     });
   }
 
-  /**
-   * Numbers the rows anew that seem to come from the future: they were restored from a backup of
-   * another PostgreSQL, whose transactions had higher numbers.
-   */
+  /** Renumbers rows with future transaction ids, as after a restore into another PostgreSQL. */
   public void renumber() throws IOException {
     for (String table : List.of("intarsia_value", "intarsia_blob", "intarsia_gone")) {
       database.call(connection -> {
@@ -97,16 +83,12 @@ public final class Changes {
     }
   }
 
-  /**
-   * Reads the values that were written since.
-   *
-   * @param since {@link Mark#change}; 0 for all
-   */
+  /** Reads the values written since a {@link Mark#change}, or all for 0. */
   public void values(long since, Taker taker) throws IOException {
     read("select key, stamp, bytes from intarsia_value", since, taker);
   }
 
-  /** The same of the blobs. */
+  /** Like {@link #values}, for blobs. */
   public void blobs(long since, Taker taker) throws IOException {
     read(
         "select key, size, convert_to(case when starts_with(object, key) then"

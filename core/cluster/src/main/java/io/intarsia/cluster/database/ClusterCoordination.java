@@ -18,10 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Locks and sessions as rows that are valid for a time. Each new holder of a lock gets a higher
- * token, which the database compares when the holder writes.
- */
+/** Locks and sessions as leases. Each new lock holder gets a fencing token, checked on writes. */
 public final class ClusterCoordination implements Coordination {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final long MAX_PAUSE_MILLIS = 100;
@@ -35,15 +32,12 @@ public final class ClusterCoordination implements Coordination {
   private final Map<Lock, ReentrantLock> inProcess = new EnumMap<>(Lock.class);
   private final ThreadLocal<Map<String, Long>> held = ThreadLocal.withInitial(HashMap::new);
 
-  /** Deletes what no session can be reading any more. */
   @FunctionalInterface
   public interface Cleaning {
     void run() throws IOException;
   }
 
-  /**
-   * @param cleaning runs after dead sessions were looked for
-   */
+  /** Runs {@code cleaning} after each sweep for dead sessions. */
   public ClusterCoordination(Database database, Cleaning cleaning) {
     this.database = database;
     this.cleaning = cleaning;
@@ -114,11 +108,7 @@ public final class ClusterCoordination implements Coordination {
     }
   }
 
-  /**
-   * Takes the row if nobody has it.
-   *
-   * @param holder random: the same holder may ask again where it did not see the answer
-   */
+  /** Takes the lock if it is free. The random {@code holder} makes retries idempotent. */
   private @Nullable Held take(Lock lock, ReentrantLock own, long holder) throws IOException {
     String name = lock.name();
     // after an outage, holders first get the time to renew
@@ -256,7 +246,7 @@ public final class ClusterCoordination implements Coordination {
     });
   }
 
-  /** That of the database, as for locks and sessions. */
+  /** The database's clock, which also times the leases. */
   @Override
   public Instant now() throws IOException {
     return database.call(connection -> {

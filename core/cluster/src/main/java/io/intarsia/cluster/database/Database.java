@@ -19,10 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * PostgreSQL, with as many hosts as its address names: the primary one is used, also after a
- * failover. Thread-safe.
- */
+/** A PostgreSQL connection pool that follows the primary across failovers. Thread-safe. */
 public final class Database implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 8;
   private static final long CONNECT_MILLIS = 5000;
@@ -32,10 +29,10 @@ public final class Database implements AutoCloseable {
           "(?:create table if not exists|alter table) (\\w+)(?: add column if not exists (\\w+))?");
   private static final String MISSING_TABLE = "42P01";
 
-  /** A host that froze is given up after this part of the timeout: another one may be primary. */
+  /** An unresponsive host is abandoned after 1/n of the timeout, in case of a failover. */
   private static final int FROZEN_PART = 3;
 
-  /** Classes of states in which the database may do the same later, or another host does it. */
+  /** SQLSTATE classes for which a retry, possibly on another host, may succeed. */
   private static final Set<String> TRANSIENT = Set.of("08", "57", "25", "40", "53");
 
   /** 10 of 60 seconds: leases are renewed every 8. */
@@ -51,22 +48,13 @@ public final class Database implements AutoCloseable {
     this.outages = outages;
   }
 
-  /** Work in one transaction. */
   @FunctionalInterface
   public interface Work<T> {
-    /**
-     * Does it. May be called again, also after a transaction whose end nobody saw, which may have
-     * been done or not.
-     */
+    /** Must be idempotent: it may be retried after a commit whose outcome is unknown. */
     T run(Connection connection) throws SQLException, IOException;
   }
 
-  /**
-   * Connects at the first use.
-   *
-   * @param url of JDBC
-   * @param outages how long a database that does not answer is waited for
-   */
+  /** Takes a JDBC URL and connects on first use. */
   public static Database of(String url, String user, String password, Outages outages) {
     long frozenSeconds = Math.max(1, outages.timeout().toSeconds() / FROZEN_PART);
     HikariConfig config = new HikariConfig();
@@ -93,13 +81,13 @@ public final class Database implements AutoCloseable {
     String script = schema();
     call(connection -> {
       try (Statement statement = connection.createStatement()) {
-        statement.execute("select pg_advisory_xact_lock(782364)"); // two that create at once
+        statement.execute("select pg_advisory_xact_lock(782364)"); // a concurrent creation
         return statement.execute(script);
       }
     });
   }
 
-  /** The same, of a store that exists; locks no table where nothing is missing. */
+  /** Upgrades an existing store's tables; takes no table lock if nothing is missing. */
   void upgrade() throws IOException {
     String[] parts =
         PARTS
@@ -131,11 +119,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /**
-   * Runs work in a transaction, again if the database fails over meanwhile.
-   *
-   * @throws ClusterException if the database does not answer for too long, or refuses
-   */
+  /** Runs a transaction, retrying on failover; throws {@link ClusterException} if that fails. */
   public <T> T call(Work<T> work) throws IOException {
     try (Outages.Waiting waiting = outages.begin("the database", Duration.ZERO)) {
       while (true) {
@@ -177,7 +161,7 @@ public final class Database implements AutoCloseable {
         : TRANSIENT.contains(state.substring(0, 2));
   }
 
-  /** What the database said, not what the pool of connections made of it. */
+  /** The database's own message, rather than the pool's. */
   private static String reason(SQLException e) {
     Throwable cause = e instanceof SQLTransientConnectionException ? e.getCause() : null;
     return String.valueOf((cause == null ? e : cause).getMessage());
@@ -198,10 +182,7 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /**
-   * Whether the database has answered without a break for so long that all who live have renewed
-   * their leases.
-   */
+  /** Whether the database has been up long enough for all live holders to renew their leases. */
   boolean answersSteadily() {
     return System.nanoTime() - answersSince > outages.timeout().toNanos() / STEADY_PART;
   }

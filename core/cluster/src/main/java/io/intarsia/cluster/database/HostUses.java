@@ -16,9 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What this host uses alone, as rows beside those of locks, each valid for a time. Nobody waits for
- * them: they say which host is still there. They are written again when a database comes back that
- * was gone. Thread-safe.
+ * Advisory leases on what this host uses, which show other hosts that it is alive. Nobody waits for
+ * them, and they are rewritten after a database outage. Thread-safe.
  */
 public final class HostUses implements StoreHost {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -29,15 +28,11 @@ public final class HostUses implements StoreHost {
   private final long id;
   private final String name;
 
-  /** By what is used, with the number of the use: another process may have the next one. */
+  /** Maps each path to the number of this use, since another process may have the next one. */
   private final Map<String, Long> uses = new ConcurrentHashMap<>();
 
   private boolean renewing;
 
-  /**
-   * @param id of this host among the nodes
-   * @param name for people
-   */
   public HostUses(Database database, long id, String name) {
     this.database = database;
     this.id = id;
@@ -66,13 +61,12 @@ public final class HostUses implements StoreHost {
     };
   }
 
-  /** What is asked of the database. */
   @FunctionalInterface
   private interface Work {
     void run() throws IOException;
   }
 
-  /** Gives the database a moment. VMs begin and end without it, too. */
+  /** Waits only briefly, so that VMs can start and stop without the database. */
   private static void soon(Work work) {
     Thread thread = Thread.ofVirtual().name("host-use").start(() -> attempt(work));
     try {
@@ -82,7 +76,7 @@ public final class HostUses implements StoreHost {
     }
   }
 
-  /** What fails is tried again with the next renewal. The row of an ended use ends by itself. */
+  /** Failures are retried at the next renewal; the row of an ended use expires. */
   private static void attempt(Work work) {
     try {
       work.run();
@@ -141,7 +135,7 @@ public final class HostUses implements StoreHost {
     });
   }
 
-  /** Uses are paths, and locks have plain names. Nodes say that they are there in any case. */
+  /** Uses are paths, whereas locks have plain names. Nodes always report their presence. */
   @Override
   public Set<String> present() throws IOException {
     return database.call(connection -> {

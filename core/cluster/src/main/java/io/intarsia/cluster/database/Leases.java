@@ -13,15 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What this process holds in the database for a time: sessions and locks. They are renewed as long
- * as the process runs. One that slept, or was cut off, loses them, and the database finds that out
- * when it is to write: only the database's clock counts. Thread-safe.
+ * This process's session and lock leases, renewed while it runs. A suspended or partitioned process
+ * loses them, which the database detects on its next write. Thread-safe.
  */
 final class Leases {
   /** After how long without renewal others may take a lock, or end a session. */
   static final String VALID = "interval '30 seconds'";
 
-  /** Sessions get more time: they only keep gc from freeing space, and a database may be away. */
+  /** Sessions last longer: they only delay gc, and must survive database outages. */
   static final String SESSION_IS_DEAD = "until < now() - interval '60 seconds'";
 
   private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(8);
@@ -110,12 +109,8 @@ final class Leases {
   }
 
   /**
-   * Checks, inside of the transaction that writes, that nothing was lost that the writer relies on.
-   * What is late but was not taken by others is still held. No other holder can come before the
-   * transaction has ended.
-   *
-   * @param session the writer's, or 0 for none
-   * @param held locks that the calling thread has, with their tokens
+   * Checks in the writing transaction that the session (0 for none) and locks are still held, and
+   * keeps them until it ends. An expired lease that nobody has taken is still valid.
    */
   static void require(Connection connection, long session, Map<String, Long> held)
       throws SQLException, IOException {

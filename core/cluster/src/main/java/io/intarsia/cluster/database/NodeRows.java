@@ -27,11 +27,11 @@ public final class NodeRows {
   /**
    * A node or a server.
    *
-   * @param id the same after each start
+   * @param id stable across restarts
    * @param kind {@link #NODE} or {@link #SERVER}
-   * @param address where it is asked, as HOST:PORT; the host's name alone if nobody else can
+   * @param address HOST:PORT; only the host name if other hosts cannot connect
    * @param state {@link #ACTIVE}, {@link #UNREACHABLE} or {@link #GONE}
-   * @param version of what it says to other nodes; those of another one are no peers
+   * @param version of the peer protocol; nodes with different versions are not peers
    */
   public record Row(
       long id, String kind, String address, String state, String version, long cacheBytes) {
@@ -40,7 +40,7 @@ public final class NodeRows {
 
     public static final String ACTIVE = "active";
 
-    /** It renews its row, or has done so until now, but no other node gets an answer from it. */
+    /** Its lease is current, but no other node can reach it. */
     public static final String UNREACHABLE = "unreachable";
 
     /** It has not renewed its row. */
@@ -108,7 +108,7 @@ public final class NodeRows {
     return read().stream().map(Seen::row).toList();
   }
 
-  /** The same for people, with the time since each row was renewed. */
+  /** The nodes for display, with the time since each row was renewed. */
   List<StoreNode> seen() throws IOException {
     return read().stream().map(Seen::node).toList();
   }
@@ -153,26 +153,16 @@ public final class NodeRows {
     }
   }
 
-  /**
-   * What all nodes have in common.
-   *
-   * @param secret proves to other nodes that one may read the database
-   * @param filters what they are made for
-   */
+  /** The settings that all nodes share; the secret proves read access to the database. */
   public record Agreement(byte[] secret, Filters filters) {}
 
-  /**
-   * What the filters are made for that nodes send each other.
-   *
-   * @param cacheBytes of a node
-   * @param wrong the part of the ranges that a full filter names without having them
-   */
+  /** Bloom filter sizing: a node's cache size and the false positive rate when it is full. */
   public record Filters(long cacheBytes, double wrong) {
-    /** As long as nobody has set anything. */
+    /** The default. */
     public static final Filters USUAL = new Filters(100L << 30, 0.01);
   }
 
-  /** What all nodes have in common. The first one that asks makes the secret. */
+  /** The first caller generates the secret. */
   public Agreement agreement() throws IOException {
     byte[] made = new byte[SECRET_BYTES];
     new SecureRandom().nextBytes(made);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Values {
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Records are read one after the other, so that many come at once. */
+  /** Records are read sequentially, so this many are prefetched. */
   private static final int AHEAD = 500;
 
   private final Database database;
@@ -31,17 +31,15 @@ public final class Values {
     this.coordination = coordination;
   }
 
-  /** Makes the tables that are missing. */
   public void prepare() throws IOException {
     database.prepare();
   }
 
-  /** The same, of a store that an older version has made. */
+  /** Upgrades the tables of a store created by an older release. */
   public void upgrade() throws IOException {
     database.upgrade();
   }
 
-  /** The bytes of a value. */
   public byte[] read(String key) throws IOException {
     byte[] known = ahead.remove(key);
     if (known != null) {
@@ -96,10 +94,7 @@ public final class Values {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /**
-   * Replaces a value as {@link BlobStore#replace} does, in one transaction with the check that the
-   * writer's session and locks are still its own.
-   */
+  /** Implements {@link BlobStore#replace}, checking the writer's leases in the same transaction. */
   public boolean replace(long session, String key, long before, byte @Nullable [] bytes)
       throws IOException {
     long stamp = RANDOM.nextLong(1, Long.MAX_VALUE);
@@ -108,7 +103,7 @@ public final class Values {
       Leases.require(connection, session, coordination.heldHere());
       Long now = lockedStamp(connection, key);
       if (now != null && now == stamp) {
-        return true; // done by a transaction whose end was not seen
+        return true; // done by an earlier attempt whose outcome was unknown
       }
       if ((now == null ? BlobStore.ABSENT : now) != before) {
         return now == null && bytes == null; // deleted by such a transaction, or by others
@@ -150,17 +145,12 @@ public final class Values {
     }
   }
 
-  /**
-   * What comes after all keys that begin with a prefix. No letter that a database might lack.
-   *
-   * @param prefix ends with {@code /}
-   */
+  /** An ASCII upper bound for the keys with a prefix, which must end with {@code /}. */
   static String after(String prefix) {
     int last = prefix.length() - 1;
     return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
   }
 
-  /** The keys that begin with a prefix, sorted. */
   public List<String> list(String prefix) throws IOException {
     return database.call(connection -> {
       try (PreparedStatement statement =

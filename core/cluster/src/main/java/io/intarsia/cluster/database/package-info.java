@@ -1,4 +1,4 @@
-/** What is small and what is decided: values, the list of blobs, locks, sessions. */
+/** The state in PostgreSQL: values, the list of blobs, locks and sessions. */
 @NullMarked
 package io.intarsia.cluster.database;
 

@@ -15,12 +15,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this host knows of the database: all values and rows of blobs as they were a minute ago, the
- * nodes, and what they have in common. It lies in a file, so that a host that starts without the
- * database has it. Thread-safe.
+ * A local copy of the database's values, blob rows, nodes and shared settings, up to a minute old.
+ * It is stored in a file, so that the host can start without the database. Thread-safe.
  */
 final class DatabaseMirror implements Closeable {
-  /** The database knows for a month what was deleted. */
+  /** The database remembers deletions for a month. */
   private static final long MAX_OFFLINE_SECONDS = Duration.ofDays(25).toSeconds();
 
   private final OldLists old;
@@ -29,11 +28,7 @@ final class DatabaseMirror implements Closeable {
   private volatile @Nullable Agreement agreement;
   private Mark mark = Mark.NONE;
 
-  /**
-   * Reads what there is. What is damaged is fetched anew.
-   *
-   * @param directory of this host
-   */
+  /** Opens the mirror in the host's directory; a damaged one is fetched again. */
   DatabaseMirror(Path directory) throws IOException {
     this.old = new OldLists(directory);
     this.file = new MirrorFile(directory.resolve("known.db"));
@@ -66,7 +61,7 @@ final class DatabaseMirror implements Closeable {
     return nodes;
   }
 
-  /** Notes who they are now; the next {@link #refresh} writes it to the file. */
+  /** Updates the nodes; the next {@link #refresh} saves them. */
   void nodes(List<NodeRows.Row> now) {
     nodes = now;
   }
@@ -76,7 +71,6 @@ final class DatabaseMirror implements Closeable {
     return agreement == null;
   }
 
-  /** What all nodes have in common. */
   Agreement agreement() {
     Agreement known = agreement;
     if (known == null) {
@@ -97,7 +91,7 @@ final class DatabaseMirror implements Closeable {
     }
     boolean isAnew =
         isOther
-            || now.change() < mark.change() // it was set back in place
+            || now.change() < mark.change() // the database was rolled back in place
             || now.seconds() - mark.seconds() > MAX_OFFLINE_SECONDS;
     long since = isAnew ? 0 : mark.change();
     Agreement agreementNow = rows.agreement();
@@ -134,7 +128,6 @@ final class DatabaseMirror implements Closeable {
     return value != null && Arrays.equals(value.bytes(), bytes);
   }
 
-  /** The keys that begin with a prefix, sorted. */
   List<String> keys(String prefix) throws IOException {
     return file.keys(prefix);
   }

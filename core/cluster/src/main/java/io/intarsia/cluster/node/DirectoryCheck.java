@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells people what is wrong with a node's directory, as they can mend it. Used by one thread. */
+/** Warns of problems with a node's directory that an operator can fix. Not thread-safe. */
 final class DirectoryCheck {
   private static final long REPEAT_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -23,7 +23,7 @@ final class DirectoryCheck {
     this.warnings = warnings;
   }
 
-  /** Looks, and says at most one thing an hour. */
+  /** Warns at most once an hour. */
   void run() {
     IOException trouble = cache.takeTrouble();
     String message = null;

@@ -13,12 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Gets the filters of this node's neighbours, all of one shape. Thread-safe. */
 final class FilterExchange {
-  /** Frames and parts of the index take so much on average. */
+  /** The average size of a frame or an index part. */
   private static final long RANGE_BYTES = 400 << 10;
 
   private static final int MAX_BITS = 16 << 20;
 
-  /** Of the matrix for 64 peers, and of the filters as they came from 32. */
+  /** For the matrix of 64 peers, plus the original filters of 32. */
   private static final int BYTES_FOR_BIT = 12;
 
   private final Peers peers;
@@ -53,12 +53,12 @@ final class FilterExchange {
     }
   }
 
-  /** Makes this node's own filter anew, without what was evicted. */
+  /** Rebuilds this node's filter without the evicted ranges. */
   void renew() throws IOException {
     own.renew(shape(setting));
   }
 
-  /** Begins anew if the cluster wants filters of another shape now. */
+  /** Starts over if the cluster's filter shape has changed. */
   void follow(Filters now) throws IOException {
     if (!now.equals(setting)) {
       setting = now;

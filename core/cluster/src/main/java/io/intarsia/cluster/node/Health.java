@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Tells the cluster of nodes that do not answer. Who meets one has it checked at once: it is asked
- * again, then by a few others. If none of them reaches it, the database says so to all. It asks the
- * same of itself at each heartbeat, until somebody reaches it. Thread-safe.
+ * Failure detection. An unresponsive node is probed again, then by a few other nodes; if none
+ * reaches it, it is marked unreachable in the database. A marked node asks to be probed at each
+ * heartbeat until it is reached. Thread-safe.
  */
 final class Health {
   private static final int WITNESSES = 3;
@@ -37,7 +37,7 @@ final class Health {
     this.rows = rows;
   }
 
-  /** Has a peer checked that did not answer, or not soon. Does not wait for it. */
+  /** Starts a background check of a failed or slow peer. */
   void doubt(String peer) {
     long now = System.nanoTime();
     Long last = checked.get(peer);
@@ -68,7 +68,7 @@ final class Health {
     }
   }
 
-  /** Takes back what others said of this node, as soon as one of them reaches it. */
+  /** Clears this node's unreachable state once another node reaches it. */
   void recover() throws IOException {
     if (isReached(NodeId.name(self), false, true)) {
       rows.reached(self, true);

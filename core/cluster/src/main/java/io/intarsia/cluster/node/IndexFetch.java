@@ -8,10 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Has this host keep the whole index, since it says where everything else lies: without the bucket
- * nobody could find what the caches have. Used by one thread.
- */
+/** Caches the whole index, without which cached data cannot be found offline. Not thread-safe. */
 final class IndexFetch {
   private static final String INDEX = "index/";
 
@@ -20,9 +17,7 @@ final class IndexFetch {
   private final long mostBytes;
   private final Set<String> fetched = new HashSet<>();
 
-  /**
-   * @param mostBytes a larger index is fetched by use alone
-   */
+  /** An index larger than {@code mostBytes} is fetched only on demand. */
   IndexFetch(BlobStore blobs, DatabaseMirror known, long mostBytes) {
     this.blobs = blobs;
     this.known = known;

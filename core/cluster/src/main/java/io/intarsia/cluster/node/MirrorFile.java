@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The database in which a host keeps what {@link DatabaseMirror} says. Thread-safe. */
+/** The SQLite file behind {@link DatabaseMirror}. Thread-safe. */
 final class MirrorFile implements Closeable {
   private static final int BATCH_ROWS = 50;
 
@@ -50,11 +50,7 @@ final class MirrorFile implements Closeable {
   private final Sql writing;
   private final Sql reading;
 
-  /**
-   * What stands beside the lists.
-   *
-   * @param mark how far the lists are
-   */
+  /** The shared settings, and the position in the change feed. */
   record State(Agreement agreement, Mark mark) {}
 
   /** Opens it, or makes an empty one in place of one that is damaged. */
@@ -65,7 +61,7 @@ final class MirrorFile implements Closeable {
       opened = open(file);
       other = new Sql(file, SETTINGS);
     } catch (FileSystemException e) {
-      // two connections share a file, for which a full disk has no room
+      // WAL needs a shared-memory file, which a full disk cannot hold
       opened = new Sql(file, "PRAGMA locking_mode = EXCLUSIVE");
       other = opened;
     }
@@ -131,13 +127,12 @@ final class MirrorFile implements Closeable {
         });
   }
 
-  /** Something that changes the file. */
   @FunctionalInterface
   interface Work {
     void run() throws IOException;
   }
 
-  /** Changes all or nothing. */
+  /** Runs the work in one transaction. */
   void change(Work work) throws IOException {
     writing.change(() -> {
       work.run();
@@ -150,17 +145,12 @@ final class MirrorFile implements Closeable {
     writing.update("DELETE FROM blob WHERE key = ?", key);
   }
 
-  /** Fills a table by what is read. */
   @FunctionalInterface
   interface Source {
     void read(Changes.Taker taker) throws IOException;
   }
 
-  /**
-   * Puts entries into a table, many with one statement: that takes a fifth of the time.
-   *
-   * @param isAnew whether they are all that it has then
-   */
+  /** Inserts in batches, which is five times faster; {@code isAnew} replaces the whole table. */
   void put(String table, boolean isAnew, Source source) throws IOException {
     List<Object> waiting = new ArrayList<>();
     source.read(
@@ -223,7 +213,6 @@ final class MirrorFile implements Closeable {
         key);
   }
 
-  /** The keys that begin with a prefix, sorted. */
   List<String> keys(String prefix) throws IOException {
     return reading.query(
         "SELECT key FROM value" + BEGIN + " UNION ALL SELECT key FROM blob" + BEGIN + " ORDER BY 1",

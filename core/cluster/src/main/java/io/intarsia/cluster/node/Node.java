@@ -27,11 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This host as a node of a cluster. It reads the store through its cache and its peers, and goes on
- * with what it has when the database or the bucket is gone. Thread-safe.
+ * This host as a cluster node. It reads through its cache and its peers, and keeps serving what it
+ * has during an outage of the database or the bucket. Thread-safe.
  */
 public final class Node implements AutoCloseable {
-  /** Of what nodes say to each other. Those of other versions are no peers. */
+  /** The peer protocol version. Nodes with different versions are not peers. */
   private static final String VERSION = "1";
 
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
@@ -66,11 +66,7 @@ public final class Node implements AutoCloseable {
     this(settings, _ -> {});
   }
 
-  /**
-   * The same.
-   *
-   * @param warnings receives problems that an operator can fix
-   */
+  /** Reports problems that an operator can fix to {@code warnings}. */
   public Node(ClusterSettings settings, Consumer<String> warnings) throws IOException {
     this.cluster = new ClusterLocation(settings, warnings);
     this.id = cluster.hostId();
@@ -97,14 +93,12 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Fetches what the database knows, so that this host can do without it.
-   *
-   * @throws ClusterException if this host knows nothing yet, and the database does not answer
+   * Updates the mirror; throws {@link ClusterException} if it is empty and the database is down.
    */
   private void refresh() throws IOException {
     if (known.isEmpty()) {
       cluster.upgrade();
-      Store.header(cluster); // says if this host's directory is for another store
+      Store.header(cluster); // fails if the host's directory belongs to another store
       known.refresh(changes, rows);
       return;
     }
@@ -122,9 +116,8 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Begins to ask other nodes, and to serve them.
+   * Starts using peers, and serving them unless {@code listen} is null. Port 0 picks any port.
    *
-   * @param listen where others reach this one, with port 0 for any; null to serve nobody
    * @throws ClusterException if another node uses this host's directory
    */
   public void join(@Nullable InetSocketAddress listen) throws IOException {
@@ -145,7 +138,7 @@ public final class Node implements AutoCloseable {
     reach.read(
         () -> {
           beat();
-          rows.reached(id, true); // whatever was said of it before
+          rows.reached(id, true); // regardless of its earlier state
           return true;
         },
         () -> false);
@@ -161,7 +154,6 @@ public final class Node implements AutoCloseable {
     rounds.begin("cache", CACHE, filters::renew);
   }
 
-  /** HOST:PORT. */
   static String text(String host, int port) {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
@@ -205,13 +197,13 @@ public final class Node implements AutoCloseable {
         id, NodeRows.Row.NODE, address(), NodeRows.Row.ACTIVE, VERSION, own.bytes());
   }
 
-  /** Renews this node's row. As long as the database is gone, this waits for it. */
+  /** Renews this node's row, blocking while the database is down. */
   void beat() throws IOException {
     try {
       rows.renew(row());
     } catch (IOException e) {
       reach.gone();
-      peers.ill(Set.of()); // nobody says any more who is well again
+      peers.ill(Set.of()); // without the database, recoveries would go unnoticed
       throw e;
     }
     if (reach.back()) {
@@ -234,7 +226,7 @@ public final class Node implements AutoCloseable {
     filters.follow(known.agreement().filters());
   }
 
-  /** Tells who the peers are, by what is known now. Those that are gone are left in their place. */
+  /** Updates the peers from the mirror. Nodes that are gone keep their positions. */
   private void meet() {
     Map<String, String> addresses = new HashMap<>();
     Set<String> ill = new HashSet<>();
@@ -267,11 +259,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /**
-   * Where the bytes came from that this host read of the store.
-   *
-   * @param store from the bucket, also for other nodes
-   */
+  /** Bytes read by source; {@code store} includes those fetched from the bucket for peers. */
   public record Traffic(long cache, long peers, long store) {}
 
   public Traffic traffic() {
@@ -284,11 +272,9 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Sets what the filters are made for that all nodes send each other. They follow within a minute.
+   * Sets the {@link NodeRows.Filters} of all nodes within a minute; null leaves a value unchanged.
    *
-   * @param cacheBytes of a node; null to leave that as it is
-   * @param wrong part of the ranges that a full filter names without having them; null likewise
-   * @throws ClusterException if they would take too much memory, or the database does not answer
+   * @throws ClusterException if they would take too much memory, or the database is down
    */
   public void setFilters(@Nullable Long cacheBytes, @Nullable Double wrong) throws IOException {
     Filters now = rows.agreement().filters();
@@ -330,7 +316,7 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  /** Where the database is gone, the row ends by itself. */
+  /** If the database is down, the row expires instead. */
   private void leave() {
     try {
       reach.read(

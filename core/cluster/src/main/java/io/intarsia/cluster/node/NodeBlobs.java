@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blobs of a cluster as a node sees them: what the database does not answer, this host answers
- * by what it knows, and ranges come from its cache, its peers or the bucket. Thread-safe.
+ * A node's view of the blobs. Metadata comes from the database or else the mirror; ranges come from
+ * the cache, peers or the bucket. Thread-safe.
  */
 final class NodeBlobs implements BlobStore {
   private final BlobStore cluster;
@@ -29,12 +29,7 @@ final class NodeBlobs implements BlobStore {
   private final Path temporary;
   private final Runnable news;
 
-  /**
-   * @param cluster writes
-   * @param ranges from the cache, peers or the bucket
-   * @param temporary directory for what open blobs need
-   * @param news is run when the database says more than this host knows
-   */
+  /** Writes go to {@code cluster}; {@code news} runs when the mirror turns out to be stale. */
   NodeBlobs(
       BlobStore cluster,
       Parts parts,

@@ -42,7 +42,7 @@ final class NodeCoordination implements Coordination {
     return session;
   }
 
-  /** Has the database know the sessions again that it has forgotten while it was away. */
+  /** Re-registers the sessions that expired during an outage. */
   void beginAgain() throws IOException {
     Set<Long> live = database.live().keySet();
     for (NodeSession session : sessions) {
@@ -57,7 +57,7 @@ final class NodeCoordination implements Coordination {
     return reach.read(database::sweep, Map::of);
   }
 
-  /** Asked by those who write, which needs the database in any case. */
+  /** Only writers call this, and they need the database anyway. */
   @Override
   public Instant now() throws IOException {
     return reach.write(database::now);

@@ -20,9 +20,7 @@ final class NodeLocation implements StoreLocation {
   private final Runnable news;
   private final NodeCoordination coordination;
 
-  /**
-   * @param news is run when the database says more than this host knows
-   */
+  /** Runs {@code news} when the mirror turns out to be stale. */
   NodeLocation(
       ClusterLocation cluster,
       DatabaseMirror known,
@@ -42,7 +40,7 @@ final class NodeLocation implements StoreLocation {
     cluster.prepare();
   }
 
-  /** Not waited for: each disk that is opened asks for it, also while the database is gone. */
+  /** Does not block: it is called for each opened disk, even while the database is down. */
   @Override
   public void upgrade() throws IOException {
     reach.read(

@@ -8,9 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session that goes on while the database is gone, and begins anew there when it is back. What
- * was being written meanwhile is refused by the database, since it knows the old session no more.
- * Thread-safe.
+ * A session that survives a database outage by re-registering afterwards. The database rejects
+ * writes that began under the old session. Thread-safe.
  */
 final class NodeSession implements Session {
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -24,16 +23,14 @@ final class NodeSession implements Session {
   private long epoch = NONE_SEEN;
   private boolean closed;
 
-  /**
-   * @param all sessions of this process; this one is there as long as it lasts
-   */
+  /** This session stays in {@code all} until it is closed. */
   NodeSession(Reachability reach, Set<NodeSession> all) {
     this.reach = reach;
     this.all = all;
     all.add(this);
   }
 
-  /** Has the database know this session anew. */
+  /** Registers this session with the database again. */
   void begin(Coordination database) throws IOException {
     Session made = database.begin();
     Session unused = take(made);
@@ -49,7 +46,7 @@ final class NodeSession implements Session {
     }
   }
 
-  /** Gives back the session that is not needed: the one before, or the new one after the end. */
+  /** Returns the session to close: the previous one, or the new one if this is closed. */
   private synchronized @Nullable Session take(Session made) {
     if (closed) {
       return made;
@@ -106,7 +103,7 @@ final class NodeSession implements Session {
             now.close();
             return true;
           },
-          () -> false); // the row ends by itself
+          () -> false); // the row expires
     }
   }
 }

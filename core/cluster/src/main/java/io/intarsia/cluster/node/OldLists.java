@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
- * The files in which a host without {@code known.db} has what {@link DatabaseMirror} keeps. They
- * are read once, since the cluster's database may be gone when a host is upgraded.
+ * Migrates the mirror files that preceded {@code known.db}, since the database may be down when a
+ * host is upgraded.
  */
 final class OldLists {
   private static final long LIST = 0x494e_5441_454e_5401L; // INTAENT and the version
@@ -36,7 +36,7 @@ final class OldLists {
     }
   }
 
-  /** Takes over all; throws if one is missing or damaged. */
+  /** Imports all files; throws if one is missing or damaged. */
   void read(MirrorFile into) throws IOException {
     into.put("value", true, taker -> readList("known-values", taker));
     into.put("blob", true, taker -> readList("known-blobs", taker));
@@ -83,7 +83,7 @@ final class OldLists {
     }
   }
 
-  /** Each key is written without what it has in common with the one before. */
+  /** Keys are prefix-compressed. */
   private void readList(String name, Changes.Taker taker) throws IOException {
     long end = requireWhole(name, true);
     try (DataInputStream in = open(name)) {

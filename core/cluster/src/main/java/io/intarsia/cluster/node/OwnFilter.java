@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OwnFilter {
   private final RangeCache cache;
 
-  /** Another one for each state, and after a restart. */
+  /** Changes with each state, and after a restart. */
   private final AtomicLong number = new AtomicLong(ThreadLocalRandom.current().nextLong());
 
   private volatile RangeFilter filter;
@@ -31,7 +31,7 @@ final class OwnFilter {
     number.incrementAndGet();
   }
 
-  /** Makes it anew, without what was evicted. */
+  /** Rebuilds the filter without the evicted ranges. */
   synchronized void renew(FilterShape shape) throws IOException {
     RangeFilter made = new RangeFilter(shape);
     bytes.set(cache.list(name -> made.add(ObjectRange.named(name))));
@@ -41,7 +41,6 @@ final class OwnFilter {
     }
   }
 
-  /** Bytes of the cache. */
   long bytes() {
     return bytes.get();
   }

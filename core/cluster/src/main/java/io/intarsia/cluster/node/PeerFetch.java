@@ -16,19 +16,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fetches ranges from peers, one after the other, and at last from the bucket. One that is slow is
- * not given up: the next one is asked beside it. Thread-safe.
- */
+/** Fetches ranges from peers, then from the bucket, hedging slow requests. Thread-safe. */
 final class PeerFetch implements Ranges.Fetching {
   private static final long STORE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long STORE_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long OTHERS_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final int MAX_CONCURRENT_REQUESTS = 16;
 
-  /**
-   * So many ranges are asked of peers at once: more are not faster, and one peer alone takes them.
-   */
+  /** Limits concurrent requests to what one peer accepts; more would not be faster. */
   private final Semaphore asking = new Semaphore(Peers.UPLOADS);
 
   private final Peers peers;
@@ -41,33 +36,27 @@ final class PeerFetch implements Ranges.Fetching {
   private volatile @Nullable PeerClient client;
   private volatile @Nullable Health health;
 
-  /**
-   * @param news is run when a peer turns out to have what no neighbour has
-   */
+  /** Runs {@code news} when a peer has a range that no neighbour has. */
   PeerFetch(Peers peers, Bucket bucket, Runnable news) {
     this.peers = peers;
     this.bucket = bucket;
     this.news = news;
   }
 
-  /**
-   * Says where to ask.
-   *
-   * @param addresses of the peers by id
-   */
+  /** Sets the addresses of the peers, by id. */
   void reach(PeerClient client, Health health, Map<String, String> addresses) {
     this.addresses = Map.copyOf(addresses);
     this.client = client;
     this.health = health;
   }
 
-  /** Notes that a peer did not answer, and has that checked. */
+  /** Records that a peer did not answer, and starts a health check. */
   void failed(String peer) {
     peers.failed(peer, System.nanoTime());
     doubt(peer);
   }
 
-  /** Has a peer checked that failed, or is slow and may hang. */
+  /** Starts a health check of a failed or slow peer. */
   private void doubt(String peer) {
     Health checks = health;
     if (checks != null) {
@@ -95,7 +84,7 @@ final class PeerFetch implements Ranges.Fetching {
     return asked == null ? fetchElsewhere(search, range) : asked;
   }
 
-  /** Nobody waits long for a turn, since those before may wait for a bucket that is gone. */
+  /** Waits only briefly for a permit, since its holders may be stuck on an unavailable bucket. */
   private byte @Nullable [] askInTurn(Search search, ObjectRange range) throws IOException {
     boolean turn;
     try {

@@ -16,13 +16,11 @@ final class PeriodicTasks implements AutoCloseable {
   private final Map<String, Semaphore> wishes = new ConcurrentHashMap<>();
   private final List<Thread> threads = new ArrayList<>();
 
-  /** Work that may fail, and is done again at its next turn. */
   @FunctionalInterface
   interface Work {
     void run() throws IOException;
   }
 
-  /** Work on one of several things. */
   @FunctionalInterface
   interface Each<T> {
     void run(T one) throws IOException;
@@ -47,16 +45,16 @@ final class PeriodicTasks implements AutoCloseable {
             }));
   }
 
-  /** Does something of which a failure does no harm. */
+  /** Runs work whose failure is harmless. */
   static void attempt(Work work) {
     try {
       work.run();
     } catch (IOException | RuntimeException e) {
-      return; // the next turn comes soon, and states say what is wrong
+      return; // it is retried soon, and the node's state shows the problem
     }
   }
 
-  /** Has the next turn come soon. */
+  /** Schedules the next run early. */
   void soon(String name) {
     Semaphore wish = wishes.get(name);
     if (wish != null && wish.availablePermits() == 0) {
@@ -64,7 +62,7 @@ final class PeriodicTasks implements AutoCloseable {
     }
   }
 
-  /** Does something with all at once, and waits for it. What fails is left out. */
+  /** Processes all items concurrently and waits, ignoring failures. */
   static <T> void each(List<T> all, Each<T> work) {
     List<Thread> threads = new ArrayList<>();
     for (T one : all) {

@@ -12,10 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ranges of objects for this host's disks and for other nodes. What the cache does not have is
- * fetched once, however many want it at the time. Thread-safe.
- */
+/** Serves ranges to local disks and peers, coalescing concurrent cache misses. Thread-safe. */
 final class Ranges implements RangeCache.Source {
   private final RangeCache cache;
   private final Fetching fetching;
@@ -26,14 +23,10 @@ final class Ranges implements RangeCache.Source {
 
   /** Where ranges come from that are not in the cache. */
   interface Fetching {
-    /**
-     * Fetches a range from a peer or the bucket.
-     *
-     * @param forPeer whether another node relies on this one
-     */
+    /** Fetches from a peer or the bucket; {@code forPeer} means on behalf of another node. */
     byte[] fetch(ObjectRange range, boolean forPeer) throws IOException;
 
-    /** Fetches a range from where it was written. */
+    /** Fetches a range from the bucket, bypassing peers. */
     byte[] fetchAnew(ObjectRange range) throws IOException;
   }
 

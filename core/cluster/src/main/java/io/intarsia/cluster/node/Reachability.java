@@ -9,10 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether the database answers. Once it did not, reads go to what this host knows, until somebody
- * says that it is back. Thread-safe.
- */
+/** Tracks database outages, during which reads use the mirror. Thread-safe. */
 final class Reachability {
   private static final Duration INITIAL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -21,16 +18,12 @@ final class Reachability {
   private volatile boolean away;
   private volatile long awaySince;
 
-  /**
-   * @param timeout how long a read waits for the database
-   * @param writeTimeout how long the database waits for itself before it gives up a write
-   */
+  /** Takes the timeouts for reads and for writes. */
   Reachability(Duration timeout, Duration writeTimeout) {
     this.timeout = timeout;
     this.writeTimeout = writeTimeout;
   }
 
-  /** What is asked of the database, or of what this host knows. */
   @FunctionalInterface
   interface Ask<T> {
     T run() throws IOException;
@@ -54,12 +47,12 @@ final class Reachability {
     }
   }
 
-  /** Asks the database, and where it does not answer soon what this host knows. */
+  /** Reads from the database, falling back to the mirror after a short timeout. */
   <T> T read(Ask<T> database, Ask<T> known) throws IOException {
     return read(timeout, database, known);
   }
 
-  /** The same before anybody waits for this host. */
+  /** Like {@link #read}, for startup, when no client is waiting yet. */
   <T> T readFirst(Ask<T> database, Ask<T> known) throws IOException {
     return read(INITIAL_TIMEOUT, database, known);
   }
@@ -95,10 +88,7 @@ final class Reachability {
     }
   }
 
-  /**
-   * Writes. The database may fail over meanwhile; one that has been away for long is not waited
-   * for.
-   */
+  /** Waits out a failover, but fails at once during a long outage. */
   <T> T write(Ask<T> database) throws IOException {
     if (away && System.nanoTime() - awaySince > writeTimeout.toNanos()) {
       throw unwritable(null);

@@ -14,15 +14,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to one range. Steps that are slow go on beside the next ones, and the first answer
- * counts. Used by one thread.
+ * A hedged search for one range: slow steps overlap, and the first answer wins. Not thread-safe.
  */
 final class Search {
   private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
   private int open;
   private @Nullable Exception refused;
 
-  /** Somebody who may have the range. */
   @FunctionalInterface
   interface Step {
     byte @Nullable [] run() throws IOException;
@@ -31,12 +29,7 @@ final class Search {
   /** What came of a step: bytes, or a failure, or neither where the range is not there. */
   private record Outcome(Step step, byte @Nullable [] bytes, @Nullable Exception failure) {}
 
-  /**
-   * Takes a step, and waits until it ends or is slow.
-   *
-   * @param busy is told of peers that have no time
-   * @return what this step or an earlier one gave
-   */
+  /** Starts a step and waits until it ends or is slow; returns any step's result so far. */
   byte @Nullable [] run(Step step, long timeoutNanos, Consumer<BusyException> busy)
       throws IOException {
     start(step);
@@ -68,11 +61,7 @@ final class Search {
     return null;
   }
 
-  /**
-   * Waits for all steps that still go on.
-   *
-   * @throws ClusterException if none of them gives the range
-   */
+  /** Waits for the remaining steps; throws {@link ClusterException} if none has the range. */
   byte[] last(ObjectRange range) throws IOException {
     byte[] given = runAll(List.of(), Long.MAX_VALUE / 2);
     if (given == null) {

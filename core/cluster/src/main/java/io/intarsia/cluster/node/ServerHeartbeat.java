@@ -23,11 +23,7 @@ public final class ServerHeartbeat implements AutoCloseable {
   private final Reachability reach;
   private final PeriodicTasks rounds = new PeriodicTasks();
 
-  /**
-   * Begins.
-   *
-   * @param listen where the server does; null for a Unix socket
-   */
+  /** The address is null if the server listens on a Unix socket. */
   public ServerHeartbeat(ClusterSettings settings, @Nullable InetSocketAddress listen)
       throws IOException {
     this.cluster = new ClusterLocation(settings);
@@ -65,7 +61,7 @@ public final class ServerHeartbeat implements AutoCloseable {
               rows.remove(row.id());
               return true;
             },
-            () -> false)); // it ends by itself
+            () -> false)); // the row expires
     cluster.close();
   }
 }

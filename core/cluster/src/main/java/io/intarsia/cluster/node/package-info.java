@@ -1,4 +1,4 @@
-/** This host as a node: what it keeps of a shared store, and what it does while that is gone. */
+/** This host as a node: its copy of a shared store, and its behaviour during outages. */
 @NullMarked
 package io.intarsia.cluster.node;
 

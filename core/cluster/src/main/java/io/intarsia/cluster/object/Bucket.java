@@ -44,8 +44,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /**
- * Objects in a bucket of any S3 service. Each is written once, under a name that no other gets, so
- * that nothing depends on the order in which the service shows changes. Thread-safe.
+ * Objects in an S3 bucket. Names are never reused, so eventual consistency is safe. Thread-safe.
  */
 public final class Bucket implements AutoCloseable {
   private static final int ATTEMPTS = 2;
@@ -57,10 +56,10 @@ public final class Bucket implements AutoCloseable {
   /** First byte of a part, and length of the whole object. */
   private static final Pattern PART = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d+|\\*)");
 
-  /** The request came too slowly or too early, or there are too many. */
+  /** Request Timeout, Too Early and Too Many Requests. */
   private static final Set<Integer> TRANSIENT = Set.of(408, 425, 429);
 
-  /** Codes of answers to requests that broke off on their way, or met another one. */
+  /** Error codes of interrupted or conflicting requests. */
   private static final Set<String> BROKEN =
       Set.of(
           "RequestTimeout",
@@ -88,14 +87,8 @@ public final class Bucket implements AutoCloseable {
   }
 
   /**
-   * Connects at the first use. Nothing is read from files or addresses where Amazon's tools look
-   * for credentials.
-   *
-   * @param endpoint null for Amazon's own
-   * @param pathStyle whether the bucket is named behind the host of the service, not before it
-   * @param prefix begins the names of all objects
-   * @param sessionToken that goes with the keys, or null
-   * @param outages how long a bucket that does not answer is waited for
+   * Connects on first use, never with the AWS default credential chain. See {@code
+   * ClusterSettings}.
    */
   public static Bucket of(
       @Nullable URI endpoint,
@@ -181,13 +174,13 @@ public final class Bucket implements AutoCloseable {
         });
   }
 
-  /** Whether the service keeps what is deleted, as far as it says so. */
+  /** Whether the service reports that it retains deleted objects. */
   public boolean keepsDeleted() {
     try {
       return client().getBucketVersioning(request -> request.bucket(name)).status()
           == BucketVersioningStatus.ENABLED;
     } catch (SdkException e) {
-      return false; // not every service, and not every key, may say
+      return false; // not every service or key supports this query
     }
   }
 
@@ -232,7 +225,7 @@ public final class Bucket implements AutoCloseable {
                     RequestBody.fromFile(file)));
   }
 
-  /** Whether a service refuses what comes without a digest, as Amazon's does for locked objects. */
+  /** Whether the service requires a digest, as AWS does with Object Lock. */
   private static boolean isForDigest(@Nullable Throwable refusal) {
     return refusal instanceof S3Exception answer
         && answer.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST
@@ -246,10 +239,7 @@ public final class Bucket implements AutoCloseable {
   }
 
   /**
-   * Reads a part of an object.
-   *
-   * @throws NoSuchFileException if there is no such object
-   * @throws EOFException if it is shorter
+   * Throws {@link NoSuchFileException} if the object is missing, {@link EOFException} if too short.
    */
   public byte[] read(String object, long position, int length) throws IOException {
     byte[] bytes = new byte[length];
@@ -272,12 +262,7 @@ public final class Bucket implements AutoCloseable {
     return bytes;
   }
 
-  /**
-   * Takes a part of an object.
-   *
-   * @return fewer bytes than were asked for only where the object ends
-   * @throws RetryableException if the answer breaks off, or is another part
-   */
+  /** Short only at the object's end; a truncated or wrong range is a {@link RetryableException}. */
   private static int receive(GetObjectResponse answer, InputStream in, long position, byte[] into) {
     Matcher part = PART.matcher(Objects.requireNonNullElse(answer.contentRange(), ""));
     boolean isWhole = answer.sdkHttpResponse().statusCode() == HttpURLConnection.HTTP_OK;
@@ -315,12 +300,10 @@ public final class Bucket implements AutoCloseable {
     return call(what, Duration.ZERO, call);
   }
 
-  /**
-   * @param work how long it may take with a bucket that answers
-   */
+  /** The call may take as long as {@code work} even without an outage. */
   private <T> T call(String what, Duration work, Call<T> call) throws IOException {
     try {
-      client(); // loading it is no outage
+      client(); // a failure to load the client is not an outage
     } catch (UncheckedIOException e) {
       throw new ClusterException(String.valueOf(e.getMessage()), e);
     }
@@ -354,7 +337,7 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
-  /** Says what an answer means that will be the same the next time. */
+  /** Throws the exception for a permanent error. */
   private void refuse(String what, S3Exception answer) throws IOException {
     AwsErrorDetails details = answer.awsErrorDetails();
     String code = details == null ? null : details.errorCode();
@@ -391,7 +374,7 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
-  /** Whether the same may work later: there was no whole answer, or one that says so. */
+  /** Whether the error is transient. */
   private static boolean passes(SdkException e) {
     if (!(e instanceof SdkServiceException answer)) {
       return e.retryable()

@@ -11,14 +11,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where an object is read from front to back, fetches what comes next in large windows, before it
- * is asked for. All other reads go to the source as they are. Thread-safe.
- */
+/** Prefetches large windows for sequential reads of an object. Thread-safe. */
 public final class ReadAhead {
   private static final int WINDOW = 8 << 20;
 
-  /** With the window's size, what all of them take of the heap. */
+  /** Together with the window size, this bounds the heap use. */
   private static final int MAX_WINDOWS = 6;
 
   /** Reads in a row before a window is fetched. */
@@ -31,7 +28,6 @@ public final class ReadAhead {
   private final List<Window> windows = new ArrayList<>();
   private final Deque<Run> runs = new ArrayDeque<>();
 
-  /** Reads a part of an object. */
   @FunctionalInterface
   public interface Source {
     byte[] read(String object, long position, int length) throws IOException;
@@ -63,11 +59,7 @@ public final class ReadAhead {
     }
   }
 
-  /**
-   * Reads a part of an object.
-   *
-   * @param size of the whole object
-   */
+  /** Reads a range; {@code size} is that of the whole object. */
   public byte[] read(String object, long size, long position, int length) throws IOException {
     List<Window> parts = parts(object, size, position, position + length);
     if (parts.isEmpty()) {
@@ -86,7 +78,7 @@ public final class ReadAhead {
     return read;
   }
 
-  /** Has an object read anew of which somebody got wrong bytes. */
+  /** Drops an object's windows after a bad read. */
   public synchronized void forget(String object) {
     windows.removeIf(window -> window.object.equals(object));
   }

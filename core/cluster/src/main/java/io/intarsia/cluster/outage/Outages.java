@@ -9,10 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Has operations tried again while a part of the cluster does not answer, and tells people what
- * they wait for. Thread-safe.
- */
+/** Retries operations during an outage, and tells the user what they wait for. Thread-safe. */
 public final class Outages {
   private static final Duration QUIET = Duration.ofSeconds(10);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -22,20 +19,17 @@ public final class Outages {
   private final @Nullable Consumer<String> warnings;
   private final Set<Waiting> underWay = ConcurrentHashMap.newKeySet();
 
-  /** Parts that people were told of, with the time since which they have not answered. */
+  /** The outages that were reported, with their start times. */
   private final Map<String, Long> told = new ConcurrentHashMap<>();
 
   private boolean watching;
 
-  /**
-   * @param timeout how long an operation waits
-   * @param warnings is notified after 10 seconds of waiting; may be null
-   */
+  /** Operations give up after {@code timeout}, and warn after 10 seconds. */
   public Outages(Duration timeout, @Nullable Consumer<String> warnings) {
     this(timeout, QUIET, warnings);
   }
 
-  /** The same where people are told earlier or later. */
+  /** Warns after {@code quiet} instead. */
   Outages(Duration timeout, Duration quiet, @Nullable Consumer<String> warnings) {
     this.timeout = timeout;
     this.quietNanos = quiet.toNanos();
@@ -46,12 +40,7 @@ public final class Outages {
     return timeout;
   }
 
-  /**
-   * Begins an operation.
-   *
-   * @param part of the cluster that is to answer, such as {@code the database}
-   * @param work how long it may take with a part that answers
-   */
+  /** Begins an operation on a part, such as "the database", that may normally take {@code work}. */
   public Waiting begin(String part, Duration work) {
     Waiting waiting = new Waiting(part, System.nanoTime() + work.toNanos());
     if (warnings != null) {
@@ -96,7 +85,7 @@ public final class Outages {
       this.due = due;
     }
 
-    /** Waits a moment after a failure that may pass; false if it was waited for long enough. */
+    /** Backs off after a transient failure; returns false once the timeout has expired. */
     public boolean again() {
       if (System.nanoTime() - due > timeout.toNanos() || Thread.currentThread().isInterrupted()) {
         return false;

@@ -1,11 +1,9 @@
 package io.intarsia.cluster.peer;
 
 /**
- * One step on the way to a range.
+ * One request to a peer.
  *
- * @param peer who is asked
- * @param fetches whether it shall fetch the range if it does not have it, or wait for it if it is
- *     under way
- * @param timeoutNanos after so long without an answer, the next step begins as well
+ * @param fetches whether the peer should fetch a missing range, or wait for one in flight
+ * @param timeoutNanos the delay after which the next step starts in parallel
  */
 public record FetchStep(String peer, boolean fetches, long timeoutNanos) {}

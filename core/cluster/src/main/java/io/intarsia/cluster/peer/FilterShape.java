@@ -1,11 +1,6 @@
 package io.intarsia.cluster.peer;
 
-/**
- * How large Bloom filters are. All nodes of a cluster use the same shape.
- *
- * @param bits of each filter, a multiple of 64
- * @param hashes how many bits each range sets
- */
+/** The cluster-wide Bloom filter size in bits (a multiple of 64) and number of hash functions. */
 public record FilterShape(int bits, int hashes) {
   private static final int MAX_HASHES = 32;
 
@@ -15,12 +10,7 @@ public record FilterShape(int bits, int hashes) {
     }
   }
 
-  /**
-   * The smallest filters for so many ranges.
-   *
-   * @param falsePositives the part of the ranges that a full filter names without having them,
-   *     between 0 and 1
-   */
+  /** The smallest filter for this many ranges at a false positive rate between 0 and 1. */
   public static FilterShape of(long ranges, double falsePositives) {
     if (ranges < 1 || !(falsePositives > 0 && falsePositives < 1)) {
       throw new IllegalArgumentException(ranges + " ranges, " + falsePositives);

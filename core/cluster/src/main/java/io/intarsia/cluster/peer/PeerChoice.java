@@ -6,22 +6,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/**
- * Chooses whom to ask among the peers that may have a range. A few are drawn at random, and the
- * fastest of them come first: if all were compared, everybody would ask the same one.
- */
+/** Ranks a random sample of peers by speed; ranking all would send every node to the same one. */
 public final class PeerChoice {
   private static final int DRAWN = 8;
 
   private PeerChoice() {}
 
-  /**
-   * @param holders the peers that may have the range
-   * @param now on the clock of the histories
-   * @param most how many to return
-   * @return the best first; none that is busy or failing, and such that this node asks much of
-   *     already only if there are no others
-   */
+  /** Returns up to {@code most} holders, best first, never busy or failing; loaded ones last. */
   public static List<String> of(
       List<String> holders,
       Function<String, PeerHistory> histories,

@@ -20,10 +20,7 @@ public final class PeerFilters {
   private final FilterShape shape;
   private volatile Matrix matrix;
 
-  /**
-   * @param columns a peer each, null where there is none
-   * @param words of each row
-   */
+  /** One column per peer (null if unused), and {@code words} longs per row. */
   private record Matrix(@Nullable String[] columns, int words, long[] bits) {}
 
   /** The filters as they came, so that only what is new in the next one changes the matrix. */
@@ -34,16 +31,11 @@ public final class PeerFilters {
     this.matrix = new Matrix(new @Nullable String[Long.SIZE], 1, new long[shape.bits()]);
   }
 
-  /** Bytes of each filter. */
   int length() {
     return shape.bits() / Byte.SIZE;
   }
 
-  /**
-   * Adds the filter of a peer, or replaces it.
-   *
-   * @throws IllegalArgumentException if it has another size than the filters here
-   */
+  /** Adds or replaces a peer's filter, which must have the common size. */
   public synchronized void put(String peer, byte[] filter) {
     if (filter.length != shape.bits() / Byte.SIZE) {
       throw new IllegalArgumentException(

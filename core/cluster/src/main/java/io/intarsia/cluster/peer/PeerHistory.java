@@ -3,13 +3,13 @@ package io.intarsia.cluster.peer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a peer answered so far. Times are nanoseconds of one clock that never goes back.
+ * A peer's response statistics. Times are nanoseconds on a monotonic clock.
  *
- * @param meanNanos how long 1 MiB takes, newer answers count more; 0 as long as there was none
- * @param deviationNanos how far answers are from the mean, on average
- * @param underWay requests that it has not answered yet
- * @param failures in a row
- * @param restsUntil it is not asked before; only valid if it was busy or failed last
+ * @param meanNanos the moving average of the time per MiB; 0 before the first answer
+ * @param deviationNanos the mean deviation
+ * @param underWay requests in flight
+ * @param failures consecutive failures
+ * @param restsUntil the end of the backoff; valid only after a busy reply or a failure
  */
 public record PeerHistory(
     long meanNanos,
@@ -19,7 +19,6 @@ public record PeerHistory(
     boolean resting,
     long restsUntil) {
 
-  /** Of a peer that was never asked. */
   public static final PeerHistory NONE = new PeerHistory(0, 0, 0, 0, false, 0);
 
   private static final int MAX_IN_FLIGHT = 3;
@@ -34,12 +33,10 @@ public record PeerHistory(
   private static final int REQUEST_BYTES = 128 << 10;
   private static final int DEVIATIONS = 4;
 
-  /** A request was sent. */
   public PeerHistory asked() {
     return new PeerHistory(meanNanos, deviationNanos, underWay + 1, failures, resting, restsUntil);
   }
 
-  /** It gave a range of so many bytes. */
   public PeerHistory answered(long tookNanos, int length) {
     long took = (long) (tookNanos / parts(length)) + 1;
     if (meanNanos == 0) {
@@ -55,7 +52,6 @@ public record PeerHistory(
         0);
   }
 
-  /** It said that it has too much to do. */
   public PeerHistory busy(long now) {
     return new PeerHistory(meanNanos, deviationNanos, fewer(), 0, true, now + BUSY_BACKOFF_NANOS);
   }
@@ -76,12 +72,12 @@ public record PeerHistory(
     return underWay < MAX_IN_FLIGHT && !(resting && restsUntil - now > 0);
   }
 
-  /** Whether it can be asked if all others have as much to do. */
+  /** Whether it can be asked when all other peers are equally loaded. */
   boolean takesMore(long now) {
     return underWay < Peers.UPLOADS && !(resting && restsUntil - now > 0);
   }
 
-  /** Whether it failed last and still rests. */
+  /** Whether it is backing off after a failure. */
   public boolean isFailing(long now) {
     return failures > 0 && resting && restsUntil - now > 0;
   }

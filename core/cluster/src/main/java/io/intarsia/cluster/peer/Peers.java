@@ -18,21 +18,18 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * What a node knows of the others, and whom it asks for a range. Thread-safe.
+ * Chooses which peers to ask for a range. Thread-safe.
  *
- * <p>A node that needs a range goes through {@link #order}, then asks the store, then the {@link
- * #others}. Where a peer is busy, those that it names are asked next, before the rest: {@link
- * #instead}.
+ * <p>A node tries {@link #order}, then the store, then {@link #others}. The peers that a busy peer
+ * names are tried first ({@link #instead}).
  *
- * <p>Who is asked calls {@link #gave} when it begins to send. If it sends {@link #UPLOADS} ranges
- * already, it answers at once with its {@link #receivers}, also to those that waited for its fetch.
- * Otherwise a thousand nodes that start in one second all end at the store.
+ * <p>A serving node calls {@link #gave} when it starts sending. At {@link #UPLOADS} concurrent
+ * uploads it replies at once with its {@link #receivers}, even to those waiting for its fetch;
+ * otherwise a boot storm would end up at the store. To prevent deadlock, only a request that {@link
+ * FetchStep#fetches} waits for a range in flight.
  *
- * <p>Only a question that {@link FetchStep#fetches} waits for a range that is under way. All others
- * are answered at once, so that no two nodes wait for each other.
- *
- * <p>Every request to a peer is reported: {@code asked}, then one of {@code answered}, {@code
- * busy}, {@code failed} and {@code dropped}.
+ * <p>Report each request with {@code asked}, then {@code answered}, {@code busy}, {@code failed} or
+ * {@code dropped}.
  */
 public final class Peers {
   /** A node that sends so many ranges at once answers that it is busy. */
@@ -64,20 +61,13 @@ public final class Peers {
   /** Peers that had what no neighbour had, the last one at the end. */
   private final Deque<String> found = new ArrayDeque<>();
 
-  /**
-   * @param self this node's id
-   */
   public Peers(String self, FilterShape shape) {
     this.self = self;
     this.filters = new PeerFilters(shape);
     this.owners = new RendezvousOwner(List.of(self));
   }
 
-  /**
-   * Sets who belongs to the cluster.
-   *
-   * @param members ids of all nodes, also of those that do not answer at the moment
-   */
+  /** Sets the ids of all nodes, including unresponsive ones. */
   public synchronized void members(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
     all.add(self);
@@ -98,8 +88,7 @@ public final class Peers {
   }
 
   /**
-   * Says which members do not answer anybody at the moment. They keep their places, and are asked
-   * only where everybody is.
+   * Sets the unreachable members. They keep their positions and are asked only as a last resort.
    */
   public void ill(Set<String> ids) {
     ill = Set.copyOf(ids);
@@ -133,11 +122,8 @@ public final class Peers {
   }
 
   /**
-   * Whom to ask for a range, one after the other: the next one if the last one does not have it, is
-   * busy, fails, or takes longer than its timeout. After the last one, this node asks the store.
-   *
-   * @param fetches whether a peer wants this node to fetch the range. It then asks no peer to do so
-   * @param now on the clock of the reports, in nanoseconds
+   * The peers to try in order before the store. {@code fetches} means that a peer asked this node
+   * to fetch the range, which it must not delegate again.
    */
   public List<FetchStep> order(
       ObjectRange range, boolean fetches, long now, RandomGenerator random) {
@@ -161,11 +147,8 @@ public final class Peers {
   }
 
   /**
-   * Whom to ask instead of a busy peer, before the rest of the order. They have just got the range
-   * from it, or are getting it, and answer when they have it. Only these and owners may wait for a
-   * range that is under way: if all did, two nodes could wait for each other.
-   *
-   * @param named what the busy peer answered, from its {@link #receivers}
+   * The {@link #receivers} named by a busy peer, to be tried next. They have the range or are
+   * receiving it. Only they and owners may wait for a range in flight, which prevents deadlock.
    */
   public List<FetchStep> instead(List<String> named, long now) {
     // busy ones too: they name others in turn, and a node that finds none asks the store
@@ -177,10 +160,7 @@ public final class Peers {
         .toList();
   }
 
-  /**
-   * All other nodes, in random order, for a range that neither the {@link #order} nor the store
-   * gave: a few are asked at once, until one has it. That one is then {@link #found}.
-   */
+  /** All other nodes in random order, to be asked a few at a time if the store also fails. */
   public List<String> others(long now, RandomGenerator random) {
     List<String> others = new ArrayList<>(members);
     others.removeIf(peer -> history(peer).isFailing(now));
@@ -188,7 +168,7 @@ public final class Peers {
     return others;
   }
 
-  /** A peer had what no neighbour had. It probably has more of the image: it is a neighbour now. */
+  /** Makes a peer a neighbour: it had a range that no neighbour had, and probably has more. */
   public synchronized void found(String peer) {
     if (members.contains(peer) && !neighbours.contains(peer)) {
       found.addLast(peer);
@@ -204,16 +184,12 @@ public final class Peers {
     receivers.add(range, peer);
   }
 
-  /**
-   * Peers that got a range from here, to be named by this node when it is busy. If nobody got it
-   * yet, this node names itself, and is asked again.
-   */
+  /** The peers to redirect to when busy; this node itself if none has received the range yet. */
   public List<String> receivers(ObjectRange range, RandomGenerator random) {
     List<String> some = receivers.some(range, NAMED, random);
     return some.isEmpty() ? List.of(self) : some;
   }
 
-  /** What is known of a peer. */
   public PeerHistory history(String peer) {
     return histories.getOrDefault(peer, PeerHistory.NONE);
   }
@@ -222,23 +198,19 @@ public final class Peers {
     change(peer, PeerHistory::asked);
   }
 
-  /** The peer gave a range of so many bytes. */
   public void answered(String peer, long tookNanos, int length) {
     change(peer, history -> history.answered(tookNanos, length));
-    usual = usual.answered(tookNanos, length); // one that is lost to another thread does no harm
+    usual = usual.answered(tookNanos, length); // a lost update is harmless
   }
 
-  /** The peer has too much to do. */
   public void busy(String peer, long now) {
     change(peer, history -> history.busy(now));
   }
 
-  /** The peer could not be reached, gave up, or sent wrong bytes. */
   public void failed(String peer, long now) {
     change(peer, history -> history.failed(now));
   }
 
-  /** The peer does not have the range, or another one was faster. */
   public void dropped(String peer) {
     change(peer, PeerHistory::dropped);
   }

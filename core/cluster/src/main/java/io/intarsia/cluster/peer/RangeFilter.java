@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/**
- * The Bloom filter of the ranges that this node has, to be sent to others. Nothing can be taken
- * out: after evictions a new one is made. Thread-safe.
- */
+/** A Bloom filter of this node's ranges, for its peers. Rebuilt after evictions. Thread-safe. */
 public final class RangeFilter {
   private final FilterShape shape;
   private final AtomicLongArray words;

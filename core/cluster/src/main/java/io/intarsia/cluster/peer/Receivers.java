@@ -8,10 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/**
- * Whom this node gave its ranges lately. When it is busy, it names some of them, so that copies
- * spread like a tree and not from one node. Thread-safe.
- */
+/** Recent recipients of ranges, which a busy node redirects to, forming a tree. Thread-safe. */
 final class Receivers {
   private static final int MAX_RANGES = 1024;
   private static final int MAX_PEERS = 16;

@@ -5,17 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Who fetches a range from the store when no node has it. All nodes with the same list of members
- * name the same one, without asking each other (rendezvous hashing).
- */
+/** Uses rendezvous hashing to choose the node that fetches an uncached range from the store. */
 public final class RendezvousOwner {
   private final List<String> members;
   private final long[] hashes;
 
-  /**
-   * @param members all nodes of the cluster, healthy or not, this one too
-   */
+  /** The members include unhealthy nodes and this one. */
   public RendezvousOwner(Collection<String> members) {
     this.members = List.copyOf(members);
     this.hashes =
@@ -23,9 +18,8 @@ public final class RendezvousOwner {
   }
 
   /**
-   * The first owners of a range. The order comes from all members and unhealthy ones are left out
-   * afterwards, so that a node that comes and goes moves only its own ranges. If all of the first
-   * ones seem ill, they are named all the same.
+   * The top owners of a range. Unhealthy ones are filtered out after ranking, so a flapping node
+   * moves only its own ranges. If all seem unhealthy, they are returned anyway.
    */
   public List<String> of(ObjectRange range, int most, Predicate<String> healthy) {
     int wanted = Math.min(2 * most, hashes.length); // half of them may be unhealthy

@@ -1,7 +1,4 @@
-/**
- * Who is asked for a range of an object that this node does not have. Only decisions: no sockets,
- * no files, and time and random numbers come from outside, so that a simulation runs the same code.
- */
+/** Peer selection. It has no I/O and takes time and randomness as input, so it can be simulated. */
 @NullMarked
 package io.intarsia.cluster.peer;
 

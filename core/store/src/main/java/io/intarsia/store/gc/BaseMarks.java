@@ -18,11 +18,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Marks what packs of dependent frames need, so that whatever stays can be read: of every such pack
- * that is not about to be condemned, the bases of all frames, live or not, since check-ins may
- * build on what is not live too. Bases lie in frames that need none, so marking them revives no
- * pack that has bases itself. Estimates what would be saved if bases that are live for no other
- * reason were not needed. Under the gc lock.
+ * Marks the bases of all frames in dependent packs that are not about to be condemned, including
+ * dead frames, which check-ins may still build on. Bases have no bases themselves, so marking them
+ * revives no dependent pack. Also estimates the gain from releasing chunks that are live only as
+ * bases. Requires the gc lock.
  */
 final class BaseMarks implements AutoCloseable {
   private final Marks marks;

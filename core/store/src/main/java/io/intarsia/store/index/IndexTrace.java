@@ -7,11 +7,8 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
- * A cheap look at a store. While two looks are equal, no pack was given another state, and none was
- * moved or encrypted again.
- *
- * @param condemned stamp of the list of condemned packs
- * @param segments files of the index
+ * A cheap change marker: the stamp of the condemned list and the index files. While it is
+ * unchanged, no pack has changed state, moved or been re-encrypted.
  */
 public record IndexTrace(long condemned, List<String> segments) {
   /** Reads the marker from the raw files; needs no keys. */

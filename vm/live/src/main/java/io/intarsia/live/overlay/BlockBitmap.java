@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which blocks a layer has. Pages with bits that are not in the file yet are in memory; all others
- * are read from the file each time, so that memory does not grow with the disk. Thread-safe.
+ * Which blocks a layer has. Only dirty pages are kept in memory, so memory use does not grow with
+ * the disk. Thread-safe.
  */
 final class BlockBitmap implements Closeable {
   private static final int PAGE_BYTES = 4096;
@@ -19,12 +19,10 @@ final class BlockBitmap implements Closeable {
 
   private final SparseFile file;
 
-  /** By number. A page that is in here never changes; it is replaced by another one. */
+  /** Dirty pages by number. They are replaced, never modified. */
   private final Map<Long, BitSet> unwritten = new ConcurrentHashMap<>();
 
-  /**
-   * @param file begins with a header of one page; is closed with this
-   */
+  /** Takes ownership of the file, which starts with a header of one page. */
   BlockBitmap(SparseFile file) {
     this.file = file;
   }
@@ -34,10 +32,7 @@ final class BlockBitmap implements Closeable {
     return (1 + Math.ceilDiv(blocks, PAGE_BLOCKS)) * PAGE_BYTES;
   }
 
-  /**
-   * The first block in {@code [from, to)} that the layer has, or has not, or else {@code to}. Bits
-   * that are set meanwhile may be seen or not.
-   */
+  /** The first present (or absent) block in the range, else {@code to}; may miss new bits. */
   long next(boolean present, long from, long to) throws IOException {
     long at = from;
     while (at < to) {
@@ -65,18 +60,18 @@ final class BlockBitmap implements Closeable {
     return BitSet.valueOf(bytes);
   }
 
-  /** Pages in memory are not holes: they were written as zeros when they got their first bit. */
+  /** Dirty pages are never holes: they were allocated as zeros when their first bit was set. */
   private long afterHole(long block) throws IOException {
     return (file.nextData(PAGE_BYTES + block / Byte.SIZE) - PAGE_BYTES) * Byte.SIZE;
   }
 
-  /** Whether the file says of all these blocks that the layer has them. */
+  /** Whether the file marks all these blocks as present. */
   boolean isInFile(long from, long to) throws IOException {
     long first = from / Byte.SIZE * Byte.SIZE;
     return read(first, to).nextClearBit((int) (from - first)) >= to - first;
   }
 
-  /** Says that the layer has these blocks; their data must be written before. */
+  /** Marks blocks as present; their data must already be written. */
   void set(long from, long to) throws IOException {
     if (next(false, from, to) < to) {
       setMissing(from, to);
@@ -102,7 +97,7 @@ final class BlockBitmap implements Closeable {
     }
   }
 
-  /** Writes nothing where it is as it should be, since the host's disk may be full. */
+  /** Skips the write if the header is unchanged, since the host's disk may be full. */
   void writeHeader(byte[] header) throws IOException {
     byte[] present = new byte[PAGE_BYTES];
     file.read(0, present, 0, PAGE_BYTES);
@@ -116,7 +111,6 @@ final class BlockBitmap implements Closeable {
     file.write((1 + page) * PAGE_BYTES, bytes, 0, PAGE_BYTES);
   }
 
-  /** Number of pages in memory. */
   int unwrittenPages() {
     return unwritten.size();
   }
@@ -126,10 +120,7 @@ final class BlockBitmap implements Closeable {
     return new HashMap<>(unwritten);
   }
 
-  /**
-   * Writes pages; {@link #sync} makes them durable. The data of all their blocks must be durable
-   * before.
-   */
+  /** Writes pages without syncing them. The data of their blocks must already be durable. */
   void write(Map<Long, BitSet> pages) throws IOException {
     for (Map.Entry<Long, BitSet> page : pages.entrySet()) {
       write(page.getKey(), page.getValue());
@@ -140,7 +131,7 @@ final class BlockBitmap implements Closeable {
     file.sync();
   }
 
-  /** Forgets pages that are durable, but for those that got more bits meanwhile. */
+  /** Drops durable pages from memory, unless they have changed since. */
   void forget(Map<Long, BitSet> pages) {
     pages.forEach(unwritten::remove);
   }

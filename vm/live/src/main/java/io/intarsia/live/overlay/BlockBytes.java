@@ -5,7 +5,7 @@ import java.io.IOException;
 /** The bytes of the blocks of a layer: plain or encrypted. Thread-safe. */
 interface BlockBytes {
 
-  /** Reads from any place to any other. */
+  /** Reads an arbitrary, unaligned range. */
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException;
 
   /** Writes whole blocks. */

@@ -11,15 +11,12 @@ final class BlockCipher {
 
   private static final int UNIT = 16;
 
-  /** What the polynomial of the field turns the bit into that is shifted out. */
+  /** The field's reduction polynomial, applied when a bit is shifted out. */
   private static final int CARRY = 0x87;
 
   private final SecretKeySpec dataKey;
   private final SecretKeySpec tweakKey;
 
-  /**
-   * @param key of {@link #KEY_BYTES}
-   */
   BlockCipher(byte[] key) {
     this.dataKey = new SecretKeySpec(key, 0, KEY_BYTES / 2, "AES");
     this.tweakKey = new SecretKeySpec(key, KEY_BYTES / 2, KEY_BYTES / 2, "AES");
@@ -54,7 +51,7 @@ final class BlockCipher {
     }
   }
 
-  /** The first of each block is its encrypted number; each other one is twice the one before. */
+  /** A block's first tweak is its encrypted number; each further one doubles the previous. */
   private byte[] tweaks(long firstBlock, int blockBytes, int length)
       throws GeneralSecurityException {
     byte[] numbers = new byte[length / blockBytes * UNIT];

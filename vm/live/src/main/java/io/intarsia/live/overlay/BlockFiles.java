@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The data files of a layer as one space, in which each block has the place that it has on the
- * disk. File systems bound the length of a file, hence several. Thread-safe but for closing.
+ * A layer's data, addressed by disk offset and split across files because file systems limit file
+ * sizes. Thread-safe except for closing.
  */
 final class BlockFiles implements BlockBytes, Closeable {
   private static final long FILE_BYTES = 1L << 40;
@@ -20,14 +20,12 @@ final class BlockFiles implements BlockBytes, Closeable {
 
   private final List<SparseFile> files = new ArrayList<>();
 
-  /** A bit for each file that was written since its last sync, or before by another process. */
+  /** A bit per file that may have unsynced writes, including those of an earlier process. */
   private final AtomicLong unsynced = new AtomicLong(-1);
 
   private BlockFiles() {}
 
-  /**
-   * @param size bytes of all files together
-   */
+  /** The size is the total of all files, in bytes. */
   static void create(Path directory, long size) throws IOException {
     for (int i = 0; i * FILE_BYTES < size; i++) {
       SparseFile.create(path(directory, i), Math.min(FILE_BYTES, size - i * FILE_BYTES));
@@ -89,7 +87,7 @@ final class BlockFiles implements BlockBytes, Closeable {
     return files.get((int) (offset / FILE_BYTES));
   }
 
-  /** Comes after the change: a sync that runs meanwhile may not have it. */
+  /** Call after the write, since a concurrent sync may have missed it. */
   private void written(long offset) {
     long bit = 1L << (offset / FILE_BYTES);
     if ((unsynced.get() & bit) == 0) {

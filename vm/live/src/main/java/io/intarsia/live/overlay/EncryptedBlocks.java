@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/** Blocks that are encrypted in the files below. What is a hole there stays zeros. */
+/** Encrypts the blocks of the underlying files. Holes read as zeros. */
 final class EncryptedBlocks implements BlockBytes {
   /** Bounds the memory for a request. */
   private static final int MAX_BYTES = 32 * BLOCK;

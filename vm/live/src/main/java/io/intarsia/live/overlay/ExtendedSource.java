@@ -4,7 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** A source with zeros behind its end. */
+/** A source padded with zeros. */
 final class ExtendedSource implements ByteSource {
   private final ByteSource source;
   private final long size;

@@ -6,15 +6,14 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The ranges of blocks that are being changed. Whoever changes blocks claims them first and decides
- * afterwards what is to be done. A claim waits for all earlier ones that overlap, so none can wait
- * in a circle, and none is passed over for ever.
+ * Range locks on blocks; writers claim a range before inspecting it. A claim waits for all earlier
+ * overlapping ones, which rules out deadlock and starvation.
  */
 final class InFlight {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition released = lock.newCondition();
 
-  /** In the order in which they were asked for, waiting ones included. */
+  /** In request order, including waiting claims. */
   private final List<Claim> claims = new ArrayList<>();
 
   /** A claim, held until it is closed. */

@@ -14,9 +14,8 @@ import java.util.BitSet;
 import java.util.Map;
 
 /**
- * One layer of an overlay: the blocks that were written while it was the uppermost. Specified in
- * docs/internals/formats/overlay.md. Thread-safe but for closing; whoever changes blocks has
- * claimed them.
+ * One layer of an overlay: the blocks written while it was on top. Writers must claim blocks first.
+ * Specified in docs/internals/formats/overlay.md. Thread-safe except for closing.
  */
 final class Layer implements Closeable {
   static final int BLOCK = 4096;
@@ -28,7 +27,7 @@ final class Layer implements Closeable {
   private static final int CHECKED_BYTES = 24;
   private static final int AES_XTS_256 = 1;
 
-  /** More pages of the bitmap in memory, of 4 KiB each, cause a flush. */
+  /** More dirty bitmap pages than this, at 4 KiB each, trigger a flush. */
   private static final int MAX_UNWRITTEN_PAGES = 1024;
 
   private final int number;
@@ -53,15 +52,13 @@ final class Layer implements Closeable {
     this.bytes = bytes;
   }
 
-  /** Writes the files of an empty layer. They are durable, their names are not. */
+  /** Writes and syncs the files of an empty layer, but does not sync the directory. */
   static void create(Path directory, long size, byte[] key) throws IOException {
     LoggedBlocks.create(directory);
     extend(directory, size, key);
   }
 
-  /**
-   * Makes the files fit a disk of that size. What a smaller one had stays; the header comes last.
-   */
+  /** Grows the files to fit a disk of this size. The header is written last. */
   static void extend(Path directory, long size, byte[] key) throws IOException {
     long count = Math.ceilDiv(size, BLOCK);
     Path bitmap = bitmap(directory);
@@ -110,7 +107,7 @@ final class Layer implements Closeable {
     return directory.resolve("blocks");
   }
 
-  /** Size of the disk. Needs neither the key nor the right to write. */
+  /** The size of the disk. Needs neither the key nor write permission. */
   static long size(Path directory) throws IOException {
     return LittleEndian.i64(readHeader(directory), SIZE);
   }
@@ -137,20 +134,16 @@ final class Layer implements Closeable {
     return number;
   }
 
-  /** Size of the disk. */
   long size() {
     return size;
   }
 
-  /**
-   * The first byte at or after {@code offset} that lies in a block which this layer has, or has
-   * not, or else the size of the disk.
-   */
+  /** The next offset inside (or outside) this layer's blocks, else the size of the disk. */
   long next(boolean inLayer, long offset) throws IOException {
     return next(inLayer, offset, size);
   }
 
-  /** Likewise, or else {@code end}. */
+  /** Searches only up to {@code end}. */
   long next(boolean inLayer, long offset, long end) throws IOException {
     long found = present.next(inLayer, offset / BLOCK, Math.ceilDiv(end, BLOCK)) * BLOCK;
     return Math.clamp(found, offset, end);
@@ -176,7 +169,7 @@ final class Layer implements Closeable {
     present.set(offset / BLOCK, (offset + length) / BLOCK);
   }
 
-  /** Makes whole blocks zeros, also where a crash left data of blocks that count as not there. */
+  /** Zeroes whole blocks, including stale data that a crash left in absent blocks. */
   void zero(long offset, long length) throws IOException {
     logged.zero(offset, length);
     present.set(offset / BLOCK, (offset + length) / BLOCK);
@@ -187,23 +180,16 @@ final class Layer implements Closeable {
     return present.unwrittenPages() > MAX_UNWRITTEN_PAGES || logged.isFull();
   }
 
-  /**
-   * Finds what a process wrote that died before its flush, and makes it durable. Only the process
-   * that has the disk may do so.
-   */
+  /** Recovers and syncs the unflushed writes of a dead process. Requires exclusive access. */
   void recover(byte[] key) throws IOException {
-    present.writeHeader(header(size, key)); // older programs would pass over the log
+    present.writeHeader(header(size, key)); // older releases would ignore the log
     logged.recover(Math.ceilDiv(size, BLOCK));
     flush();
     present.sync(); // the dead process may have written bits, too
     clearLog();
   }
 
-  /**
-   * Makes durable what was written before the call. One thread at a time.
-   *
-   * @throws java.io.SyncFailedException when it must not be tried again
-   */
+  /** Syncs all earlier writes. Single-threaded; never retry after {@code SyncFailedException}. */
   void flush() throws IOException {
     Map<Long, BitSet> pages = present.takeUnwritten();
     files.sync();
@@ -214,7 +200,7 @@ final class Layer implements Closeable {
     }
   }
 
-  /** Comes after a flush, while nobody writes. */
+  /** Call after a flush, with no concurrent writes. */
   void clearLog() throws IOException {
     if (present.unwrittenPages() == 0) {
       logged.clear();

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The directory of an overlay: a directory for each layer, which appears and goes as a whole. */
+/** The directory of an overlay, with one atomically created and deleted directory per layer. */
 final class LayerDirectory {
   private static final String UNFINISHED = ".new";
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
@@ -22,9 +22,7 @@ final class LayerDirectory {
   private final Path path;
   private final byte[] key;
 
-  /**
-   * @param key of the blocks, or no bytes where they are not encrypted
-   */
+  /** The key is empty if blocks are not encrypted. */
   LayerDirectory(Path path, byte[] key) {
     if (key.length != 0 && key.length != BlockCipher.KEY_BYTES) {
       throw new IllegalArgumentException("a key must be 64 bytes long or empty");
@@ -56,7 +54,6 @@ final class LayerDirectory {
     }
   }
 
-  /** Opens a single layer. */
   Layer open(int number) throws IOException {
     if (!Files.isDirectory(path(number))) {
       throw new NoSuchFileException(path(number).toString(), null, "a layer is missing");
@@ -64,10 +61,7 @@ final class LayerDirectory {
     return Layer.open(path(number), number, key);
   }
 
-  /**
-   * Opens all layers from {@code first} on, the oldest first, with all that a dead process wrote to
-   * them, and deletes what else it left.
-   */
+  /** Opens and recovers the layers from {@code first} on, oldest first, and deletes leftovers. */
   List<Layer> openFrom(int first) throws IOException {
     int last = first;
     for (int number : numbers()) {
@@ -127,7 +121,6 @@ final class LayerDirectory {
     return numbers;
   }
 
-  /** Whether there is one layer only. */
   boolean isSingle(int number) throws IOException {
     return numbers().equals(List.of(number));
   }

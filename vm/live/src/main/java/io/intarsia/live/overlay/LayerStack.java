@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * Layers on a base as one disk, and where it differs from the base. Closing it waits for the reads
- * that run, and all later ones fail; so its files can be closed then. Thread-safe.
+ * Layers on a base, seen as one disk with its changed ranges. Closing waits for running reads and
+ * fails later ones, so the files can then be closed safely. Thread-safe.
  */
 public final class LayerStack implements ByteSource, ChangedRanges {
   private final int nextLayer;
@@ -27,11 +27,10 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   private boolean closed;
 
   /**
-   * @param nextLayer number of the first layer that is not in here, but lies on top
-   * @param size of the disk
-   * @param layers the oldest first
-   * @param base may be smaller than the disk, which goes on with zeros
-   * @param ownsFiles whether layers and base are closed with this
+   * Layers are oldest first, and a short base is padded with zeros.
+   *
+   * @param nextLayer the number of the first layer above this stack
+   * @param ownsFiles whether closing also closes the layers and the base
    */
   LayerStack(int nextLayer, long size, List<Layer> layers, ByteSource base, boolean ownsFiles) {
     this.nextLayer = nextLayer;
@@ -49,14 +48,12 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     this.whole = source;
   }
 
-  /** The same with another layer on top. */
   LayerStack with(Layer layer) {
     List<Layer> more = new ArrayList<>(layers);
     more.add(layer);
     return new LayerStack(nextLayer + 1, size, more, base, false);
   }
 
-  /** The same without the uppermost layer. */
   LayerStack withoutTop() {
     List<Layer> fewer = layers.subList(0, layers.size() - 1);
     return new LayerStack(nextLayer - 1, size, fewer, base, false);
@@ -80,7 +77,6 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return base;
   }
 
-  /** Number of the first layer that does not belong to this, but lies on top of it. */
   public int nextLayer() {
     return nextLayer;
   }
@@ -114,7 +110,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return whileOpen(() -> whole.nextHole(offset));
   }
 
-  /** What the base does not have counts as changed. */
+  /** The area beyond the end of the base counts as changed. */
   @Override
   public long nextChanged(long offset) throws IOException {
     return whileOpen(() -> {
@@ -151,7 +147,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     });
   }
 
-  /** A block that is written in part is completed from what there was. */
+  /** A partial block is written by read-modify-write. */
   private int writeSome(long offset, byte[] source, int sourceOffset, int length)
       throws IOException {
     int inBlock = (int) (offset % BLOCK);
@@ -169,10 +165,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return count;
   }
 
-  /**
-   * Makes whole blocks zeros, of which the last may go beyond the disk. The caller has claimed
-   * them. Where all are zeros below and none was written, there is nothing to do.
-   */
+  /** Zeroes claimed blocks, the last possibly past the end; a no-op if they are unwritten zeros. */
   void zero(long offset, long length) throws IOException {
     whileOpen(() -> {
       long end = Math.min(offset + length, size);

@@ -34,13 +34,13 @@ public final class LayeredDisk implements WritableDisk {
   private final boolean encrypted;
   private final InFlight inFlight = new InFlight();
 
-  /** Held by all that change blocks; exclusively, while another layer is put on top. */
+  /** Shared by writers; exclusive while a layer is added. */
   private final ReentrantReadWriteLock changes = new ReentrantReadWriteLock();
 
-  /** Held by the one flush that runs. Those that wait for it mostly find nothing left to do. */
+  /** Serializes flushes. Those that wait usually find nothing left to do. */
   private final Object flushing = new Object();
 
-  /** What {@link #seal} gave. It reads the files that a rebase or the end closes. */
+  /** The results of {@link #seal}, whose files a rebase or close will close. */
   private final List<LayerStack> sealed = new ArrayList<>();
 
   private volatile LayerStack stack;
@@ -55,11 +55,10 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /**
-   * Makes an overlay without blocks, whose only layer is number 0.
+   * Creates an overlay with the empty layer 0 in an existing, empty directory.
    *
-   * @param directory exists and is empty
-   * @param size of the disk in bytes, not less than that of its base
-   * @param key 64 bytes that encrypt the blocks, or no bytes where they are not encrypted
+   * @param size of the disk in bytes, at least that of its base
+   * @param key 64 bytes, or empty for no encryption
    */
   public static void create(Path directory, long size, byte[] key) throws IOException {
     if (size <= 0 || size > Layer.MAX_DISK_BYTES) {
@@ -70,12 +69,8 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /**
-   * Opens an overlay.
-   *
-   * @param firstLayer the first layer that the base does not have; older ones are deleted
-   * @param base is closed with this. A smaller one is followed by zeros; an empty one is that of a
-   *     new disk
-   * @param key as when it was made
+   * Opens an overlay, deleting the layers before {@code firstLayer}, which the base contains. Takes
+   * ownership of the base, and pads it with zeros.
    */
   public static LayeredDisk open(Path directory, int firstLayer, ByteSource base, byte[] key)
       throws IOException {
@@ -87,14 +82,7 @@ public final class LayeredDisk implements WritableDisk {
     return new LayeredDisk(files, stack, key.length != 0);
   }
 
-  /**
-   * Opens what {@link #seal} gave, also while another process has the disk open.
-   *
-   * @param firstLayer as in {@link #open}
-   * @param nextLayer that of the sealed disk
-   * @param base is closed with the result
-   * @param key as when it was made
-   */
+  /** Opens the result of {@link #seal}, even in another process. Takes ownership of the base. */
   public static LayerStack openSealed(
       Path directory, int firstLayer, int nextLayer, ByteSource base, byte[] key)
       throws IOException {
@@ -106,13 +94,7 @@ public final class LayeredDisk implements WritableDisk {
     return new LayerStack(nextLayer, size, files.open(firstLayer, nextLayer), base, true);
   }
 
-  /**
-   * Makes the disk larger, which nobody has open. It goes on with zeros.
-   *
-   * @param firstLayer as in {@link #open}
-   * @param key as when it was made
-   * @return false if it has several layers, since a commit ended halfway
-   */
+  /** Grows a closed disk; returns false if an interrupted commit left several layers. */
   public static boolean extend(Path directory, int firstLayer, long size, byte[] key)
       throws IOException {
     LayerDirectory files = new LayerDirectory(directory, key);
@@ -221,7 +203,7 @@ public final class LayeredDisk implements WritableDisk {
     }
   }
 
-  /** The log of writes can only be emptied while nobody writes. */
+  /** The write log can be cleared only while there are no writes. */
   private void flushAlone() throws IOException {
     changes.writeLock().lock();
     try {
@@ -237,7 +219,7 @@ public final class LayeredDisk implements WritableDisk {
     return inFlight.claim(offset / BLOCK, Math.ceilDiv(offset + length, BLOCK));
   }
 
-  /** Where a rebase came between, the request begins once more. */
+  /** Retries the request if a rebase intervened. */
   private void with(Request request) throws IOException {
     while (true) {
       requireUsable();
@@ -285,9 +267,8 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /**
-   * The disk as it is now, for reading. What is written from now on goes to another layer. Requests
-   * wait only for those that run, and for a flush of what they wrote. Where nothing was written
-   * since the last time, the result is the same again.
+   * Returns a read-only snapshot and directs new writes to a new layer. Requests pause only for
+   * those in flight and their flush. Without new writes, returns the same snapshot again.
    */
   public synchronized LayerStack seal() throws IOException {
     flush();
@@ -301,11 +282,7 @@ public final class LayeredDisk implements WritableDisk {
     return now;
   }
 
-  /**
-   * What {@link #seal} gave, perhaps to another process, for {@link #rebase}.
-   *
-   * @param nextLayer that of the sealed disk
-   */
+  /** Looks up a result of {@link #seal}, possibly another process's, for {@link #rebase}. */
   public synchronized LayerStack sealed(int nextLayer) {
     List<Layer> below =
         stack.layers().stream().filter(layer -> layer.number() < nextLayer).toList();
@@ -329,13 +306,10 @@ public final class LayeredDisk implements WritableDisk {
   }
 
   /**
-   * Puts another base below the layers that came after a seal, and deletes the older ones. Before,
-   * the caller has recorded durably that {@code base} and the layers from {@link
-   * LayerStack#nextLayer} on are the disk.
+   * Takes ownership of a new base with the bytes of {@code committed}, and deletes the committed
+   * layers. The caller must have durably recorded the new base and {@link LayerStack#nextLayer}.
    *
-   * @param base has the bytes of {@code committed}; is closed with this
-   * @throws IOException when the older layers cannot be deleted. The disk has its other base all
-   *     the same, and they are deleted when it is opened next
+   * @throws IOException if the deletion fails; the rebase still holds, and the next open retries
    */
   public synchronized void rebase(ByteSource base, LayerStack committed) throws IOException {
     LayerStack old = stack;
@@ -357,7 +331,7 @@ public final class LayeredDisk implements WritableDisk {
     sealed.clear();
   }
 
-  /** Flushes, and ends all reading, that of sealed disks too. */
+  /** Flushes, and also closes the sealed snapshots. */
   @Override
   public synchronized void close() throws IOException {
     if (closed) {

@@ -5,17 +5,13 @@ import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 
 /**
- * A layer on top of what lies below it, as one disk. Reads claim nothing: a bit is set after its
- * data were written and is never cleared, and what lies below does not change. So a read sees the
- * old or the new bytes of a block that is written meanwhile.
+ * A layer combined with what lies below it. Reads need no lock: bits are set after the data is
+ * written and never cleared, and lower layers are immutable. A racing read sees old or new bytes.
  */
 final class LayeredSource implements ByteSource {
   private final Layer layer;
   private final ByteSource below;
 
-  /**
-   * @param below has the size of the layer's disk
-   */
   LayeredSource(Layer layer, ByteSource below) {
     this.layer = layer;
     this.below = below;
@@ -57,7 +53,7 @@ final class LayeredSource implements ByteSource {
     return next(false, offset);
   }
 
-  /** Each of the two is asked again only where its last answer lies behind. */
+  /** Queries each source again only once its last answer has been passed. */
   private long next(boolean data, long offset) throws IOException {
     Ranges.check(this, offset, 0);
     long inLayer = -1;

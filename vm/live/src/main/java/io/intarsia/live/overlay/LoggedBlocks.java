@@ -14,17 +14,17 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The blocks of a layer, and a log of those whose bits are only in memory. It is never synced: the
- * host keeps it when this process dies. Its checksums tell which blocks a power failure spared.
+ * A layer's blocks, with a log of those whose bits are only in memory. The log is never synced: it
+ * survives a process crash, and its checksums show which blocks survived a power failure.
  */
 final class LoggedBlocks implements BlockBytes, Closeable {
-  /** Those of 4 GiB of blocks; the log may become a little longer. */
+  /** Enough for 4 GiB of blocks; a soft limit. */
   private static final int MAX_BYTES = 16 << 20;
 
   /** Of the header, of each entry, and of the zeros that end the log. */
   private static final int ENTRY = 16;
 
-  /** Above these bits stands how many blocks are zeros. */
+  /** The bits above these hold the count of zeroed blocks. */
   private static final int NUMBER_BITS = 40;
 
   private final BlockFiles files;
@@ -43,11 +43,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     SparseFile.create(path(directory), MAX_BYTES);
   }
 
-  /**
-   * Layers of version 1 get their log here.
-   *
-   * @param files are closed if this fails
-   */
+  /** Adds a log to layers of format version 1. Closes the files on failure. */
   static LoggedBlocks open(Path directory, BlockFiles files, BlockBitmap present)
       throws IOException {
     try {
@@ -70,7 +66,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     files.read(offset, target, targetOffset, length);
   }
 
-  /** The log comes first: what a block has must match one of its entries at any moment. */
+  /** Logs first, so that a block always matches one of its entries. */
   @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
     long first = offset / BLOCK;
@@ -114,7 +110,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     return key;
   }
 
-  /** Zeros come behind the last entry, in place of what was there before. */
+  /** Terminates the log with zeros, overwriting stale entries. */
   private synchronized void append(byte[] entries) throws IOException {
     log.write(end, Arrays.copyOf(entries, entries.length + ENTRY), 0, entries.length + ENTRY);
     end += entries.length;
@@ -134,7 +130,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     return end >= MAX_BYTES;
   }
 
-  /** Empties the log, when the bits of all that was written are in the file. */
+  /** Empties the log; all bits must be in the bitmap file. */
   synchronized void clear() throws IOException {
     if (end > 0) {
       log.write(0, new byte[2 * ENTRY], 0, 2 * ENTRY);
@@ -142,7 +138,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
     }
   }
 
-  /** Sets the bits of all blocks that are as the log says. */
+  /** Sets the bits of the blocks that match their log entries. */
   synchronized void recover(long blocks) throws IOException {
     byte[] entry = new byte[ENTRY];
     log.read(0, entry, 0, ENTRY);

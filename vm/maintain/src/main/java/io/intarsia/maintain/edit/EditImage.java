@@ -20,10 +20,6 @@ public final class EditImage {
   private final LiveImages images;
   private final Consumer<String> notes;
 
-  /**
-   * @param images of that library
-   * @param notes is told what people should know
-   */
   public EditImage(Library library, LiveImages images, Consumer<String> notes) {
     this.library = library;
     this.images = images;
@@ -31,10 +27,9 @@ public final class EditImage {
   }
 
   /**
-   * Runs the command and makes a version.
+   * Runs the command and returns the new version, or null if the command wrote nothing.
    *
-   * @return null if the command wrote nothing: there is no new version then
-   * @throws LibraryException if the command failed; no version is made, and nothing stays
+   * @throws LibraryException if the command failed, in which case its changes are discarded
    */
   public @Nullable CheckInResult run(ImageReference image, EditRequest request, Progress progress)
       throws IOException {

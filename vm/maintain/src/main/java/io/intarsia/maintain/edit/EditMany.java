@@ -13,7 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Edits many images one after the other. One that fails stays as it is, and the rest go on. */
+/**
+ * Edits several images in turn. A failure leaves that image unchanged and does not stop the rest.
+ */
 public final class EditMany {
   private final Library library;
   private final EditImage edit;
@@ -23,21 +25,17 @@ public final class EditMany {
     this.edit = edit;
   }
 
-  /** Hears what became of each image. */
   @FunctionalInterface
   public interface Listener {
     void edited(EditOutcome outcome) throws IOException;
   }
 
-  /** All images. */
   public List<ImageReference> all() throws IOException {
     return library.list().stream().map(image -> new ImageReference(image.name(), null)).toList();
   }
 
   /**
-   * Other images whose default version was derived from a version, over however many steps.
-   *
-   * @param base without a version: any version of that image
+   * The images whose default version descends from {@code base} (any version, if it names none).
    */
   public List<ImageReference> derivedFrom(ImageReference base) throws IOException {
     VersionSummary from = library.show(base).summary();
@@ -82,12 +80,7 @@ public final class EditMany {
     return left;
   }
 
-  /**
-   * Edits each image.
-   *
-   * @param listener is told what became of each, at once
-   * @return how many failed
-   */
+  /** Edits each image, reporting each outcome at once, and returns the number of failures. */
   public int run(
       List<ImageReference> images, EditRequest request, Progress progress, Listener listener)
       throws IOException {

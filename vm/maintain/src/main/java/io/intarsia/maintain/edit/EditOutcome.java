@@ -3,10 +3,5 @@ package io.intarsia.maintain.edit;
 import io.intarsia.library.checkin.CheckInResult;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What became of one of many images.
- *
- * @param result the new version; null if there is none
- * @param problem why the image stays as it is; null if the command succeeded
- */
+/** The outcome for one image: its new version, if any, or why the command failed. */
 public record EditOutcome(String image, @Nullable CheckInResult result, @Nullable String problem) {}

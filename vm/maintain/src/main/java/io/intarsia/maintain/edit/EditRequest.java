@@ -4,15 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to do with an image.
+ * The options of an edit.
  *
- * @param command the program and its arguments
- * @param inside whether it runs with the image's root as its {@code /}; else in that directory
- * @param part to mount alone, as {@code show} lists it; null for the system
- * @param message to keep with the version; null for the command
- * @param keepDefault whether the bare name goes on meaning the version that it meant before
- * @param keepsOutput whether the command's output goes where its errors go, and leaves standard
- *     output to this program
+ * @param inside whether to chroot into the image, instead of only running in its root directory
+ * @param part the place to mount alone, as {@code show} lists it; null for the whole system
+ * @param message for the version; null to use the command
+ * @param keepDefault whether to keep the current default version
+ * @param keepsOutput whether to redirect the command's standard output to standard error
  */
 public record EditRequest(
     List<String> command,
@@ -25,7 +23,6 @@ public record EditRequest(
     command = List.copyOf(command);
   }
 
-  /** The message of the version. */
   String messageOrCommand() {
     return message == null ? String.join(" ", command) : message;
   }

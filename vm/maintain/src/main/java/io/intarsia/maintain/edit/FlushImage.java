@@ -10,13 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/**
- * Makes a version of a live image whose file systems this machine has mounted: they are clean in
- * it.
- *
- * @param disks the directory in which each live image is a file
- * @param made is told of the new version
- */
+/** Commits a mounted live image, shown as a file in {@code disks}, with clean file systems. */
 public record FlushImage(LiveImages images, Path disks, Consumer<CheckInResult> made) {
 
   /** Returns the version, as {@code NAME@V}; the last one if nothing was written since. */

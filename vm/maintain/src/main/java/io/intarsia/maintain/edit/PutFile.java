@@ -12,14 +12,11 @@ import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a file of a live image by a content that some version has. */
+/** Replaces a file in a live image with content from any stored version. */
 public final class PutFile {
   private final Library library;
   private final LiveImages images;
 
-  /**
-   * @param images of that library
-   */
   public PutFile(Library library, LiveImages images) {
     this.library = library;
     this.images = images;
@@ -36,10 +33,8 @@ public final class PutFile {
   }
 
   /**
-   * Replaces the file, or makes it.
+   * Creates or replaces the file with the content of this lower-case hexadecimal SHA-256.
    *
-   * @param target whose image is the live image
-   * @param sha256 of the content, hexadecimal in lower case
    * @throws LibraryException if no version has that content, or the live image is in use
    */
   public void run(PathReference target, String sha256) throws IOException {
@@ -54,7 +49,7 @@ public final class PutFile {
             found.partition(),
             found.file().path());
     String live = target.image().name();
-    try (WritableDisk _ = images.open(live); // says who else uses it
+    try (WritableDisk _ = images.open(live); // reports who else is using it
         MountedImage mounted = MountedImage.open(library, images, live, target.partition())) {
       mounted.replace(target.path(), out -> library.cat(source, out));
     }

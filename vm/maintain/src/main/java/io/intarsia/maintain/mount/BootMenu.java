@@ -16,12 +16,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a boot loader starts first, as the files of a system say: GRUB's menu, or entries that GRUB
- * and systemd-boot share.
+ * The default boot entry, from GRUB's menu or the entries that GRUB and systemd-boot share.
  *
- * @param problem why it does not start; null if nothing speaks against it, or there is no menu
  * @param isThere whether there is a menu
- * @param options of the kernel
+ * @param problem why it would not boot; null if no problem was found
+ * @param options the kernel command line
  */
 record BootMenu(boolean isThere, @Nullable String problem, String options) {
   static final BootMenu NONE = new BootMenu(false, null, "");
@@ -59,17 +58,15 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
     return NONE;
   }
 
-  /** When files came or went last beside the kernels. */
+  /** When files were last added to or removed from the kernels' directory. */
   static @Nullable FileTime kernels(Path root) throws IOException {
     Path boot = InsidePath.directory(root, "/boot");
     return boot == null ? null : Files.getLastModifiedTime(boot);
   }
 
   /**
-   * Whether GRUB's menu is older than a change of the kernels. Packages of Debian 13 do not renew
-   * it here, because systemd takes a process namespace for a container.
-   *
-   * @param before when the kernels changed last before that
+   * Whether GRUB's menu predates a kernel change made after {@code before}. Debian 13's packages do
+   * not update it here, because systemd mistakes a PID namespace for a container.
    */
   static boolean isOutdated(Path root, @Nullable FileTime before) throws IOException {
     FileTime changed = kernels(root);
@@ -125,7 +122,7 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
     return new BootMenu(true, problem, options);
   }
 
-  /** The paths of a menu begin in whatever file system has that place. */
+  /** Paths in a menu are relative to the file system that contains {@code place}. */
   private static boolean isThere(Path root, String place, String named) {
     String path = place + "/" + named.replaceFirst("^.*/boot/", "");
     int slash = path.lastIndexOf('/');
@@ -136,11 +133,7 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
                 directory.resolve(path.substring(slash + 1)), LinkOption.NOFOLLOW_LINKS));
   }
 
-  /**
-   * Refuses a menu that does not work any more.
-   *
-   * @param now that of the same system after a change
-   */
+  /** Throws if this menu worked and the changed one, {@code now}, does not. */
   void requireAlso(BootMenu now) throws LibraryException {
     if (isThere && problem == null && now.problem != null) {
       throw new LibraryException(

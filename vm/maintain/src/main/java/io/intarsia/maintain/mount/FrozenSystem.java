@@ -11,24 +11,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file systems that this machine has mounted from the disk of a live image. They are clean, and
- * writers wait, until this is closed. Those that the kernel cannot freeze, such as FAT, are synced.
+ * Freezes the file systems mounted from a live image until closed. Those that the kernel cannot
+ * freeze, such as FAT, are only synced.
  */
 public final class FrozenSystem implements Closeable {
   private static final String NOT_SUPPORTED = "Operation not supported";
 
-  /** A directory of each, by their sources. */
+  /** One mount point for each source. */
   private final Map<String, Path> directories = new HashMap<>();
 
   private FrozenSystem() {}
 
-  /**
-   * Freezes what is mounted from loop devices.
-   *
-   * @param live name of the live image
-   * @param disk the file that shows its disk
-   * @throws LibraryException if that is not possible; nothing is frozen then
-   */
+  /** Freezes all that is mounted from the disk file's loop devices, or nothing on failure. */
   public static FrozenSystem of(String live, Path disk) throws IOException {
     FrozenSystem frozen = new FrozenSystem();
     try {

@@ -9,10 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The names of the disk that Debian's {@code grub-pc} renews the boot code of. They are those that
- * the virtual machine gives it.
- */
+/** The guest's names for the disk that Debian's {@code grub-pc} installs its boot code on. */
 final class GrubDisks {
   private static final String DEBCONF = "/var/cache/debconf/config.dat";
   private static final int MAX_BYTES = 16 << 20;

@@ -14,8 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command for a mounted system. Root runs it in namespaces of its own: what it mounts or leaves
- * running ends with it.
+ * A command for a mounted system. As root it runs in new namespaces, so that its mounts and
+ * leftover processes end with it.
  */
 final class GuestCommand {
   /** The shell stays, because the first process of a namespace takes no signals. */
@@ -42,15 +42,16 @@ final class GuestCommand {
   private void separate() {
     words.addAll(
         List.of("unshare", "--mount", "--pid", "--uts", "--ipc", "--fork", "--kill-child"));
-    words.addAll(List.of("--propagation", "slave")); // what the host unmounts is not kept here
+    words.addAll(
+        List.of("--propagation", "slave")); // do not keep mounts alive that the host unmounts
     if (!inside) {
       words.add("--mount-proc");
     }
   }
 
   /**
-   * One that runs in the system's root directory, with the host's programs. Root's can only read
-   * the files of the host: links in the system may lead to them.
+   * Runs a host program in the system's root directory. For root, the host's files are read-only,
+   * since links in the system may point to them.
    */
   static GuestCommand beside(Path root, List<String> command) throws IOException {
     String script = HostUser.isRoot() ? script("beside.sh") : WITHOUT_ROOT;
@@ -60,11 +61,11 @@ final class GuestCommand {
   }
 
   /**
-   * One that runs inside the system, with its programs.
+   * Runs a program inside the system.
    *
-   * @param devices on which it is mounted, as {@link LoopDevices#describe} has them
-   * @param options those of its kernel, which it finds in {@code /proc/cmdline}
-   * @param packages a directory of the host that it finds in {@code /run/packages}, or null
+   * @param devices its block devices, from {@link LoopDevices#describe}
+   * @param options the kernel command line to show in {@code /proc/cmdline}
+   * @param packages a host directory to show at {@code /run/packages}, or null
    */
   static GuestCommand inside(
       Path root, String devices, String options, @Nullable Path packages, List<String> command)
@@ -91,11 +92,7 @@ final class GuestCommand {
     return name.matches("[A-Za-z0-9.-]+") ? name : "localhost";
   }
 
-  /**
-   * Runs it with this process's input and output, and returns its exit status.
-   *
-   * @param keepsOutput whether its output goes where its errors go
-   */
+  /** Returns the exit status; {@code keepsOutput} redirects standard output to standard error. */
   int run(boolean keepsOutput) throws IOException {
     if (keepsOutput) {
       words.addAll(0, List.of("sh", "-c", "exec \"$@\" >&2", "sh"));
@@ -103,12 +100,12 @@ final class GuestCommand {
     return run(new ProcessBuilder(words).inheritIO());
   }
 
-  /** Likewise, with its output in a file of the host. */
+  /** Writes the output to a host file, and returns the exit status. */
   int run(Path output) throws IOException {
     return run(new ProcessBuilder(words).inheritIO().redirectOutput(output.toFile()));
   }
 
-  /** Whether it ends well; what it says is dropped. */
+  /** Runs it, discarding its output. */
   boolean succeeds() throws IOException {
     ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
     return run(builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)) == 0;

@@ -22,12 +22,7 @@ final class HostMounts {
 
   private HostMounts() {}
 
-  /**
-   * Something that is mounted.
-   *
-   * @param source device, or what else a file system calls its source
-   * @param isShared whether other namespaces see what is mounted and unmounted in it
-   */
+  /** A mount; {@code isShared} means that mount events propagate to other namespaces. */
   record Mounted(Path directory, String source, boolean isShared) {
 
     /** The file that has the file system; null if it is in none. */
@@ -41,7 +36,7 @@ final class HostMounts {
     }
   }
 
-  /** All that is mounted, in the order in which it was. */
+  /** All mounts, oldest first. */
   static List<Mounted> list() throws IOException {
     List<Mounted> mounts = new ArrayList<>();
     String table = new String(Files.readAllBytes(TABLE), StandardCharsets.UTF_8);
@@ -57,7 +52,7 @@ final class HostMounts {
     return mounts;
   }
 
-  /** Undoes how the kernel writes spaces, tabs, line ends and backslashes. */
+  /** Decodes the kernel's escapes for spaces, tabs, newlines and backslashes. */
   private static String plain(String text) {
     return text.replace("\\040", " ")
         .replace("\\011", "\t")
@@ -65,20 +60,14 @@ final class HostMounts {
         .replace("\\134", "\\");
   }
 
-  /**
-   * Unmounts the last thing that was mounted at a directory.
-   *
-   * @throws LibraryException if it is in use
-   */
+  /** Unmounts the topmost mount; throws {@link LibraryException} if it is busy. */
   static void unmount(Path directory) throws IOException {
     HostProgram.run(unmounting(directory, HostUser.isRoot() ? "umount" : "fusermount3 -u"));
   }
 
   /**
-   * Ends the use of a file system of an image. Other mount namespaces may hold a copy of the mount,
-   * which keeps the file system in use: so it takes no more writes first, which makes it clean.
-   *
-   * @throws LibraryException if it is in use
+   * Remounts read-only and then unmounts, so the file system is clean even if another mount
+   * namespace still holds it. Throws {@link LibraryException} if it is busy.
    */
   static void end(Mounted mounted) throws IOException {
     if (mounted.source().startsWith(LOOP)) {
@@ -87,7 +76,7 @@ final class HostMounts {
     unmount(mounted.directory());
   }
 
-  /** Takes the last thing that was mounted at a directory from it, also while it is in use. */
+  /** Lazily unmounts the topmost mount, even if it is busy. */
   static void detach(Path directory) throws IOException {
     HostProgram.attempt(unmounting(directory, HostUser.isRoot() ? "umount -l" : "fusermount3 -uz"));
   }
@@ -98,19 +87,19 @@ final class HostMounts {
     return words;
   }
 
-  /** The one that a directory lies in. */
+  /** The mount that contains a directory. */
   static Mounted around(Path directory) throws IOException {
     return those(mounted -> directory.startsWith(mounted.directory())).stream()
         .max(Comparator.comparingInt(mounted -> mounted.directory().getNameCount()))
         .orElseThrow(() -> new IOException(directory + " is not on a mounted file system"));
   }
 
-  /** What is mounted at a directory and below it, the last one first. */
+  /** The mounts at and below a directory, newest first. */
   static List<Mounted> below(Path directory) throws IOException {
     return those(mounted -> mounted.directory().startsWith(directory));
   }
 
-  /** Those that a condition holds for, the last one first. */
+  /** The matching mounts, newest first. */
   static List<Mounted> those(Predicate<Mounted> condition) throws IOException {
     return list().stream().filter(condition).toList().reversed();
   }

@@ -9,18 +9,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Programs of the host that mount and unmount. */
 final class HostProgram {
   private HostProgram() {}
 
-  /**
-   * What a program did.
-   *
-   * @param said on both outputs, without the last line's end
-   */
+  /** The exit status and the combined output, without the final newline. */
   record Outcome(int status, String said) {}
 
-  /** Whether the host has a program. */
   static boolean exists(String name) {
     String path = System.getenv("PATH") + ":/usr/sbin:/sbin";
     return Stream.of(path.split(":", -1))
@@ -50,11 +44,7 @@ final class HostProgram {
     }
   }
 
-  /**
-   * Runs a program that must succeed.
-   *
-   * @throws LibraryException with the first line that it said, if it fails
-   */
+  /** Runs a program; on failure throws {@link LibraryException} with its first line of output. */
   static String run(List<String> words) throws IOException {
     Outcome outcome = attempt(words);
     if (outcome.status() != 0) {

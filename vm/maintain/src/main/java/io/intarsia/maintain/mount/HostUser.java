@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The user who runs this process. */
 final class HostUser {
   private HostUser() {}
 
@@ -16,7 +15,7 @@ final class HostUser {
     return id() == 0;
   }
 
-  /** Where this user keeps what lasts as long as a process. */
+  /** This user's directory for runtime files. */
   static Path runtimeDirectory() throws IOException {
     String own = System.getenv("XDG_RUNTIME_DIR");
     if (isRoot()) {

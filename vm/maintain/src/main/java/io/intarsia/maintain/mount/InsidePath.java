@@ -5,15 +5,11 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Paths of a mounted system as those of the host, which no link can lead elsewhere. */
+/** Resolves paths in a mounted system without following links, which could lead out of it. */
 final class InsidePath {
   private InsidePath() {}
 
-  /**
-   * The directory of that path below a root; null if there is none, or a link lies on the way.
-   *
-   * @param path absolute
-   */
+  /** Resolves an absolute path to a directory; null if it is missing or passes through a link. */
   static @Nullable Path directory(Path root, String path) {
     Path found = root;
     for (String name : path.split("/+", -1)) {
@@ -25,7 +21,7 @@ final class InsidePath {
     return found;
   }
 
-  /** The regular file of that path below a root; null if there is none, or a link is. */
+  /** Resolves a path to a regular file; null if it is missing or passes through a link. */
   static @Nullable Path file(Path root, String path) {
     int slash = path.lastIndexOf('/');
     Path directory = directory(root, path.substring(0, slash));

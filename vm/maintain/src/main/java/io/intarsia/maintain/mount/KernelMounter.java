@@ -7,12 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Has the kernel mount block devices. Needs root.
- *
- * @param isPublic whether other users can come to the directory: programs of the image give nobody
- *     the rights of their owners then
- */
+/** Mounts block devices as root. If other users can reach the mount, setuid is disabled. */
 record KernelMounter(boolean isPublic) implements PartMounter {
 
   @Override

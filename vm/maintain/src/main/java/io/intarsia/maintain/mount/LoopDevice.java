@@ -11,11 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A loop device of this machine, or a partition of one.
- *
- * @param name {@code loop10}, or {@code loop10p1} for a partition
- */
+/** A loop device such as {@code loop10}, or a partition of one such as {@code loop10p1}. */
 record LoopDevice(String name) {
   private static final Path BLOCK = Path.of("/sys/block");
   private static final long SECTOR = 512;
@@ -25,11 +21,7 @@ record LoopDevice(String name) {
 
   private static final int MAX_ATTEMPTS = 20;
 
-  /**
-   * Sets a free device up for a file.
-   *
-   * @throws LibraryException if that is not possible; says why
-   */
+  /** Attaches a file to a free device, or throws {@link LibraryException}. */
   static LoopDevice attach(Path file) throws IOException {
     int attempts = 0; // others may take a free device first
     for (int number = FIRST; ; number++) {
@@ -48,12 +40,12 @@ record LoopDevice(String name) {
     }
   }
 
-  /** Has the kernel free it when nothing is mounted from it any more. */
+  /** Makes the kernel free the device after its last unmount. */
   void detach() throws IOException {
     HostProgram.attempt(List.of("losetup", "--detach", path()));
   }
 
-  /** Frees devices that a process has left which was killed before it mounted them. */
+  /** Frees devices left by a process that was killed before mounting them. */
   static void detachBelow(Path directory) throws IOException {
     try (DirectoryStream<Path> devices = Files.newDirectoryStream(BLOCK, "loop*")) {
       for (Path each : devices) {
@@ -91,7 +83,6 @@ record LoopDevice(String name) {
     return null;
   }
 
-  /** Where it is on this machine. */
   String path() {
     return "/dev/" + name;
   }
@@ -101,11 +92,7 @@ record LoopDevice(String name) {
     return Files.readString(Path.of("/sys/class/block", name, "dev")).strip();
   }
 
-  /**
-   * The file that a loop device stands on; null if it is free.
-   *
-   * @param name {@code loop0}, or {@code loop0p1} for a partition of it
-   */
+  /** The backing file of a loop device or one of its partitions; null if it is free. */
   static @Nullable Path backingFile(String name) throws IOException {
     try {
       String whole = name.replaceFirst("(?<=\\d)p\\d+$", "");

@@ -10,10 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The loop devices of an image: one for its disk, whose partitions the kernel shows as such, since
- * boot loaders ask for them; and one for each volume.
- */
+/** An image's loop devices: one per volume, and a partitioned one, which boot loaders need. */
 final class LoopDevices {
   private static final Pattern ID = Pattern.compile("[0-9A-Fa-f-]+");
 
@@ -22,9 +19,7 @@ final class LoopDevices {
   private final Map<Part, LoopDevice> parts = new LinkedHashMap<>();
   private @Nullable LoopDevice disk;
 
-  /**
-   * @param files directory in which the disk and its parts are files
-   */
+  /** The directory {@code files} shows the disk and its parts as files. */
   LoopDevices(Path files) {
     this.files = files;
   }
@@ -55,12 +50,7 @@ final class LoopDevices {
     attached.clear();
   }
 
-  /**
-   * Those that are in use, as a system finds them in its {@code /dev}: a line each with major and
-   * minor number, name, and other names.
-   *
-   * @param diskNames other names of the whole disk
-   */
+  /** The devices for the guest's {@code /dev}, one per line: major, minor, name and aliases. */
   String describe(List<String> diskNames) throws IOException {
     StringBuilder text = new StringBuilder();
     LoopDevice whole = disk;

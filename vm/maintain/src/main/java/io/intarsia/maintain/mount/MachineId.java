@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The machine ID of an image that has none yet, so that each of its clones gets one at its first
- * start. Packages of systemd and D-Bus make one where they are installed.
+ * Keeps an image's machine ID unset, so that each clone gets its own at first boot. The systemd and
+ * D-Bus packages generate one on installation.
  */
 final class MachineId {
   private static final String ID = "/etc/machine-id";
@@ -17,7 +17,7 @@ final class MachineId {
 
   private final Path root;
 
-  /** What stands for no ID; null where there is one, or no such file. */
+  /** The original placeholder; null if there was an ID or no file. */
   private final @Nullable String none;
 
   MachineId(Path root) throws IOException {
@@ -30,7 +30,7 @@ final class MachineId {
     return Files.readString(file, StandardCharsets.ISO_8859_1);
   }
 
-  /** Takes an ID away that was made since. */
+  /** Removes an ID that was generated meanwhile. */
   void restore() throws IOException {
     Path file = InsidePath.file(root, ID);
     if (none != null

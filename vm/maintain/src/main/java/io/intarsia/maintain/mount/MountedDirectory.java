@@ -8,22 +8,13 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory at which a process shows the files of a live image, as another process sees it.
- *
- * @param live name of the live image
- * @param parts directory in which that process shows its partitions
- */
+/** A live image mounted by another process, which shows its partitions in {@code parts}. */
 public record MountedDirectory(Path path, String live, Path parts) {
   static final String LIVE = "live/";
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int MAX_PAUSES = 1200;
 
-  /**
-   * What is mounted at a directory; null if that is nothing of a live image.
-   *
-   * @param directory absolute, without symbolic links
-   */
+  /** Takes an absolute, link-free path; returns null unless a live image is mounted there. */
   public static @Nullable MountedDirectory find(Path directory) throws IOException {
     for (Mounted mounted : HostMounts.those(each -> each.directory().equals(directory))) {
       Path file = mounted.backingFile();
@@ -37,11 +28,7 @@ public record MountedDirectory(Path path, String live, Path parts) {
     return null;
   }
 
-  /**
-   * Unmounts all that is mounted there, and returns when the live image has all that was written.
-   *
-   * @throws LibraryException if a file in it is in use
-   */
+  /** Unmounts everything and waits for the writes to reach the live image; fails if busy. */
   public void unmount() throws IOException {
     SecurityLabels.renew(path, parts.resolveSibling(WorkDirectory.LOCK));
     for (Mounted mounted : HostMounts.below(path)) {

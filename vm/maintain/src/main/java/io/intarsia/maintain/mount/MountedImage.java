@@ -19,11 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live image whose system is mounted: the root file system, and in it what its fstab names of the
- * same disk. Without root it is one file system only, by programs of the host. Used by one thread.
+ * A mounted live image: its root file system and the fstab entries on the same disk. Without root,
+ * only one file system is mounted, by host programs. Not thread-safe.
  *
- * <p>This process serves the disk. So it must not map files below {@link #root}; other uses are
- * safe.
+ * <p>This process serves the disk, so it must not memory-map files below {@link #root}.
  */
 public final class MountedImage implements AutoCloseable {
   /** Exit status of {@code chroot} if the program cannot be run, or its interpreter is missing. */
@@ -63,25 +62,15 @@ public final class MountedImage implements AutoCloseable {
   }
 
   /**
-   * Mounts a live image in a private directory.
-   *
-   * @param part to mount alone, as {@code show} lists it; null for the system
-   * @throws LibraryException if there is no such part, or it cannot be mounted; nothing stays
-   *     mounted then
+   * Mounts only {@code part}, as {@code show} lists it, unless null. On failure nothing stays
+   * mounted.
    */
   public static MountedImage open(
       Library library, LiveImages images, String live, @Nullable String part) throws IOException {
     return open(library, images, live, part, null, mounter(false));
   }
 
-  /**
-   * Mounts a live image at a directory, for everybody who may go there. Without root this takes
-   * programs of the host, and mounts one file system only.
-   *
-   * @param part to mount alone, as {@code show} lists it; null for the system
-   * @throws LibraryException if there is no such part, or it cannot be mounted; nothing stays
-   *     mounted then
-   */
+  /** Like {@code open}, but mounts at a given directory, for all users who can access it. */
   public static MountedImage openAt(
       Path directory, Library library, LiveImages images, String live, @Nullable String part)
       throws IOException {
@@ -144,7 +133,6 @@ public final class MountedImage implements AutoCloseable {
     }
   }
 
-  /** What people should know of how it is mounted, a sentence each. */
   public List<String> notes() {
     return system.notes();
   }
@@ -155,13 +143,11 @@ public final class MountedImage implements AutoCloseable {
   }
 
   /**
-   * Runs a command in the root directory, with this process's input and output, and returns its
-   * exit status. Processes that it leaves behind are killed.
+   * Runs a command in the root directory, kills leftover processes and returns the exit status.
    *
-   * @param inside whether the root directory is the command's {@code /}: it uses the image's
-   *     programs then, has the usual file systems such as {@code /proc}, and no package that it
-   *     installs starts a service
-   * @param keepsOutput whether the command's output goes where its errors go
+   * @param inside whether to chroot, with {@code /proc} and the like, and with service starts
+   *     blocked
+   * @param keepsOutput whether to redirect standard output to standard error
    */
   public int run(List<String> command, boolean inside, boolean keepsOutput) throws IOException {
     return inside
@@ -174,12 +160,7 @@ public final class MountedImage implements AutoCloseable {
     return HostUser.isRoot();
   }
 
-  /**
-   * Runs a command inside the system.
-   *
-   * @param packages a directory of the host that the command can read in {@code /run/packages}
-   * @param output a file of the host that gets the command's output
-   */
+  /** Runs in a chroot with {@code packages} at {@code /run/packages}, writing to a host file. */
   public int runInside(List<String> command, Path packages, Path output) throws IOException {
     return runInside(command, packages, guest -> guest.run(output));
   }
@@ -217,7 +198,7 @@ public final class MountedImage implements AutoCloseable {
     return GuestCommand.inside(root(), system.devices(), menu.options(), packages, command);
   }
 
-  /** Refuses a system whose programs are for a processor that this machine does not have. */
+  /** Rejects a system built for a different CPU architecture. */
   private void requireProcessor() throws IOException {
     OperatingSystem found = library.software(version).system();
     String processor = found == null ? null : found.architecture();
@@ -232,54 +213,36 @@ public final class MountedImage implements AutoCloseable {
     }
   }
 
-  /**
-   * Replaces a file, or makes it. Programs that have it open keep the old one.
-   *
-   * @param path absolute, in the bytes of the disk
-   * @throws LibraryException if there is no such directory, or the path is no regular file
-   */
+  /** Atomically creates or replaces a regular file, given its absolute path as raw bytes. */
   public void replace(byte[] path, ReplacedFile.Content content) throws IOException {
     ReplacedFile.of(root(), path).write(content);
   }
 
   /**
-   * Whether anything was written since it was mounted, except by mounting. Always true without
-   * root: the programs that mount then keep writes back until the end.
+   * Whether anything was written after mounting. Always true without root, as writes are cached.
    */
   public boolean isChanged() throws IOException {
     system.sync();
     return use.writes() != writesAtFirst || !HostUser.isRoot();
   }
 
-  /**
-   * Refuses a system that would not start any more, as far as the menu of its boot loader tells.
-   *
-   * @throws LibraryException if there was a working menu when it was mounted, and there is none now
-   */
+  /** Throws {@link LibraryException} if the boot menu worked when mounted and no longer does. */
   public void requireStart() throws IOException {
     menu.requireAlso(BootMenu.of(root()));
   }
 
-  /** Returns when the file systems were unmounted, by whomever. */
+  /** Waits until the file systems are unmounted by anyone. */
   public void awaitEnd() throws InterruptedException {
     use.awaitEnd();
   }
 
-  /**
-   * Ends it also while programs use files in it: these lose them. What was written is in the live
-   * image then, as after a power failure.
-   */
+  /** Detaches even if files are in use, leaving the live image crash-consistent. */
   public void detach() throws IOException {
     system.detach();
     parts.close();
   }
 
-  /**
-   * Unmounts all. What was written is in the live image then, in clean file systems.
-   *
-   * @throws LibraryException if a program still uses a file in it: nothing more is unmounted then,
-   *     and this can be tried again
-   */
+  /** Unmounts cleanly. If a file is in use, throws {@link LibraryException} and can be retried. */
   @Override
   public void close() throws IOException {
     boolean interrupted = Thread.interrupted(); // else it could not be undone
@@ -289,7 +252,7 @@ public final class MountedImage implements AutoCloseable {
       }
       system.unmount();
       if (!HostUser.isRoot()) {
-        use.awaitEnd(); // programs that mount write on after that
+        use.awaitEnd(); // FUSE helpers keep writing after the unmount
       }
       parts.close();
       work.close();

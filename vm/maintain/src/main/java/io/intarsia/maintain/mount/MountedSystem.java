@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The file systems of a disk, mounted by the kernel as the system on it has them. */
+/** The file systems of a disk, mounted by the kernel in the guest's own layout. */
 final class MountedSystem {
   private static final String BTRFS = "btrfs";
   private static final int MAX_FSTAB_BYTES = 1 << 16;
@@ -34,11 +34,7 @@ final class MountedSystem {
   private final LoopDevices devices;
   private final List<String> notes = new ArrayList<>();
 
-  /**
-   * @param files directory in which the parts are files
-   * @param root where to mount
-   * @param places all of the disk, also those that cannot be mounted
-   */
+  /** The parts are files in {@code files}; {@code places} includes those that cannot be mounted. */
   MountedSystem(
       Path files, Path root, List<PartitionDetails> places, List<Part> parts, PartMounter mounter) {
     this.files = files;
@@ -53,11 +49,7 @@ final class MountedSystem {
     return root;
   }
 
-  /**
-   * Mounts the system, or one part alone.
-   *
-   * @param name of the part; null for the system
-   */
+  /** Mounts the named part, or the whole system if the name is null. */
   void mount(@Nullable String name) throws IOException {
     try {
       if (name == null) {
@@ -141,7 +133,7 @@ final class MountedSystem {
     }
   }
 
-  /** What cannot be mounted gets an empty directory that takes no files. */
+  /** A part that cannot be mounted is replaced by an empty, read-only directory. */
   private void mountInside(Part part, Fstab.Line line, Path directory) throws IOException {
     try {
       mount(part, directory, line.subvolume());
@@ -152,15 +144,11 @@ final class MountedSystem {
     }
   }
 
-  /** What people should know of it, a sentence each. */
   List<String> notes() {
     return notes;
   }
 
-  /**
-   * Opens a file of a file system. At the first time ext4 writes down where it is mounted, as the
-   * process sees that: this gives it the path that the system itself has.
-   */
+  /** Opens a file so that ext4 records the guest's own path as its last mount point. */
   private void settle(Path directory) throws IOException {
     Path file = firstFile(directory);
     if (file != null) {
@@ -203,7 +191,7 @@ final class MountedSystem {
     }
   }
 
-  /** All that is mounted for it, and what else somebody mounted in it; the last one first. */
+  /** Its mounts and any foreign mounts below them, newest first. */
   private List<Mounted> mounts() throws IOException {
     List<Mounted> found = new ArrayList<>();
     for (Mounted mounted : HostMounts.those(each -> !each.directory().equals(files))) {
@@ -215,23 +203,17 @@ final class MountedSystem {
     return found;
   }
 
-  /** The devices that its programs find, as {@link LoopDevices#describe} has them. */
   String devices() throws IOException {
     return devices.describe(GrubDisks.names(root));
   }
 
-  /** Has the kernel write what it holds back. */
   void sync() throws IOException {
     List<String> words = new ArrayList<>(List.of("sync", "--file-system", "--"));
     HostMounts.below(root).forEach(mounted -> words.add(mounted.directory().toString()));
     HostProgram.run(words);
   }
 
-  /**
-   * Unmounts all that stands on the parts.
-   *
-   * @throws LibraryException if something still uses them
-   */
+  /** Unmounts everything on the parts; throws {@link LibraryException} if they are busy. */
   void unmount() throws IOException {
     try {
       if (!HostMounts.below(root).isEmpty()) {
@@ -244,7 +226,7 @@ final class MountedSystem {
     }
   }
 
-  /** Takes all from its directories, also while programs use files in it. */
+  /** Lazily unmounts everything, even if files are in use. */
   void detach() throws IOException {
     sync();
     for (Mounted mounted : mounts()) {

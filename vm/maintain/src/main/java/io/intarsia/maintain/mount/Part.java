@@ -12,12 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A partition or logical volume of one disk.
- *
- * @param details as {@code show} lists them
- * @param pieces where its bytes lie on the disk, in their order
- */
+/** A partition or logical volume, and its ranges on one disk in logical order. */
 record Part(PartitionDetails details, List<Piece> pieces) {
   /** Name of the whole disk as a file. */
   static final String DISK = "disk";
@@ -25,18 +20,14 @@ record Part(PartitionDetails details, List<Piece> pieces) {
   private static final Comparator<Part> BY_PLACE =
       Comparator.comparingLong(part -> part.pieces.getFirst().offset);
 
-  /**
-   * A range of the disk in bytes.
-   *
-   * @param isHidden whether it reads as zeros, and cannot be written
-   */
+  /** A byte range of the disk; a hidden one reads as zeros and cannot be written. */
   record Piece(long offset, long length, boolean isHidden) {
     Piece(long offset, long length) {
       this(offset, length, false);
     }
   }
 
-  /** Those of a disk that can be written. */
+  /** The writable parts of a disk. */
   static List<Part> of(DiskDetails disk, int number) {
     return disk.partitions().stream()
         .map(each -> of(each, number))
@@ -44,10 +35,7 @@ record Part(PartitionDetails details, List<Piece> pieces) {
         .toList();
   }
 
-  /**
-   * The whole disk. Members of volume groups and arrays are hidden, since this machine would take
-   * them for its own.
-   */
+  /** The whole disk, with LVM and RAID members hidden so that the host does not activate them. */
   static Part whole(DiskDetails disk) {
     List<Piece> pieces = new ArrayList<>();
     long end = 0;
@@ -82,10 +70,7 @@ record Part(PartitionDetails details, List<Piece> pieces) {
         && (fileSystem.type().endsWith("_member") || fileSystem.type().startsWith("bcache"));
   }
 
-  /**
-   * What a place of a disk is made of; null where that cannot be written as a disk: files,
-   * compressed or striped volumes, volumes on several disks.
-   */
+  /** Returns null for files and for compressed, striped or multi-disk volumes. */
   static @Nullable Part of(PartitionDetails details, int disk) {
     Long offset = details.offset();
     if (offset != null && details.kind() != StoredPlace.Kind.FILE) {
@@ -121,21 +106,15 @@ record Part(PartitionDetails details, List<Piece> pieces) {
     return details.name();
   }
 
-  /** Its size in bytes. */
   long length() {
     return pieces.stream().mapToLong(Piece::length).sum();
   }
 
-  /** Its name as that of a file. */
   String fileName() {
     return name().replace('/', '-');
   }
 
-  /**
-   * Its file system.
-   *
-   * @throws LibraryException if none was found in it
-   */
+  /** Throws {@link LibraryException} if no file system was found. */
   FileSystemDetails fileSystem() throws LibraryException {
     FileSystemDetails fileSystem = details.filesystem();
     if (fileSystem == null) {

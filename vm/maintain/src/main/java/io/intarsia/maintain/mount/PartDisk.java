@@ -15,10 +15,7 @@ final class PartDisk implements WritableDisk {
   private final long size;
   private final PartUse use;
 
-  /**
-   * @param disk is closed with this
-   * @param use counts it
-   */
+  /** Takes ownership of the disk, and registers with {@code use}. */
   PartDisk(WritableDisk disk, Part part, PartUse use) {
     this.disk = disk;
     this.name = part.name();
@@ -28,7 +25,6 @@ final class PartDisk implements WritableDisk {
     use.opened();
   }
 
-  /** Does something with a range of the disk that lies at a distance from where a work began. */
   @FunctionalInterface
   private interface Step {
     void run(long offset, long distance, long length) throws IOException;

@@ -11,14 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A part of a live disk as a file, on which a loop device can stand.
- *
- * @param uid its owner
- */
+/** A part of a live disk as a file owned by {@code uid}, to back a loop device. */
 record PartFile(Part part, long inode, long uid, Opening opening) implements Node {
 
-  /** Opens a part to read and write it. */
   @FunctionalInterface
   interface Opening {
     ByteSource open(Part part) throws IOException;

@@ -16,7 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** A file of a mounted system that gets another content at one moment. */
+/** A file in a mounted system that is replaced atomically. */
 public final class ReplacedFile {
   private static final String NEW = ".intarsia-new";
 
@@ -26,7 +26,6 @@ public final class ReplacedFile {
     this.file = file;
   }
 
-  /** Writes the content. */
   @FunctionalInterface
   public interface Content {
     void writeTo(OutputStream out) throws IOException;
@@ -56,7 +55,7 @@ public final class ReplacedFile {
     return new ReplacedFile(file);
   }
 
-  /** The new file has the owner, mode and attributes of the old one, but the time of now. */
+  /** Keeps the owner, mode and attributes of the old file, but not its times. */
   void write(Content content) throws IOException {
     Path made = file.resolveSibling(NEW);
     Files.deleteIfExists(made);

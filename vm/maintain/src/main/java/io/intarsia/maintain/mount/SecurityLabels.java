@@ -9,10 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * The SELinux labels of a mounted system's files. This machine gives new files none, or those of
- * its own policy. The system then labels all files at its next start.
- */
+/** SELinux labels. The host labels new files wrongly or not at all, so the guest must relabel. */
 final class SecurityLabels {
   private static final Pattern ON =
       Pattern.compile("(?mi)^\\s*SELINUX\\s*=\\s*(enforcing|permissive)\\b");
@@ -20,7 +17,7 @@ final class SecurityLabels {
   private static final int MAX_BYTES = 1 << 16;
   private static final Path HOST = Path.of("/sys/fs/selinux/enforce");
 
-  /** Asks the system for it. */
+  /** The file that requests relabelling at the next boot. */
   private static final String REQUEST = ".autorelabel";
 
   private SecurityLabels() {}
@@ -33,11 +30,7 @@ final class SecurityLabels {
         && ON.matcher(Files.readString(settings, StandardCharsets.ISO_8859_1)).find();
   }
 
-  /**
-   * Has them renewed if files may have got wrong ones.
-   *
-   * @param since a file that was last written before the system was mounted
-   */
+  /** Requests relabelling if files newer than the file {@code since} may have wrong labels. */
   static void renew(Path root, Path since) throws IOException {
     if (areUsed(root) && !Files.exists(root.resolve(REQUEST), LinkOption.NOFOLLOW_LINKS)) {
       Outcome changed = // fails for a file without a label

@@ -25,18 +25,9 @@ public final class SystemParts {
 
   private SystemParts() {}
 
-  /**
-   * A part that belongs into a directory.
-   *
-   * @param line that says so
-   */
   record Mount(Part part, Fstab.Line line) {}
 
-  /**
-   * Names of the parts whose files are known, by the directories in which the system has them.
-   *
-   * @param fstab the text of {@code /etc/fstab}
-   */
+  /** Maps mount points to the names of indexed parts, given the text of {@code /etc/fstab}. */
   public static Map<String, String> byDirectory(VersionDetails version, String fstab) {
     List<Part> parts = new ArrayList<>();
     for (PartitionDetails each : version.disks().getFirst().partitions()) {
@@ -72,7 +63,7 @@ public final class SystemParts {
     return mounts;
   }
 
-  /** How fstab calls this disk: as in the line for {@code /}, else as the first one. */
+  /** The disk's name in fstab: that in the entry for {@code /}, else that of the first disk. */
   private static Pattern disk(List<Fstab.Line> fstab) {
     return fstab.stream()
         .filter(line -> line.directory().equals("/"))

@@ -28,18 +28,16 @@ final class TemporaryFile implements AutoCloseable {
   private final Path name;
   private final String text;
 
-  /** The name that the system's own file has meanwhile. */
+  /** The temporary name of the system's own file. */
   private final Path aside;
 
-  /** Stays open: a command may put a link to a directory of the host in its place. */
+  /** Kept open, because a command could replace it with a link to a host directory. */
   private final @Nullable SecureDirectoryStream<Path> directory;
 
   private final @Nullable FileTime before;
   private final @Nullable FileTime after;
 
-  /**
-   * A file of the system with that name stays, unless it is the one that says who resolves names.
-   */
+  /** An existing file is left in place, unless it is the resolver configuration. */
   @SuppressWarnings("StreamResourceLeak") // close() ends it
   private TemporaryFile(Path root, String folder, String name, String text) throws IOException {
     this.name = Path.of(name);
@@ -64,7 +62,7 @@ final class TemporaryFile implements AutoCloseable {
     }
   }
 
-  /** Those that have packages do as in the machine, although another one installs them. */
+  /** The files that make packages install as they would in the running VM. */
   static List<TemporaryFile> forPackages(Path root) throws IOException {
     List<TemporaryFile> files = new ArrayList<>();
     if (InsidePath.directory(root, "/var/lib/dpkg") != null) { // no service starts
@@ -90,8 +88,8 @@ final class TemporaryFile implements AutoCloseable {
   }
 
   /**
-   * Takes the file away, unless the command put another one there. The directory has its old time
-   * then if nothing else changed in it.
+   * Removes the file unless the command replaced it, and restores the directory's modification time
+   * if nothing else changed.
    */
   @Override
   public void close() throws IOException {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What systemd mounts by the types of partitions, as {@code systemd-gpt-auto-generator(8)} says: in
- * directories that are empty and that no line of fstab names. Left out are {@code /var}, which it
- * mounts for one machine ID alone, and {@code /usr}, which belongs to the start of the system.
+ * Mounts by partition type, as in {@code systemd-gpt-auto-generator(8)}: only on empty directories
+ * that fstab does not list. Omits {@code /var}, which is tied to a machine ID, and {@code /usr},
+ * which is mounted during early boot.
  */
 final class TypedParts {
   private static final String SYSTEMD = "/usr/lib/systemd";
@@ -34,22 +34,12 @@ final class TypedParts {
           new Type("933ac7e1-2eb4-4f13-b844-0e14e2aef915", List.of("/home")),
           new Type("3b8f8425-20e0-4f3b-907f-1a25a76f98e8", List.of("/srv")));
 
-  /**
-   * A type of partitions. Only the first one counts.
-   *
-   * @param directories of which it takes the first that is free
-   */
+  /** A partition type; its first partition is mounted on the first free directory. */
   private record Type(String id, List<String> directories) {}
 
   private TypedParts() {}
 
-  /**
-   * What is mounted so.
-   *
-   * @param disk as a file
-   * @param root where the system's root is mounted, and nothing in it yet
-   * @param parts that fstab does not mount
-   */
+  /** The mounts for parts not in fstab. Only the root file system may be mounted so far. */
   static List<Mount> of(Path disk, Path root, List<Fstab.Line> fstab, List<Part> parts)
       throws IOException {
     List<Mount> mounts = new ArrayList<>();

@@ -13,7 +13,7 @@ record UserMounter() implements PartMounter {
   private static final Path SETTINGS = Path.of("/etc/fuse.conf");
   private static final String OTHERS = "user_allow_other";
 
-  /** True where the host lets users show files to others: {@code ntfs-3g} runs as root. */
+  /** True if the host lets users share FUSE mounts, since {@code ntfs-3g} runs as root. */
   @Override
   public boolean needsOthers() throws IOException {
     return Files.exists(SETTINGS)

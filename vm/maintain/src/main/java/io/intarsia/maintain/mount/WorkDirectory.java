@@ -34,10 +34,7 @@ import java.util.Set;
 final class WorkDirectory implements AutoCloseable {
   static final String LOCK = "lock";
 
-  /**
-   * Those of this process. Their locks must not be opened again: closing any descriptor of a locked
-   * file gives up the lock.
-   */
+  /** This process's directories. Reopening and closing a lock file would release the lock. */
   private static final Set<Path> OURS = new HashSet<>();
 
   private final Path path;
@@ -68,10 +65,7 @@ final class WorkDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * Has other mount namespaces, such as those of commands for other images, lose what is unmounted
-   * here: they would keep the file systems in use.
-   */
+  /** Propagates unmounts to other namespaces, which would otherwise keep file systems busy. */
   private void share() throws IOException {
     if (HostUser.isRoot() && !HostMounts.around(path).isShared()) {
       String name = path.toString();
@@ -97,7 +91,6 @@ final class WorkDirectory implements AutoCloseable {
         directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
   }
 
-  /** Where the partitions appear as files. */
   Path parts() {
     return path.resolve("parts");
   }
@@ -107,7 +100,7 @@ final class WorkDirectory implements AutoCloseable {
     return path.resolve("root");
   }
 
-  /** Cleans what processes have left that are gone. */
+  /** Cleans up after dead processes. */
   private static void clean(Path all) throws IOException {
     try (DirectoryStream<Path> directories = Files.newDirectoryStream(all, Files::isDirectory)) {
       for (Path directory : directories) {
@@ -132,7 +125,7 @@ final class WorkDirectory implements AutoCloseable {
     delete(directory);
   }
 
-  /** What is mounted of a directory's partitions, wherever, and in it; the last one first. */
+  /** All mounts of a work directory's partitions or below it, newest first. */
   static List<Mounted> mountsOf(Path directory) throws IOException {
     List<Mounted> found = new ArrayList<>();
     for (Mounted mounted : HostMounts.those(_ -> true)) {
@@ -145,7 +138,7 @@ final class WorkDirectory implements AutoCloseable {
     return found;
   }
 
-  /** Deletes the directory, in which nothing is mounted: what is not empty stays. */
+  /** Deletes the unmounted directory, leaving anything that is not empty. */
   private static void delete(Path directory) throws IOException {
     for (String name : List.of("parts", "root", LOCK, "")) {
       try {

@@ -1,7 +1,4 @@
-/**
- * Live images whose file systems the kernel mounts: their partitions appear as files by FUSE, and
- * loop devices stand on these.
- */
+/** Mounts live images through loop devices on partition files that FUSE provides. */
 @NullMarked
 package io.intarsia.maintain.mount;
 

@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Numbers of users and groups. Where both sides added accounts, those of the new base get the
- * numbers that the image has for the same names, or free ones.
- */
+/** Renumbers the new base's added users and groups to the image's ids for them, or free ones. */
 final class Accounts {
   static final String USERS = "/etc/passwd";
   static final String GROUPS = "/etc/group";
@@ -26,10 +23,7 @@ final class Accounts {
   private final Map<Long, Long> users;
   private final Map<Long, Long> groups;
 
-  /**
-   * @param users what each number of a user in the new base becomes that does not stay
-   * @param groups the same of groups
-   */
+  /** The maps give the new id for each uid and gid of the new base that changes. */
   Accounts(Map<Long, Long> users, Map<Long, Long> groups) {
     this.users = Map.copyOf(users);
     this.groups = Map.copyOf(groups);
@@ -41,7 +35,7 @@ final class Accounts {
         numbers(common.read(GROUPS), ours.read(GROUPS), theirs.read(GROUPS)));
   }
 
-  /** What each number of the new base becomes that does not stay. */
+  /** The new id for each id of the new base that changes. */
   static Map<Long, Long> numbers(String common, String ours, String theirs) {
     Map<String, Long> before = read(common);
     Map<String, Long> our = read(ours);
@@ -51,7 +45,7 @@ final class Accounts {
     Set<Long> taken = new HashSet<>();
     our.forEach((name, number) -> {
       if (their.containsKey(name) || !before.containsKey(name)) {
-        taken.add(number); // else the base removed the account, or gave it another name
+        taken.add(number); // otherwise the base removed or renamed the account
       }
     });
     Map<Long, Long> changed = new HashMap<>();
@@ -61,7 +55,7 @@ final class Accounts {
     theirNames.forEach((number, names) -> {
       if (names.stream()
           .anyMatch(name -> number.equals(before.get(name)) || number.equals(our.get(name)))) {
-        return; // it stays for all that share it, as others may do with root
+        return; // the id is kept for all accounts that share it, as with aliases of root
       }
       Long known = names.stream().map(our::get).filter(Objects::nonNull).findFirst().orElse(null);
       if (known != null) {

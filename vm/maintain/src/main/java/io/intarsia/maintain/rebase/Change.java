@@ -9,14 +9,9 @@ sealed interface Change {
   /** Removes a file, or a directory if nothing is left in it. */
   record Removal(String path) implements Change {}
 
-  /** Takes what the new base has. */
+  /** Takes the entry from the new base. */
   record Taking(String path, DirectoryEntry entry) implements Change {}
 
-  /**
-   * Writes a text that was merged.
-   *
-   * @param attributes those of a regular file
-   * @param text each of its bytes a character
-   */
+  /** Writes a merged regular file; the text has one character per byte. */
   record Writing(String path, DirectoryEntry attributes, String text) implements Change {}
 }

@@ -4,9 +4,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path that both the image and its base changed, and differently.
+ * A conflicting path.
  *
- * @param records in a file of records the keys of those that are meant, else empty
- * @param winner what decided for another file than the image's; null while that stays
+ * @param records the conflicting keys in a record file; otherwise empty
+ * @param winner what replaced the image's file; null if it is kept
  */
 record Clash(String path, Set<String> records, Conflict.@Nullable Resolution winner) {}

@@ -4,14 +4,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path that both the image and its base changed, and differently.
+ * A path that the image and its base changed differently. Each of the three versions is null if the
+ * file does not exist in it.
  *
- * @param path absolute, in the bytes of the disk
- * @param common version that both began with, in which the file was; null where it was not there
- * @param ours the same of the image
- * @param theirs the same of the new base
- * @param records in a file of records the keys of those that are meant, else empty
- * @param resolution who decided; null where nobody did and the image's file stays
+ * @param path absolute, as raw bytes
+ * @param records the conflicting keys in a record file; otherwise empty
+ * @param resolution null if unresolved, in which case the image's file is kept
  */
 public record Conflict(
     byte[] path,
@@ -24,7 +22,6 @@ public record Conflict(
     records = Set.copyOf(records);
   }
 
-  /** What decides conflicts. */
   public enum Resolution {
     /** The image's files stay. */
     OURS,

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a command merge the files that both sides changed. It is called as {@code git merge-file} is:
- * with the image's file, which becomes the result, the common one, and that of the new base.
+ * Resolves conflicts with a command that takes the arguments of {@code git merge-file}: the image's
+ * file (which receives the result), the common one and that of the new base.
  */
 final class ConflictCommand {
   private final String command;
@@ -24,7 +24,7 @@ final class ConflictCommand {
     this.trees = trees;
   }
 
-  /** The plan with the results of the command. What it refuses stays a conflict. */
+  /** Applies the command to the plan; files on which it fails remain conflicts. */
   MergePlan resolve(MergePlan plan) throws IOException {
     List<Change> changes = new ArrayList<>(plan.changes());
     List<Clash> clashes = new ArrayList<>();

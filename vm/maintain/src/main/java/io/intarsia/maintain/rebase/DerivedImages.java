@@ -15,34 +15,20 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Brings all images up to date that were made from one, directly or not: one after the other, each
- * after the images that it was made from.
- */
+/** Rebases all descendants of an image, parents before their children. */
 public final class DerivedImages {
   private final Library library;
   private final Rebase rebase;
   private final Set<String> tried = new HashSet<>();
 
-  /**
-   * Prepares.
-   *
-   * @param images of that library
-   */
   public DerivedImages(Library library, LiveImages images) {
     this.library = library;
     this.rebase = new Rebase(library, images);
   }
 
-  /**
-   * What became of an image.
-   *
-   * @param result null if it stays as it is
-   * @param problem why it does, else null
-   */
+  /** The result for an image, or the problem that left it unchanged. */
   public record Outcome(String image, @Nullable RebaseResult result, @Nullable String problem) {}
 
-  /** Takes what became of each image. */
   @FunctionalInterface
   public interface Visitor {
     void outcome(Outcome outcome) throws IOException;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What dpkg has written down of the packages of a system. */
+/** A system's dpkg database. */
 final class DpkgDatabase {
   static final String STATUS = "/var/lib/dpkg/status";
   static final String INFO = "/var/lib/dpkg/info";
@@ -19,21 +19,16 @@ final class DpkgDatabase {
 
   private final SystemFiles files;
 
-  /** The architecture of the system. */
   private final String machine;
 
   private final Map<String, DpkgPackage> packages = new LinkedHashMap<>();
 
-  /** Packages that are there because others need them. */
+  /** Packages that were installed automatically, as dependencies. */
   private final Set<String> automatic = new HashSet<>();
 
   private final Map<String, Diversion> diversions = new HashMap<>();
 
-  /**
-   * Another place for a path of packages.
-   *
-   * @param keeper the package that keeps the path, or {@code :} for the owner of the system
-   */
+  /** A diversion; {@code keeper} is the exempt package, or {@code :} for a local diversion. */
   record Diversion(String path, String to, String keeper) {}
 
   DpkgDatabase(SystemFiles files) throws IOException {
@@ -64,19 +59,19 @@ final class DpkgDatabase {
     diversions.put(diversion.path, diversion);
   }
 
-  /** What the owner diverted here, and nobody there. */
+  /** The local diversions that are new since {@code before}. */
   List<Diversion> newDiversions(DpkgDatabase before) {
     return diversions.values().stream()
         .filter(each -> each.keeper.equals(":") && !before.diversions.containsKey(each.path))
         .toList();
   }
 
-  /** What a system can have once: the name, for other machines' packages with the architecture. */
+  /** The package name, qualified with the architecture if that is foreign. */
   String key(DpkgPackage of) {
     return of.key(machine);
   }
 
-  /** All packages that it knows, installed or not, by a name that one version has. */
+  /** All known packages, installed or not, by {@link #key}. */
   Map<String, DpkgPackage> packages() {
     return packages;
   }
@@ -87,18 +82,17 @@ final class DpkgDatabase {
     return found == null || NOT_INSTALLED.contains(found.state()) ? null : found;
   }
 
-  /** Whether the owner wants this for a package: {@code install}, {@code hold} ... */
+  /** Whether a package has this selection, such as {@code install} or {@code hold}. */
   boolean isWanted(String key, String selection) {
     DpkgPackage found = installed(key);
     return found != null && found.wanted().equals(selection);
   }
 
-  /** Whether a package is there because others need it. */
   boolean isAutomatic(String key) {
     return automatic.contains(key);
   }
 
-  /** The files and directories of a package, as it names them, and where they really are. */
+  /** Maps the paths in a package's file list to their actual locations. */
   Map<String, String> places(DpkgPackage of) throws IOException {
     Map<String, String> places = new LinkedHashMap<>();
     for (String path : files.read(INFO + "/" + base(of) + ".list").split("\n", -1)) {
@@ -113,7 +107,7 @@ final class DpkgDatabase {
     return places;
   }
 
-  /** What dpkg keeps of a package, such as its scripts, by the names that they have in it. */
+  /** A package's control files, such as maintainer scripts, by name. */
   Map<String, String> scripts(DpkgPackage of) throws IOException {
     String prefix = base(of) + ".";
     Map<String, String> scripts = new TreeMap<>();

@@ -3,11 +3,7 @@ package io.intarsia.maintain.rebase;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * A package in dpkg's status.
- *
- * @param record all that stands there
- */
+/** A package's entry in dpkg's status file. */
 record DpkgPackage(Stanza record) {
   String name() {
     return record.get("Package");
@@ -21,28 +17,24 @@ record DpkgPackage(Stanza record) {
     return record.get("Version");
   }
 
-  /** What the administrator wants: {@code install}, {@code hold} ... */
+  /** The selection, such as {@code install} or {@code hold}. */
   String wanted() {
     return record.get("Status").split(" ", 2)[0];
   }
 
-  /** What is there: {@code installed}, {@code config-files} ... */
+  /** The state, such as {@code installed} or {@code config-files}. */
   String state() {
     String status = record.get("Status");
     return status.substring(status.lastIndexOf(' ') + 1);
   }
 
-  /**
-   * What a system can have once: the name, for other machines' packages with the architecture.
-   *
-   * @param machine architecture of the system
-   */
+  /** The name, qualified with the architecture if that differs from {@code machine}. */
   String key(String machine) {
     boolean own = architecture().equals("all") || architecture().equals(machine);
     return own ? name() : name() + ":" + architecture();
   }
 
-  /** MD5 of its configuration files as they came with it, by the paths that it gives them. */
+  /** The MD5 of each conffile as shipped, by path. */
   Map<String, String> configuration() {
     Map<String, String> sums = new LinkedHashMap<>();
     for (String line : record.get("Conffiles").split("\n", -1)) {
@@ -54,7 +46,7 @@ record DpkgPackage(Stanza record) {
     return sums;
   }
 
-  /** Whether a file for configuration is left from an older version. */
+  /** Whether a conffile is left over from an older version. */
   boolean isObsolete(String path) {
     return record.get("Conffiles").contains(path + " ") && !configuration().containsKey(path);
   }

@@ -23,7 +23,7 @@ final class ForeignPackages {
 
   private ForeignPackages() {}
 
-  /** Fails where both sides changed one: files and database would not fit together. */
+  /** Fails if both sides changed one, since the files would no longer match the database. */
   static void refuse(SystemFiles common, SystemFiles ours, SystemFiles theirs) throws IOException {
     for (String path : DATABASES) {
       DirectoryEntry before = common.stored(path);

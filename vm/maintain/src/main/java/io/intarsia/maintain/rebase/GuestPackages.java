@@ -42,7 +42,7 @@ final class GuestPackages implements AutoCloseable {
     this.directory = Files.createTempDirectory(request.temporary(), "intarsia-packages");
   }
 
-  /** Moves files of packages out of the way as the base's owner did. */
+  /** Applies the base's local diversions. */
   static void divert(MountedImage mounted, List<Diversion> diversions) throws IOException {
     for (Diversion each : diversions) {
       List<String> command =
@@ -55,11 +55,7 @@ final class GuestPackages implements AutoCloseable {
     }
   }
 
-  /**
-   * Upgrades them, or only asks what apt would do.
-   *
-   * @throws LibraryException if the packages do not fit together, or some of the image would go
-   */
+  /** Runs or simulates the upgrade; fails on unmet dependencies or unwanted removals. */
   List<PackageChange> upgrade(MountedImage mounted, Progress progress) throws IOException {
     progress.begin("repacking the parent image's packages", -1);
     PackageArchive archive = new PackageArchive(choice.theirs(), theirs, directory);
@@ -129,7 +125,7 @@ final class GuestPackages implements AutoCloseable {
     }
   }
 
-  /** Settings of apt. Only what the base has no more may go as unused. */
+  /** The apt configuration. Only packages that the base dropped may be autoremoved. */
   private String configuration() {
     TreeSet<String> needed = new TreeSet<>(choice.all());
     choice.removed().forEach(needed::remove);
@@ -155,7 +151,7 @@ final class GuestPackages implements AutoCloseable {
             names, request.online() ? "Dir::Etc::preferences \"/run/packages/preferences\";" : "");
   }
 
-  /** Has apt take the base's versions, although other sources may have newer ones. */
+  /** Pins the base's versions, even if other sources have newer ones. */
   private String preferences() {
     StringBuilder text = new StringBuilder();
     for (String key : choice.theirs().packages().keySet()) {
@@ -195,8 +191,8 @@ final class GuestPackages implements AutoCloseable {
   }
 
   /**
-   * Changes in dpkg's status, for {@code sed}: the archive has the base's files for configuration,
-   * which its owner may have changed. They count as changed in the image, too.
+   * A {@code sed} script for dpkg's status, so that conffiles modified in the base also count as
+   * modified in the image.
    */
   private String defaults() throws IOException {
     StringBuilder text = new StringBuilder();

@@ -11,7 +11,7 @@ import java.util.Map;
 final class MergeApplication {
   private final SystemFiles theirs;
 
-  /** The first path that was written of each file that has several in the new base. */
+  /** The first path written for each hard-linked file of the new base. */
   private final Map<SystemFiles.LinkedFile, byte[]> written = new HashMap<>();
 
   MergeApplication(SystemFiles theirs) {

@@ -2,10 +2,7 @@ package io.intarsia.maintain.rebase;
 
 import java.util.regex.Pattern;
 
-/**
- * What a system keeps whatever its base did: what it is, what happened to it, and databases of
- * packages.
- */
+/** Files never taken from the base: the system's identity, history and package databases. */
 final class OwnFiles {
   private static final Pattern OWN =
       Pattern.compile(
@@ -16,7 +13,7 @@ final class OwnFiles {
               + "|/boot/(grub/grubenv|.*loader/random-seed)|/lost\\+found(/.*)?",
           Pattern.DOTALL);
 
-  /** Caches and notes that programs make anew: two of them are no conflict. */
+  /** Caches and state that programs regenerate, and that therefore never conflict. */
   private static final Pattern REMADE =
       Pattern.compile(
           "/var/(cache|lib/dpkg)/.*"
@@ -31,7 +28,6 @@ final class OwnFiles {
     return OWN.matcher(path).matches();
   }
 
-  /** Whether a file may stay without a word where both sides have their own. */
   static boolean isRemade(String path) {
     return REMADE.matcher(path).matches();
   }

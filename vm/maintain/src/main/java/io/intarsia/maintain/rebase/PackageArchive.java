@@ -26,8 +26,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Packages of a stored system as {@code .deb} archives, with an index for apt. They are made of the
- * system's files and of what dpkg keeps of the packages, and are not compressed.
+ * Rebuilds uncompressed {@code .deb} archives and an apt index from a system's installed packages.
  */
 final class PackageArchive {
   private static final String MAGIC = "!<arch>\n";
@@ -41,11 +40,6 @@ final class PackageArchive {
   private final Map<Long, String> groups;
   private final StringBuilder index = new StringBuilder();
 
-  /**
-   * Prepares.
-   *
-   * @param directory in which the archives are made
-   */
   PackageArchive(DpkgDatabase database, SystemFiles files, Path directory) throws IOException {
     this.database = database;
     this.files = files;
@@ -54,7 +48,6 @@ final class PackageArchive {
     this.groups = Accounts.names(files.read(Accounts.GROUPS));
   }
 
-  /** Makes the archive of a package. */
   void add(DpkgPackage of) throws IOException {
     Stanza control =
         of.record()

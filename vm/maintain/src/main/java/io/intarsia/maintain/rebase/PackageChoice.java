@@ -10,13 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What apt is asked for: the packages that the new base has and the image has not, or older, and
- * what the base's owner chose since the common version.
- *
- * @param common packages of the version that both began with
- * @param ours those of the image
- * @param theirs those of the new base
- * @param diversions what the base's owner diverted, and the image gets, too
+ * What to request from apt: packages that are newer in the new base ({@code theirs}) or missing
+ * from the image ({@code ours}), and the base's selections and diversions since {@code common}.
  */
 record PackageChoice(
     DpkgDatabase common, DpkgDatabase ours, DpkgDatabase theirs, List<Diversion> diversions) {
@@ -34,7 +29,6 @@ record PackageChoice(
     return new PackageChoice(before, our, their, diversions);
   }
 
-  /** All packages of the image and the new base. */
   Set<String> all() {
     Set<String> all = new TreeSet<>(ours.packages().keySet());
     all.addAll(theirs.packages().keySet());
@@ -77,7 +71,7 @@ record PackageChoice(
     return offered;
   }
 
-  /** What the base's owner installed. Its dependencies come by themselves. */
+  /** Packages installed manually in the base; apt adds their dependencies. */
   List<String> added() {
     return those(key ->
         theirs.installed(key) != null
@@ -86,10 +80,7 @@ record PackageChoice(
             && !theirs.isAutomatic(key));
   }
 
-  /**
-   * What the base has no more. It goes unless the image needs it, holds it, or its owner asked for
-   * what was only a dependency in the base.
-   */
+  /** Packages that the base dropped, unless the image needs, holds or manually installed them. */
   List<String> removed() {
     return those(key ->
         theirs.installed(key) == null
@@ -99,7 +90,7 @@ record PackageChoice(
             && (!ours.isWanted(key, HOLD) || common.isWanted(key, HOLD)));
   }
 
-  /** What must not go without a word: what the image's owner installed, and what the base has. */
+  /** Packages that must not be removed silently: the image's manual ones and the base's. */
   List<String> kept() {
     Set<String> removed = Set.copyOf(removed());
     return those(key ->
@@ -108,12 +99,12 @@ record PackageChoice(
             && (!ours.isAutomatic(key) || theirs.installed(key) != null));
   }
 
-  /** What was held in the common version, too, and is newer in the base. */
+  /** Packages that were already held in the common version and are newer in the base. */
   List<String> released() {
     return those(key -> isUpgraded(key) && ours.isWanted(key, HOLD));
   }
 
-  /** What the base holds, as far as the image's owner did not decide. */
+  /** Packages held in the base, unless the image changed their selection. */
   List<String> held() {
     return those(key ->
         theirs.isWanted(key, HOLD) && common.isWanted(key, HOLD) == ours.isWanted(key, HOLD));
@@ -124,7 +115,7 @@ record PackageChoice(
     return offered().isEmpty() && removed().isEmpty();
   }
 
-  /** What apt is going to do in all likelihood: it knows the dependencies. */
+  /** An estimate of apt's changes, ignoring dependencies. */
   List<PackageChange> likely() {
     List<PackageChange> changes = new ArrayList<>();
     List<String> added = added();

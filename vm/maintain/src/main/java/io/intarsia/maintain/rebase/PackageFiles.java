@@ -14,10 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which files dpkg takes care of: those of packages that the image and the new base have in
- * different versions, or in different places. A merge leaves them alone.
- */
+/** The files that the merge leaves to dpkg: those of packages whose version or location differs. */
 final class PackageFiles {
   private final SystemFiles ours;
   private final SystemFiles theirs;
@@ -25,12 +22,11 @@ final class PackageFiles {
   /** All files of packages, and whether dpkg takes care of them. */
   private final Map<String, Boolean> places = new HashMap<>();
 
-  /** MD5 of configuration files as the packages brought them that are going to be upgraded. */
+  /** The MD5, as shipped, of the conffiles of packages to be upgraded. */
   private final Map<String, String> ourDefaults = new HashMap<>();
 
   private final Map<String, String> theirDefaults = new HashMap<>();
 
-  /** What becomes of a file. */
   enum Choice {
     /** The merge decides. */
     MERGE,

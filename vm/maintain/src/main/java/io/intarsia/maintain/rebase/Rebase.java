@@ -15,28 +15,22 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Carries what changed between two versions of a base into an image that was made from it. */
+/** Applies the changes between two versions of a base to an image derived from it. */
 public final class Rebase {
   private static final MergePlan NOTHING = new MergePlan(List.of(), List.of(), List.of());
 
   private final Library library;
   private final LiveImages images;
 
-  /**
-   * Prepares.
-   *
-   * @param images of that library
-   */
   public Rebase(Library library, LiveImages images) {
     this.library = library;
     this.images = images;
   }
 
   /**
-   * Merges the changes of a base and makes a version, which counts as made from the new base.
+   * Merges the base's changes into a new version, derived from the new base.
    *
-   * @throws LibraryException if the image was not made from that base, or the result would not
-   *     work; no version is made then
+   * @throws LibraryException if the image is not derived from that base, or would be broken
    */
   public RebaseResult run(
       ImageReference image, ImageReference base, RebaseRequest request, Progress progress)
@@ -103,7 +97,7 @@ public final class Rebase {
         conflicts);
   }
 
-  /** Merges the files first: packages find the base's accounts, settings and sources then. */
+  /** Merges files first, so that packages see the base's accounts, settings and sources. */
   private Outcome make(
       ThreeTrees trees,
       MergePlan plan,

@@ -5,14 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a rebase did, or would do.
+ * The result of a rebase or dry run.
  *
- * @param image {@code NAME@V} that it began with
- * @param from the version of the base that the image was made from
- * @param onto the version of the base whose changes it has then
- * @param version the new one; null where nothing was to be done, or nothing was to be changed
- * @param applied paths that were changed
- * @param packages that the new base brought
+ * @param image the starting version, {@code NAME@V}
+ * @param from the old version of the base
+ * @param onto the new version of the base
+ * @param version the new version; null for a dry run or if there was nothing to do
+ * @param applied the changed paths
  */
 public record RebaseResult(
     String image,
@@ -27,7 +26,6 @@ public record RebaseResult(
     conflicts = List.copyOf(conflicts);
   }
 
-  /** Whether there are conflicts that nobody decided. */
   public boolean hasOpenConflicts() {
     return conflicts.stream().anyMatch(conflict -> conflict.resolution() == null);
   }

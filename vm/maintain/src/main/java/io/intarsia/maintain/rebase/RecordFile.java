@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Files of records, each with a key, that two sides change without being in each other's way. */
+/** Files of keyed records, which are merged record by record. */
 enum RecordFile {
-  /** Lines of fields between colons, the first of which is the key: accounts. */
+  /** Accounts: colon-separated fields, the first of which is the key. */
   ACCOUNTS("/etc/(passwd|shadow|subuid|subgid)"),
   /** The same with a list of members at the end. */
   GROUPS("/etc/(group|gshadow)"),
@@ -28,11 +28,7 @@ enum RecordFile {
     this.paths = Pattern.compile(paths);
   }
 
-  /**
-   * What was merged.
-   *
-   * @param conflicts keys of records that both sides changed, and differently
-   */
+  /** The merged text and the keys of conflicting records. */
   record Merged(String text, Set<String> conflicts) {}
 
   /** The kind of file that a path is, or null. */
@@ -45,11 +41,7 @@ enum RecordFile {
     return null;
   }
 
-  /**
-   * Merges record by record.
-   *
-   * @param prefersTheirs whose record stays where both sides changed it
-   */
+  /** Merges record by record; {@code prefersTheirs} decides conflicts. */
   Merged merge(String common, String ours, String theirs, boolean prefersTheirs) {
     Map<String, String> before = records(common);
     Map<String, String> our = records(ours);
@@ -83,11 +75,7 @@ enum RecordFile {
         : "";
   }
 
-  /**
-   * What to merge with where both sides added an account: the image's stays, with all members.
-   *
-   * @param their record of the new base
-   */
+  /** A merge base for an account that both sides added: keeps ours, with all members. */
   private String added(String their) {
     return this == GROUPS ? their.substring(0, their.lastIndexOf(':') + 1) : their;
   }

@@ -10,7 +10,6 @@ import java.util.Set;
 final class Stanza {
   private final Map<String, String> fields = new LinkedHashMap<>();
 
-  /** The records of a file. */
   static List<Stanza> all(String text) {
     List<Stanza> all = new ArrayList<>();
     Stanza current = new Stanza();
@@ -40,7 +39,6 @@ final class Stanza {
     return fields.getOrDefault(field, "").strip();
   }
 
-  /** A record that lacks some fields. */
   Stanza without(String... names) {
     Stanza changed = new Stanza();
     changed.fields.putAll(fields);

@@ -13,10 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The files of a stored system by path. Paths are absolute, and each of their bytes is a character;
- * that of the root is empty.
- */
+/** A stored system's files by absolute path, one character per byte; the root's path is empty. */
 final class SystemFiles {
   /** Databases of packages have some megabytes. */
   private static final int MAX_BYTES = 256 << 20;
@@ -60,10 +57,10 @@ final class SystemFiles {
     return found;
   }
 
-  /** A file that may have several names. */
+  /** Identifies a hard-linked file. */
   record LinkedFile(FileTree tree, long number) {}
 
-  /** Which file a path means if that has other names, too; else null. */
+  /** Returns null unless the path is a hard link. */
   @Nullable LinkedFile linked(String path) throws IOException {
     TreeEntry entry = find(path);
     return entry == null || entry.type() == FileType.DIRECTORY || entry.links() < 2
@@ -113,13 +110,13 @@ final class SystemFiles {
     return children;
   }
 
-  /** Where a path leads whose directories may be symbolic links; its last name is not followed. */
+  /** Resolves symbolic links in all but the last component. */
   String real(String path) throws IOException {
     int slash = path.lastIndexOf('/');
     return slash < 0 ? path : realFolder(path.substring(0, slash), 0) + path.substring(slash);
   }
 
-  /** The same of a directory, which may be a symbolic link itself. */
+  /** Resolves symbolic links in all components. */
   String realFolder(String folder) throws IOException {
     return realFolder(folder, 0);
   }

@@ -56,12 +56,7 @@ record ThreeTrees(
     return files;
   }
 
-  /**
-   * The conflicts that are left. Files that the image's own programs made anew are none.
-   *
-   * @param made the new version, or null
-   * @param resolution who decided them, or null
-   */
+  /** The remaining conflicts, ignoring files regenerated in {@code made}, the new version. */
   List<Conflict> conflicts(
       List<Clash> clashes, @Nullable ImageReference made, Conflict.@Nullable Resolution resolution)
       throws IOException {

@@ -16,10 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges three trees: what the new base changed since the common version is applied to the image,
- * unless the image changed it, too. Times alone are no change. Used once.
- */
+/** A three-way merge of the new base's changes into the image, ignoring times. Single use. */
 final class TreeMerge {
   private static final int MAX_DEPTH = 1000;
 
@@ -34,19 +31,14 @@ final class TreeMerge {
   private final SortedMap<String, Change> changes = new TreeMap<>();
   private final List<Clash> clashes = new ArrayList<>();
 
-  /** What the three trees have at one path, the new base with the numbers of accounts here. */
+  /** The entries of the three trees at one path, with the new base's owners renumbered. */
   private record Place(
       String path,
       @Nullable DirectoryEntry before,
       @Nullable DirectoryEntry our,
       @Nullable DirectoryEntry their) {}
 
-  /**
-   * Prepares a merge.
-   *
-   * @param packages which files are left to dpkg
-   * @param prefersTheirs whether the new base wins where both changed a file
-   */
+  /** Leaves {@code packages} to dpkg; {@code prefersTheirs} lets the new base win conflicts. */
   TreeMerge(
       SystemFiles common,
       SystemFiles ours,

@@ -1,7 +1,4 @@
-/**
- * Carries the changes of a base into the images that were derived from it: a merge of three trees,
- * in which packages stay whole.
- */
+/** Rebases derived images by a three-way merge of trees that keeps packages intact. */
 @NullMarked
 package io.intarsia.maintain.rebase;
 

@@ -11,11 +11,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Seals what nodes send each other, so that only nodes of the cluster can ask, answer and read it.
- * Each message has a key of its own, made of the common secret and random bytes at its start
- * (HMAC-SHA-256). It is sealed in pieces with their number and whether they are the last one
- * (AES-256-GCM). The JVM gets to full speed with small pieces after 30 MB, with whole ranges after
- * 700 MB. Thread-safe.
+ * Encrypts and authenticates peer messages. Each has its own key, derived from the shared secret
+ * and a random salt (HMAC-SHA-256), and is sealed in numbered pieces with a last-piece flag
+ * (AES-256-GCM). Small pieces warm up the JIT after 30 MB instead of 700 MB. Thread-safe.
  */
 final class PeerCipher {
   private static final int SALT_BYTES = 16;
@@ -36,9 +34,7 @@ final class PeerCipher {
     return SALT_BYTES + length + pieces * TAG_BYTES;
   }
 
-  /**
-   * @param context what the message belongs to: the salt of the question, for an answer
-   */
+  /** For a reply, the context is the salt of the request. */
   byte[] seal(byte[] plain, byte[] context) {
     byte[] salt = new byte[SALT_BYTES];
     RANDOM.nextBytes(salt);
@@ -51,11 +47,7 @@ final class PeerCipher {
     }
   }
 
-  /**
-   * Opens a sealed message.
-   *
-   * @throws IOException if no node of this cluster sealed it, or in another context
-   */
+  /** Throws unless a node of this cluster sealed the message in this context. */
   byte[] open(byte[] sealed, byte[] context) throws IOException {
     int piece = PIECE_BYTES + TAG_BYTES;
     int pieces = (sealed.length - SALT_BYTES + piece - 1) / piece;

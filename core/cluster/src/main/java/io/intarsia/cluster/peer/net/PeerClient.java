@@ -28,9 +28,6 @@ public final class PeerClient {
   private final String self;
   private final PeerCipher cipher;
 
-  /**
-   * @param self id of this node
-   */
   public PeerClient(String self, byte[] secret) {
     this.self = self;
     this.cipher = new PeerCipher(secret);
@@ -54,12 +51,9 @@ public final class PeerClient {
   }
 
   /**
-   * Asks for a range.
+   * Requests a range from HOST:PORT; null if the node lacks it and does not fetch it.
    *
-   * @param address HOST:PORT
-   * @param fetches whether the node shall fetch it from the store if it does not have it
-   * @return null if the node does not have it
-   * @throws BusyException if the node has too much to do
+   * @throws BusyException if the node is overloaded
    */
   public byte @Nullable [] range(String address, ObjectRange range, boolean fetches)
       throws IOException {
@@ -70,12 +64,7 @@ public final class PeerClient {
     return bytes;
   }
 
-  /**
-   * Asks for the filter of what a node has.
-   *
-   * @param known number of the filter that is known; 0 for none
-   * @return null if it is still that one
-   */
+  /** Requests a node's filter; null if its number is still {@code known} (0 for none). */
   public PeerServer.@Nullable Filter filter(String address, long known) throws IOException {
     byte[] bytes = ask(address, new PeerRequest.ForFilter(known), MAX_FILTER_BYTES);
     if (bytes == null) {
@@ -89,10 +78,7 @@ public final class PeerClient {
   }
 
   /**
-   * Whether a node answers soon.
-   *
-   * @param peer id of another one that it shall ask; empty for itself
-   * @throws IOException if the node that is asked does not answer
+   * Asks a node whether it reaches {@code peer} (empty for itself); throws if it does not reply.
    */
   public boolean reaches(String address, String peer) throws IOException {
     int silence = peer.isEmpty() ? SHORT_SILENCE_MILLIS : 2 * SHORT_SILENCE_MILLIS;

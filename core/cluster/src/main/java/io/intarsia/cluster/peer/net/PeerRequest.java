@@ -15,29 +15,15 @@ sealed interface PeerRequest {
   /** Longer ranges are never read at once. */
   int MOST_RANGE_BYTES = 64 << 20;
 
-  /**
-   * For a range.
-   *
-   * @param asker id of the node that asks
-   * @param fetches whether it shall be fetched from the store if it is not there
-   */
+  /** Requests a range, optionally to be fetched from the store if missing. */
   record ForRange(String asker, ObjectRange range, boolean fetches) implements PeerRequest {}
 
-  /**
-   * For the filter of what the node has.
-   *
-   * @param known number of the filter that the asker has; 0 for none
-   */
+  /** Requests the node's filter, unless its number is still {@code known} (0 for none). */
   record ForFilter(long known) implements PeerRequest {}
 
-  /**
-   * Whether a node answers.
-   *
-   * @param peer id of another one that the node shall ask; empty for the node itself
-   */
+  /** Asks whether the node reaches {@code peer}, which is empty for the node itself. */
   record ForHealth(String peer) implements PeerRequest {}
 
-  /** As bytes. */
   default byte[] encode() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -62,11 +48,7 @@ sealed interface PeerRequest {
     return bytes.toByteArray();
   }
 
-  /**
-   * Reads {@link #encode}.
-   *
-   * @throws IOException if the bytes are no question
-   */
+  /** The inverse of {@link #encode}; throws if the bytes are not a request. */
   static PeerRequest decode(byte[] bytes) throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     byte kind = in.readByte();

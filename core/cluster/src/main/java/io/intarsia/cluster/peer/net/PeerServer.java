@@ -25,18 +25,12 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers other nodes of the cluster. Questions and answers are sealed, so that it may listen in
- * any network. When it sends too much already it says so, and who else has the range.
- */
+/** Serves peers over encrypted messages, so any network is safe. Redirects when overloaded. */
 public final class PeerServer implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 2000;
   private static final long IDLE_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
-  /**
-   * A request that waits is a task, and so is the news that its bytes have come: with fewer, all
-   * could wait for each other.
-   */
+  /** A waiting request and the arrival of its bytes are both tasks; fewer could deadlock. */
   private static final int MAX_TASKS = 4 * MAX_CONNECTIONS;
 
   private final Server server = new Server(new VirtualThreadPool(MAX_TASKS));
@@ -45,41 +39,26 @@ public final class PeerServer implements AutoCloseable {
   private final Holdings holdings;
   private final Semaphore sending = new Semaphore(Peers.UPLOADS);
 
-  /** What a node has for others. */
   public interface Holdings {
-    /**
-     * A range that the node has, or is just getting.
-     *
-     * @param fetches whether to fetch it otherwise
-     * @return null if the node does not have it
-     */
+    /** A cached or in-flight range; otherwise null, unless {@code fetches} is set. */
     byte @Nullable [] get(ObjectRange range, boolean fetches) throws IOException;
 
     /** Notes that a node is being sent a range. */
     void gives(ObjectRange range, String asker);
 
-    /** Ids of nodes that were sent a range, for one that this node has no time for. */
+    /** The nodes that received a range, to redirect to when busy. */
     List<String> receivers(ObjectRange range);
 
-    /** The filter of all ranges that the node has. */
     Filter filter();
 
     /** Whether another node answers this one. */
     boolean reaches(String peer);
   }
 
-  /**
-   * A filter.
-   *
-   * @param number another one for each state, never 0
-   */
+  /** A filter; its number changes with each state and is never 0. */
   public record Filter(long number, byte[] bytes) {}
 
-  /**
-   * Listens.
-   *
-   * @throws ClusterException if that is not possible there
-   */
+  /** Starts listening, or throws {@link ClusterException}. */
   public PeerServer(InetSocketAddress address, byte[] secret, Holdings holdings)
       throws ClusterException {
     this.cipher = new PeerCipher(secret);
