@@ -6,6 +6,7 @@ import io.intarsia.bytes.WritableDisk;
 import io.intarsia.cluster.ClusterLocation;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.TestCluster;
+import io.intarsia.command.ExitStatus;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
@@ -59,6 +60,32 @@ class ClusterTest {
   void encrypted() throws Exception {
     String key = Files.writeString(home.resolve("key"), KEY).toString();
     spendADay("--encrypt", "--key-file", key);
+  }
+
+  @Test
+  void damageThatOneHostFindsIsRepairedByACheckInOnAnother() throws Exception {
+    String store = cluster.create();
+    Path one = cluster.host(store, home.resolve("one"));
+    Path other = cluster.host(store, home.resolve("other"));
+    String[] none = {};
+    String image = image().toString();
+    run(one, none, "init");
+    run(one, none, "checkin", image, "web");
+    try (Connection database = DriverManager.getConnection(store, "intarsia", "");
+        Statement sql = database.createStatement()) {
+      // The bucket has no object of this name.
+      assertThat(
+              sql.executeUpdate(
+                  "update intarsia_blob set object = object || '0' where key like 'packs/%' and size > 800000"))
+          .isEqualTo(1);
+    }
+    Run read = Run.at(home, words(other, none, "cat", "web:/noise"));
+    assertThat(read.status()).as(read.err()).isEqualTo(ExitStatus.DAMAGE_FOUND);
+    assertThat(run(one, none, "versions", "web").text()).contains("(damaged)");
+
+    run(one, none, "checkin", image, "web");
+    assertDisk(other, none, "web@1");
+    run(other, none, "verify");
   }
 
   @Test
