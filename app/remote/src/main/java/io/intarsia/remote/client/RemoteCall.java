@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
@@ -196,19 +197,13 @@ final class RemoteCall {
   }
 
   /** The output of a call. A server-side failure is thrown from read. */
-  private final class Data extends InputStream {
+  private final class Data extends BulkInputStream {
     private final Exchange exchange;
     private int left;
     private boolean ended;
 
     Data(Exchange exchange) {
       this.exchange = exchange;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.BulkInputStream;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -7,7 +8,7 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The body of an HTTP response, whose head is read first (RFC 9112). */
-final class ResponseBody extends InputStream {
+final class ResponseBody extends BulkInputStream {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final BufferedInputStream in;
@@ -42,12 +43,6 @@ final class ResponseBody extends InputStream {
       left = chunked ? 0 : length == null ? Long.MAX_VALUE : length;
     }
     return known;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.protocol.Turn;
@@ -238,13 +239,7 @@ final class ResumableExchange implements Exchange {
     }
   }
 
-  private final class FromServer extends InputStream {
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
+  private final class FromServer extends BulkInputStream {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
       return ResumableExchange.this.read(target, offset, length);

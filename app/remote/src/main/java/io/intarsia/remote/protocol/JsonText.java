@@ -20,9 +20,14 @@ public final class JsonText {
    * @param record an instance of a public class
    */
   public static String of(Record record) throws IOException {
+    return of(KIND, record);
+  }
+
+  /** Writes a record under the given key. */
+  public static String of(String key, Record record) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     Wire wire = new Wire(InputStream.nullInputStream(), text, 0);
-    wire.send(KIND, record);
+    wire.send(key, record);
     wire.flush();
     return text.toString(StandardCharsets.UTF_8);
   }
@@ -33,10 +38,16 @@ public final class JsonText {
    * @throws MalformedMessageException if the text is not a record of this type
    */
   public static <T extends Record> T read(String text, Class<T> type) throws IOException {
+    return read(KIND, text, type);
+  }
+
+  /** Reads a record that was written under the given key. */
+  public static <T extends Record> T read(String key, String text, Class<T> type)
+      throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     Wire wire =
         new Wire(new ByteArrayInputStream(bytes), OutputStream.nullOutputStream(), bytes.length);
-    if (!KIND.equals(wire.next())) {
+    if (!key.equals(wire.next())) {
       throw new MalformedMessageException("the JSON text is not a record");
     }
     return type.cast(Objects.requireNonNull(wire.value(type)));

@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +9,7 @@ import java.io.InputStream;
  * Lines with binary data between them. Reading it as a stream yields the current line, without its
  * terminator.
  */
-final class LineInput extends InputStream {
+final class LineInput extends BulkInputStream {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final InputStream in;
@@ -41,12 +42,6 @@ final class LineInput extends InputStream {
     position = 0;
     end = Math.max(0, in.read(buffer, 0, buffer.length));
     return end > 0;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
   }
 
   @Override

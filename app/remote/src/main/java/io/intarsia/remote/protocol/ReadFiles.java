@@ -1,12 +1,12 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.checkin.GivenImage;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -194,13 +194,7 @@ public final class ReadFiles {
   }
 
   /** A sequential source, such as standard input. */
-  private final class Stream extends InputStream {
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-    }
-
+  private final class Stream extends BulkInputStream {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
       int most = Math.min(length, Wire.MAX_DATA);

@@ -1,10 +1,11 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** The bytes that follow a call, sent as data messages and terminated by an empty one. */
-public final class SentData extends InputStream {
+public final class SentData extends BulkInputStream {
   private final Wire wire;
   private int left;
   private boolean ended;
@@ -27,12 +28,6 @@ public final class SentData extends InputStream {
     if (length > 0) {
       wire.sendData(part, 0, 0);
     }
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
   }
 
   @Override

@@ -1,14 +1,8 @@
 package io.intarsia.remote.user;
 
 import io.intarsia.library.service.ServiceFiles;
-import io.intarsia.remote.protocol.Wire;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,32 +44,14 @@ public final class StoredDocument<T extends Record> {
 
   /** Replaces the record atomically. */
   public void change(Change<T> change) throws IOException {
-    files.change(name, before -> write(change.apply(read(before))));
+    files.change(name, before -> JsonText.of(name, change.apply(read(before))));
     synchronized (this) {
       stamp = -1;
     }
   }
 
+  @SuppressWarnings("unchecked")
   private T read(@Nullable String json) throws IOException {
-    if (json == null) {
-      return empty;
-    }
-    Wire wire =
-        new Wire(
-            new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)),
-            OutputStream.nullOutputStream(),
-            ServiceFiles.MAX_BYTES);
-    wire.next();
-    @SuppressWarnings("unchecked")
-    T read = (T) Objects.requireNonNull(wire.value(empty.getClass()));
-    return read;
-  }
-
-  private String write(T record) throws IOException {
-    ByteArrayOutputStream json = new ByteArrayOutputStream();
-    Wire wire = new Wire(InputStream.nullInputStream(), json, 0);
-    wire.send(name, record);
-    wire.flush();
-    return json.toString(StandardCharsets.UTF_8);
+    return json == null ? empty : (T) JsonText.read(name, json, empty.getClass());
   }
 }

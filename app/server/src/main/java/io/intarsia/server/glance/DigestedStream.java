@@ -1,37 +1,26 @@
 package io.intarsia.server.glance;
 
-import java.io.FilterInputStream;
+import io.intarsia.bytes.BulkInputStream;
+import io.intarsia.bytes.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Computes size, MD5 and SHA-512 of what is read through it. */
-final class DigestedStream extends FilterInputStream {
-  private final MessageDigest md5;
-  private final MessageDigest sha512;
+final class DigestedStream extends BulkInputStream {
+  private final InputStream in;
+  private final MessageDigest md5 = Digests.of("MD5");
+  private final MessageDigest sha512 = Digests.of("SHA-512");
   private long size;
 
   DigestedStream(InputStream in) {
-    super(in);
-    try {
-      md5 = MessageDigest.getInstance("MD5");
-      sha512 = MessageDigest.getInstance("SHA-512");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has them
-    }
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    this.in = in;
   }
 
   @Override
   public int read(byte[] bytes, int offset, int length) throws IOException {
-    int read = super.read(bytes, offset, length);
+    int read = in.read(bytes, offset, length);
     if (read > 0) {
       md5.update(bytes, offset, read);
       sha512.update(bytes, offset, read);
@@ -41,13 +30,8 @@ final class DigestedStream extends FilterInputStream {
   }
 
   @Override
-  public long skip(long bytes) {
-    return 0;
-  }
-
-  @Override
-  public boolean markSupported() {
-    return false;
+  public void close() throws IOException {
+    in.close();
   }
 
   long size() {

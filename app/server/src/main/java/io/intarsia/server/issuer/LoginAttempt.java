@@ -1,8 +1,7 @@
 package io.intarsia.server.issuer;
 
+import io.intarsia.bytes.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 /**
@@ -17,13 +16,7 @@ import java.util.Base64;
 public record LoginAttempt(String state, String nonce, String verifier, String back, String to) {
 
   String challenge() {
-    try {
-      byte[] ascii = verifier.getBytes(StandardCharsets.US_ASCII);
-      return Base64.getUrlEncoder()
-          .withoutPadding()
-          .encodeToString(MessageDigest.getInstance("SHA-256").digest(ascii));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    byte[] ascii = verifier.getBytes(StandardCharsets.US_ASCII);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(Digests.sha256().digest(ascii));
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.EOFException;
 import java.io.IOException;
@@ -7,7 +8,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /** The file in a form. End of stream is reported only after the closing boundary was verified. */
-final class FilePart extends InputStream {
+final class FilePart extends BulkInputStream {
   private final InputStream in;
   private final String end;
   private long left;
@@ -21,12 +22,6 @@ final class FilePart extends InputStream {
     this.in = in;
     this.left = length;
     this.end = end;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override

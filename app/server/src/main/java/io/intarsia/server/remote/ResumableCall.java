@@ -1,5 +1,6 @@
 package io.intarsia.server.remote;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.Turn;
 import io.intarsia.remote.protocol.Turn.Next;
@@ -84,13 +85,7 @@ final class ResumableCall {
 
   /** The worker's input from the client. */
   InputStream input() {
-    return new InputStream() {
-      @Override
-      public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
-      }
-
+    return new BulkInputStream() {
       @Override
       public int read(byte[] target, int offset, int length) throws IOException {
         return receive(target, offset, length);

@@ -1,6 +1,7 @@
 package io.intarsia.library.file;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Digests;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FilePiece;
 import io.intarsia.library.progress.Progress;
@@ -10,7 +11,6 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class FileProof {
    * @throws LibraryException if verbatim bytes differ, which means that the file has changed
    */
   Result run(ExecutorService threads, Progress progress) throws IOException {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.sha256();
     Set<Long> wrong = new HashSet<>();
     int underWay = 2 * Runtime.getRuntime().availableProcessors();
     progress.begin("reading back " + kept.description(), file.size());
@@ -105,13 +105,5 @@ final class FileProof {
           file.description() + " changed while it was read; nothing was checked in");
     }
     return wrong;
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

@@ -1,11 +1,11 @@
 package io.intarsia.library.patch;
 
+import io.intarsia.bytes.Digests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +83,9 @@ final class GitPatch {
 
   /** The name that git gives a content. */
   private static String id(Lines text) {
-    try {
-      MessageDigest sha1 = MessageDigest.getInstance("SHA-1");
-      sha1.update(("blob " + text.bytes().length + "\0").getBytes(StandardCharsets.US_ASCII));
-      return HexFormat.of().formatHex(sha1.digest(text.bytes()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    MessageDigest sha1 = Digests.of("SHA-1");
+    sha1.update(("blob " + text.bytes().length + "\0").getBytes(StandardCharsets.US_ASCII));
+    return HexFormat.of().formatHex(sha1.digest(text.bytes()));
   }
 
   /** A name that a timestamp could follow. If it contains spaces, a tab terminates it. */

@@ -1,10 +1,10 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Digests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** The SHA-256 of all bytes of a source. */
 public final class Digester {
@@ -13,12 +13,7 @@ public final class Digester {
   private Digester() {}
 
   public static byte[] sha256(ByteSource source, Progress progress) throws IOException {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Digests.sha256();
     byte[] step = new byte[STEP_BYTES];
     byte[] zeros = new byte[STEP_BYTES];
     long pos = 0;

@@ -1,11 +1,11 @@
 package io.intarsia.store.chunk;
 
+import io.intarsia.bytes.Digests;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.security.DigestException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
@@ -18,8 +18,7 @@ public final class Fingerprint implements Comparable<Fingerprint> {
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-  private static final ThreadLocal<MessageDigest> SHA256 =
-      ThreadLocal.withInitial(Fingerprint::newSha256);
+  private static final ThreadLocal<MessageDigest> SHA256 = ThreadLocal.withInitial(Digests::sha256);
 
   private final long word0;
   private final long word1;
@@ -149,13 +148,5 @@ public final class Fingerprint implements Comparable<Fingerprint> {
       throw new IllegalStateException(e);
     }
     return out;
-  }
-
-  private static MessageDigest newSha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

@@ -1,11 +1,10 @@
 package io.intarsia.maintain.rebase;
 
+import io.intarsia.bytes.Digests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,11 +113,7 @@ final class PackageFiles {
   }
 
   static String md5(String text) {
-    try {
-      byte[] sum = MessageDigest.getInstance("MD5").digest(SystemFiles.bytes(text));
-      return HexFormat.of().formatHex(sum);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has MD5", e);
-    }
+    byte[] sum = Digests.of("MD5").digest(SystemFiles.bytes(text));
+    return HexFormat.of().formatHex(sum);
   }
 }

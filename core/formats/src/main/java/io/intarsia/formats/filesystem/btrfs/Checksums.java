@@ -3,10 +3,10 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.CSUM_SIZE;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.intarsia.bytes.Digests;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.UnsupportedException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
@@ -33,13 +33,9 @@ enum Checksums {
   SHA256 {
     @Override
     boolean matches(byte[] b) {
-      try {
-        MessageDigest digest = MessageDigest.getInstance("SHA-256");
-        digest.update(b, CSUM_SIZE, b.length - CSUM_SIZE);
-        return Arrays.equals(digest.digest(), 0, CSUM_SIZE, b, 0, CSUM_SIZE);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException(e);
-      }
+      MessageDigest digest = Digests.sha256();
+      digest.update(b, CSUM_SIZE, b.length - CSUM_SIZE);
+      return Arrays.equals(digest.digest(), 0, CSUM_SIZE, b, 0, CSUM_SIZE);
     }
   },
   /** Nothing that is here computes it. */

@@ -1,7 +1,7 @@
 package io.intarsia.formats.filesystem.ext4;
 
+import io.intarsia.bytes.Digests;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 
@@ -28,12 +28,8 @@ final class EncryptedName {
   }
 
   private static byte[] sha256(byte[] ciphertext) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(ciphertext, MAX_PLAIN, ciphertext.length - MAX_PLAIN);
-      return digest.digest();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Digests.sha256();
+    digest.update(ciphertext, MAX_PLAIN, ciphertext.length - MAX_PLAIN);
+    return digest.digest();
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.compressed;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.LittleEndian;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.zip.Inflater;
  * trailer of their CRC-32 and number. Zeros may fill it up, and other bytes may follow that were
  * never compressed, such as the metadata and signature of OpenWrt.
  */
-final class GzipMembers extends BulkStream {
+final class GzipMembers extends BulkInputStream {
   private static final int MAGIC = 0x8B1F;
   private static final int DEFLATE = 8;
   private static final int HEADER_CRC = 2;

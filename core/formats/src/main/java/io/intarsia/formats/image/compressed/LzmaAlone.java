@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.compressed;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,7 @@ import org.tukaani.xz.LZMAInputStream;
  * A {@code .lzma} file: u8 properties, u32 size of the dictionary, u64 size of the plain bytes or
  * -1, and one stream.
  */
-final class LzmaAlone extends BulkStream {
+final class LzmaAlone extends BulkInputStream {
   private static final long MAX_PLAIN_BYTES = 1L << 50;
 
   private final InputStream in;

@@ -2,6 +2,7 @@ package io.intarsia.formats.image.compressed;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
@@ -19,7 +20,7 @@ import org.tukaani.xz.XZInputStream;
  * damaged or end early, and {@link UnsupportedException} when it needs more memory than is allowed;
  * failures of the medium below stay what they are.
  */
-public final class PlainStream extends BulkStream {
+public final class PlainStream extends BulkInputStream {
   static final int XZ_LIMIT_KIB = 136 << 10;
 
   private final ByteSource file;

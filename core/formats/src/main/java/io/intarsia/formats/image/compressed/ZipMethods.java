@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.compressed;
 
+import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.ByteSource;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -69,7 +70,7 @@ public final class ZipMethods {
   }
 
   /** Throws at the end when there were not the bytes that were announced. */
-  private static final class Checked extends BulkStream {
+  private static final class Checked extends BulkInputStream {
     private final InputStream in;
     private final long size;
     private final long crc;

@@ -1,6 +1,7 @@
 package io.intarsia.formats.image.compressed;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
+import io.intarsia.bytes.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +11,7 @@ import java.nio.ByteBuffer;
  * A zstd file (RFC 8878): one frame after the other. The library's own stream takes a file for
  * complete that ends within a small last frame.
  */
-final class ZstdFrames extends BulkStream {
+final class ZstdFrames extends BulkInputStream {
   private static final int BUFFER_BYTES = 1 << 17;
 
   private final InputStream in;

@@ -1,6 +1,7 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Digests;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;
@@ -8,7 +9,6 @@ import io.intarsia.formats.image.DescriptorText;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -103,7 +103,7 @@ record OvfManifest(List<Line> lines) {
    * @throws MalformedException when it is another
    */
   static void check(Line line, ByteSource file) throws IOException {
-    MessageDigest digest = digest(line.algorithm);
+    MessageDigest digest = Digests.of(line.algorithm);
     byte[] step = new byte[(int) Math.min(STEP_BYTES, file.size())];
     for (long at = 0; at < file.size(); at += step.length) {
       int length = (int) Math.min(step.length, file.size() - at);
@@ -121,14 +121,6 @@ record OvfManifest(List<Line> lines) {
               + ", but the manifest says "
               + line.digest
               + "; if it was changed on purpose, use --skip-manifest");
-    }
-  }
-
-  private static MessageDigest digest(String algorithm) {
-    try {
-      return MessageDigest.getInstance(algorithm);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
     }
   }
 }

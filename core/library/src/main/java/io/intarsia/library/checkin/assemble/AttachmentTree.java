@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
+import io.intarsia.bytes.Digests;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.image.Attachment;
@@ -13,8 +14,6 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -68,7 +67,7 @@ final class AttachmentTree {
         writer.chunk(put(bytes, at, length));
       }
     }
-    StoredObject object = writer.finish().withAttributes(sha256(bytes));
+    StoredObject object = writer.finish().withAttributes(Digests.sha256().digest(bytes));
     return ContentId.ofList(inserter.putObject(object));
   }
 
@@ -76,14 +75,6 @@ final class AttachmentTree {
     Fingerprint chunk = inserter.fingerprints().ofChunk(bytes, at, length);
     newBytes += inserter.putChunk(chunk, bytes, at, length) ? length : 0;
     return chunk;
-  }
-
-  private static byte[] sha256(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 
   /** Writes the tree; null when there are no files. */

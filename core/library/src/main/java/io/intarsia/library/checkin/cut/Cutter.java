@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.cut;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.Digests;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.MalformedException;
@@ -139,9 +140,9 @@ public final class Cutter {
       Fingerprint sha256 = Fingerprint.ofChunk(buffer, at, length);
       return Piece.chunk(0, length, fingerprints.ofSha256(sha256), at).withSha256(sha256);
     }
-    MessageDigest whole = Sha256.begin();
+    MessageDigest whole = Digests.sha256();
     whole.update(buffer, at, length);
-    return Piece.chunk(0, length, fingerprints.ofSha256(Sha256.soFar(whole)), at).withBegun(whole);
+    return Piece.chunk(0, length, fingerprints.ofSha256(digestSoFar(whole)), at).withBegun(whole);
   }
 
   private List<Piece> cutGuided(Run.GuidedRun run, byte[] buffer, int at) {
@@ -191,5 +192,14 @@ public final class Cutter {
       pieces.add(Piece.zeros(zerosFrom, disk + length - zerosFrom));
     }
     return pieces;
+  }
+
+  /** The SHA-256 of the data so far. The digest remains usable. */
+  private static Fingerprint digestSoFar(MessageDigest digest) {
+    try {
+      return Fingerprint.ofSha256(((MessageDigest) digest.clone()).digest());
+    } catch (CloneNotSupportedException e) {
+      throw new IllegalStateException("the JDK's SHA-256 can be cloned", e);
+    }
   }
 }

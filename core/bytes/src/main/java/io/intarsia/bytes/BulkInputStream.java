@@ -1,10 +1,10 @@
-package io.intarsia.formats.image.compressed;
+package io.intarsia.bytes;
 
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that is read many bytes at a time; one alone goes the same way. */
-abstract class BulkStream extends InputStream {
+/** An input stream whose subclasses implement only the array form of {@code read}. */
+public abstract class BulkInputStream extends InputStream {
   @Override
   public final int read() throws IOException {
     byte[] one = new byte[1];
