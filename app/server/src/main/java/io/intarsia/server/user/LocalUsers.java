@@ -1,16 +1,17 @@
 package io.intarsia.server.user;
 
 import io.intarsia.bytes.RecentlyUsed;
+import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import jdk.net.ExtendedSocketOptions;
 import org.eclipse.jetty.server.Request;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalUsers implements Users {
   private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_REMEMBERED = 1000;
-  private static final int MAX_BYTES = 1 << 20;
-  private static final long LOOK_UP_SECONDS = 10;
+  private static final Duration LOOK_UP_TIMEOUT = Duration.ofSeconds(10);
 
   private final Set<String> administrators;
   private final RecentlyUsed<String, Known> known = new RecentlyUsed<>(MAX_REMEMBERED);
@@ -70,22 +70,11 @@ public final class LocalUsers implements Users {
    * NUL-terminated, because Active Directory groups contain spaces.
    */
   private static Set<String> lookUp(String name) throws IOException {
-    Process id =
-        new ProcessBuilder("id", "-Gnz", "--", name)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try (InputStream out = id.getInputStream()) {
-      id.getOutputStream().close();
-      // the output fits in the pipe, so wait first, with a timeout
-      if (!id.waitFor(LOOK_UP_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("cannot look up the groups of " + name);
-      }
-      return names(new String(out.readNBytes(MAX_BYTES), StandardCharsets.UTF_8));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while looking up the groups of " + name, e);
-    } finally {
-      id.destroyForcibly();
+    Process id = new ProcessBuilder("id", "-Gnz", "--", name).start();
+    try {
+      return names(HostProgram.await(id, "", LOOK_UP_TIMEOUT).output());
+    } catch (TimeoutException e) {
+      throw new IOException("cannot look up the groups of " + name, e);
     }
   }
 

@@ -1,17 +1,12 @@
 package io.intarsia.backup.libvirt;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A connection to libvirt, through one {@code virsh} process per command. Thread-safe.
@@ -23,7 +18,6 @@ public record Virsh(String uri) {
   public static final String DOCUMENT = "/dev/stdin";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-  private static final int MAX_OUTPUT_BYTES = 16 << 20;
 
   /** The default connection: {@code LIBVIRT_DEFAULT_URI}, or else {@code qemu:///system}. */
   public static Virsh usual() {
@@ -73,30 +67,15 @@ public record Virsh(String uri) {
 
   private static String execute(List<String> command, String document, String name)
       throws IOException {
-    Process process = start(command);
     try {
-      FutureTask<String> out = read(process.getInputStream());
-      FutureTask<String> err = read(process.getErrorStream());
-      try (OutputStream in = process.getOutputStream()) {
-        in.write(document.getBytes(StandardCharsets.UTF_8));
-      } catch (IOException e) {
-        // It has already exited; its standard error says why.
+      HostProgram.Outcome outcome = HostProgram.await(start(command), document, TIMEOUT);
+      if (outcome.status() != 0) {
+        throw new LibvirtException(outcome.errors());
       }
-      if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new LibvirtException(
-            "'" + name + "' timed out after " + TIMEOUT.toMinutes() + " minutes");
-      }
-      if (process.exitValue() != 0) {
-        throw new LibvirtException(err.get());
-      }
-      return out.get().strip();
-    } catch (ExecutionException e) {
-      throw new IOException("cannot read the output of " + name, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    } finally {
-      process.destroyForcibly();
+      return outcome.output().strip();
+    } catch (TimeoutException e) {
+      throw new LibvirtException(
+          "'" + name + "' timed out after " + TIMEOUT.toMinutes() + " minutes");
     }
   }
 
@@ -113,12 +92,5 @@ public record Virsh(String uri) {
               + "'; install the packages libvirt-clients and qemu-utils",
           e);
     }
-  }
-
-  private static FutureTask<String> read(InputStream in) {
-    FutureTask<String> text =
-        new FutureTask<>(() -> new String(in.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8));
-    Thread.ofPlatform().daemon().start(text);
-    return text;
   }
 }

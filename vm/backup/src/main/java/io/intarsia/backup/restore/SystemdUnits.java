@@ -1,8 +1,8 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -126,10 +126,10 @@ record SystemdUnits(Path directory, String systemctl) implements DiskService {
   private void systemctl(String... words) throws IOException {
     List<String> command = new ArrayList<>(List.of(systemctl));
     command.addAll(List.of(words));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.onExit().join().exitValue() != 0) {
-      throw new LibraryException("'systemctl " + String.join(" ", words) + "' failed: " + output);
+    HostProgram.Outcome outcome = HostProgram.attempt(command);
+    if (outcome.status() != 0) {
+      throw new LibraryException(
+          "'systemctl " + String.join(" ", words) + "' failed: " + outcome.output());
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import io.intarsia.maintain.mount.HostMounts.Mounted;
 import java.io.Closeable;
 import java.io.IOException;
@@ -56,10 +57,10 @@ public final class FrozenSystem implements Closeable {
     String directory = mounted.directory().toString();
     List<String> words = List.of("env", "LC_ALL=C", "fsfreeze", "--freeze", directory);
     HostProgram.Outcome outcome = HostProgram.attempt(words);
-    if (outcome.said().endsWith(NOT_SUPPORTED)) {
+    if (outcome.output().endsWith(NOT_SUPPORTED)) {
       HostProgram.run(List.of("sync", "--file-system", directory));
     } else if (outcome.status() != 0) {
-      throw new LibraryException(outcome.said());
+      throw new LibraryException(outcome.output());
     }
   }
 

@@ -1,7 +1,8 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.maintain.mount.HostProgram.Outcome;
+import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.host.HostProgram.Outcome;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ record LoopDevice(String name) {
           return device;
         }
         if (++attempts == MAX_ATTEMPTS) {
-          throw new LibraryException(outcome.said());
+          throw new LibraryException(outcome.output());
         }
       }
     }

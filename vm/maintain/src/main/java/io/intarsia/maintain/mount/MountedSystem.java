@@ -2,6 +2,7 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.fuse.kernel.OtherRoot;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.view.Fstab;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import io.intarsia.maintain.mount.HostMounts.Mounted;

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
-import io.intarsia.maintain.mount.HostProgram.Outcome;
+import io.intarsia.library.host.HostProgram;
+import io.intarsia.library.host.HostProgram.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ final class SecurityLabels {
                   since.toString(),
                   "-printf",
                   "%Z"));
-      if (changed.status() != 0 || (Files.exists(HOST) && !changed.said().isEmpty())) {
+      if (changed.status() != 0 || (Files.exists(HOST) && !changed.output().isEmpty())) {
         Files.createFile(root.resolve(REQUEST));
       }
     }

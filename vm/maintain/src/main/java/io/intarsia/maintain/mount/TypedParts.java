@@ -1,5 +1,6 @@
 package io.intarsia.maintain.mount;
 
+import io.intarsia.library.host.HostProgram;
 import io.intarsia.library.view.Fstab;
 import io.intarsia.maintain.mount.SystemParts.Mount;
 import java.io.IOException;

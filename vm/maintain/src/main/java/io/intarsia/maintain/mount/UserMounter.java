@@ -1,6 +1,7 @@
 package io.intarsia.maintain.mount;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
