@@ -77,13 +77,6 @@ public abstract class Command implements Callable<Integer> {
     return word(nextParameter(ONE, label, description).converters(reader));
   }
 
-  /** Declares a required parameter with candidates for shell completion. */
-  protected final <T> Argument<T> parameter(
-      String label, ITypeConverter<T> reader, List<String> candidates, String... description) {
-    return word(
-        nextParameter(ONE, label, description).converters(reader).completionCandidates(candidates));
-  }
-
   /** Declares an optional parameter. */
   protected final Argument<String> optionalParameter(String label, String... description) {
     return word(nextParameter(AT_MOST_ONE, label, description).type(String.class));

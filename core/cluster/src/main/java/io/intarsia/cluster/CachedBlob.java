@@ -65,9 +65,7 @@ public final class CachedBlob implements Blob {
     if (parts != null && position >= 0 && position <= row.size() - length) {
       return parts.map(position, length);
     }
-    byte[] bytes = new byte[length];
-    read(position, bytes, 0, length);
-    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    return Blob.super.map(position, length);
   }
 
   @Override

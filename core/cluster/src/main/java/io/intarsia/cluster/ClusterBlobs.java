@@ -8,6 +8,7 @@ import io.intarsia.cluster.object.Bucket;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.MemoryBlob;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -107,7 +108,7 @@ final class ClusterBlobs implements BlobStore {
   @Override
   public Blob open(String key) throws IOException {
     if (!BlobStore.isBlob(key)) {
-      return new ValueBlob(key, values.read(key));
+      return new MemoryBlob(key, values.read(key));
     }
     Row row = row(key);
     return new CachedBlob(key, row, sources.apply(row), temporary);

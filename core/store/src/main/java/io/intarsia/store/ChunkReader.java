@@ -1,6 +1,7 @@
 package io.intarsia.store;
 
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
@@ -16,6 +17,15 @@ public interface ChunkReader {
   /** Returns null if the store does not have the chunk or object. */
   @Nullable Place locate(Fingerprint fingerprint) throws IOException;
 
+  /** Like {@link #locate}, but throws {@link MissingChunkException} instead of returning null. */
+  default Place require(Fingerprint fingerprint) throws IOException {
+    Place place = locate(fingerprint);
+    if (place == null) {
+      throw new MissingChunkException(fingerprint);
+    }
+    return place;
+  }
+
   /** The plain bytes of a frame, its checksum verified; not cached. */
   byte[] readFrame(FrameId frame) throws IOException;
 
@@ -26,7 +36,7 @@ public interface ChunkReader {
    * The plain bytes of a chunk, through a bounded cache of plain frames. The frame's checksum is
    * verified, the fingerprint is not.
    *
-   * @throws io.intarsia.store.error.MissingChunkException if the store does not have it
+   * @throws MissingChunkException if the store does not have it
    */
   byte[] readChunk(Fingerprint fingerprint) throws IOException;
 
@@ -43,7 +53,7 @@ public interface ChunkReader {
   /**
    * An object, its fingerprint verified.
    *
-   * @throws io.intarsia.store.error.MissingChunkException if the store does not have it
+   * @throws MissingChunkException if the store does not have it
    */
   StoredObject readObject(Fingerprint fingerprint) throws IOException;
 }

@@ -4,15 +4,14 @@ import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.library.live.LiveRecord;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.live.overlay.LayeredDisk;
+import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
@@ -63,9 +62,7 @@ final class LiveDirectory {
     LayeredDisk.create(layers, virtualBytes, key);
     DirectoryOwner.give(directory);
     for (Path changed : List.of(directory, root, store)) {
-      try (FileChannel channel = FileChannel.open(changed, StandardOpenOption.READ)) {
-        channel.force(true);
-      }
+      DirectoryBlobs.syncDirectory(changed);
     }
   }
 

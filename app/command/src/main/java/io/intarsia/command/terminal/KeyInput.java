@@ -164,7 +164,7 @@ public final class KeyInput implements KeySource {
     return Secret.of(copy);
   }
 
-  private static char @Nullable [] ask(String prompt) {
+  static char @Nullable [] ask(String prompt) {
     return Optional.ofNullable(System.console())
         .filter(Console::isTerminal)
         .map(console -> console.readPassword("%s", prompt))

@@ -2,11 +2,9 @@ package io.intarsia.command.terminal;
 
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.library.error.LibraryException;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads passwords from a file or a terminal prompt, never from the command line. */
@@ -23,8 +21,8 @@ public final class PasswordInput {
     if (file != null) {
       return WrittenText.firstLine(WrittenText.read(file));
     }
-    char[] first = ask("New password: ");
-    char[] second = first == null ? null : ask("Repeat the password: ");
+    char[] first = KeyInput.ask("New password: ");
+    char[] second = first == null ? null : KeyInput.ask("Repeat the password: ");
     if (first == null || second == null) {
       throw new LibraryException(
           "provide the password with --password-file FILE, or run the command in a terminal to"
@@ -40,14 +38,7 @@ public final class PasswordInput {
    * Prompts for the current password. Returns null if there is no terminal or the entry is empty.
    */
   public static @Nullable String current() {
-    char[] typed = ask("Current password (administrators can leave this empty): ");
+    char[] typed = KeyInput.ask("Current password (administrators can leave this empty): ");
     return typed == null || typed.length == 0 ? null : new String(typed);
-  }
-
-  private static char @Nullable [] ask(String prompt) {
-    return Optional.ofNullable(System.console())
-        .filter(Console::isTerminal)
-        .map(console -> console.readPassword("%s", prompt))
-        .orElse(null);
   }
 }

@@ -1,6 +1,6 @@
 package io.intarsia.remote.user;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -20,6 +20,6 @@ public final class Secrets {
   }
 
   public static byte[] hash(String secret) {
-    return Digests.sha256().digest(secret.getBytes(StandardCharsets.UTF_8));
+    return MessageDigests.sha256().digest(secret.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -1,7 +1,7 @@
 package io.intarsia.server.glance;
 
 import io.intarsia.bytes.BulkInputStream;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
@@ -10,8 +10,8 @@ import java.util.HexFormat;
 /** Computes size, MD5 and SHA-512 of what is read through it. */
 final class DigestedStream extends BulkInputStream {
   private final InputStream in;
-  private final MessageDigest md5 = Digests.of("MD5");
-  private final MessageDigest sha512 = Digests.of("SHA-512");
+  private final MessageDigest md5 = MessageDigests.of("MD5");
+  private final MessageDigest sha512 = MessageDigests.of("SHA-512");
   private long size;
 
   DigestedStream(InputStream in) {

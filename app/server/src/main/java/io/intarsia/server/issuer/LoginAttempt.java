@@ -1,6 +1,6 @@
 package io.intarsia.server.issuer;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -17,6 +17,8 @@ public record LoginAttempt(String state, String nonce, String verifier, String b
 
   String challenge() {
     byte[] ascii = verifier.getBytes(StandardCharsets.US_ASCII);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(Digests.sha256().digest(ascii));
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(MessageDigests.sha256().digest(ascii));
   }
 }

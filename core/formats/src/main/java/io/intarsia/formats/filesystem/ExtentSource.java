@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.UnsupportedException;
@@ -69,17 +70,7 @@ public final class ExtentSource implements ByteSource {
 
   /** The first piece that ends after {@code offset}; {@code pieces} when there is none. */
   private int pieceAt(long offset) {
-    int low = 0;
-    int high = pieces;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ends[middle] > offset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, pieces, i -> ends[i] > offset);
   }
 
   /** Where a byte of the file is on the disk, or -1 in a hole. */

@@ -13,4 +13,15 @@ public interface BackingOpener {
    * @param format as the image above states it, or null to recognise it by content
    */
   DiskImage open(BackingFiles.Backing backing, @Nullable String format) throws IOException;
+
+  /** Like {@link #open}, but closes the file on failure. */
+  default DiskImage openOrClose(BackingFiles.Backing backing, @Nullable String format)
+      throws IOException {
+    try {
+      return open(backing, format);
+    } catch (IOException | RuntimeException e) {
+      backing.source().close();
+      throw e;
+    }
+  }
 }

@@ -62,7 +62,8 @@ public final class PartitionTables {
     return false;
   }
 
-  private static PartitionTable whole(ByteSource disk) {
+  /** A table with the whole disk as its only partition. */
+  public static PartitionTable whole(ByteSource disk) {
     List<Partition> all =
         disk.size() == 0
             ? List.of()

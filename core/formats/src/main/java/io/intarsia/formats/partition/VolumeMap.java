@@ -1,5 +1,6 @@
 package io.intarsia.formats.partition;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.List;
@@ -126,17 +127,7 @@ public final class VolumeMap {
   }
 
   private int segmentAt(long offset) {
-    int low = 0;
-    int high = segments.size() - 1;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      Segment segment = segments.get(middle);
-      if (segment.start() + segment.length() > offset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(
+        0, segments.size() - 1, i -> segments.get(i).start() + segments.get(i).length() > offset);
   }
 }

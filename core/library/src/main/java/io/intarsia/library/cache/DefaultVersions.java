@@ -78,11 +78,7 @@ final class DefaultVersions {
   }
 
   Place locate(Fingerprint chunk) throws IOException {
-    Place place = reader.locate(chunk);
-    if (place == null) {
-      throw new MissingChunkException(chunk);
-    }
-    return place;
+    return reader.require(chunk);
   }
 
   /** A part of a disk that lies in a chunk. */

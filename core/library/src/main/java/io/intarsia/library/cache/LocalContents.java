@@ -17,7 +17,6 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -152,10 +151,7 @@ public final class LocalContents implements Contents {
     TreeMap<Place, Fingerprint> places =
         new TreeMap<>(Comparator.comparing(Place::frame).thenComparingInt(Place::offset));
     for (Fingerprint name : names) {
-      Place place = reader.locate(name);
-      if (place == null) {
-        throw new MissingChunkException(name);
-      }
+      Place place = reader.require(name);
       places.put(place, name);
     }
     List<Group> groups = new ArrayList<>();

@@ -207,86 +207,36 @@ public record CheckInRequest(
 
   /** Returns a copy with the given parent version. */
   public CheckInRequest withDerivedFrom(@Nullable ImageReference version) {
-    return new CheckInRequest(
-        file,
-        name,
-        format,
-        version,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        reuse,
-        keepFile);
+    return copy(file, version, allowedBacking, backing, keepDefault, keepFile);
   }
 
   /** Returns a copy for an overlay that is backed by the given stored version. */
   public CheckInRequest withBacking(ImageReference version) {
-    return new CheckInRequest(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        version,
-        keepDefault,
-        reuse,
-        keepFile);
+    return copy(file, derivedFrom, allowedBacking, version, keepDefault, keepFile);
   }
 
   /** Returns a copy without host paths, for an image that is supplied in another way. */
   public CheckInRequest withoutPaths() {
-    return new CheckInRequest(
-        null,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        List.of(),
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keepDefault,
-        reuse,
-        keepFile);
+    return copy(null, derivedFrom, List.of(), backing, keepDefault, keepFile);
   }
 
   /** Returns a copy with the given value of {@link #keepDefault}. */
   public CheckInRequest withKeepDefault(boolean keep) {
-    return new CheckInRequest(
-        file,
-        name,
-        format,
-        derivedFrom,
-        freeSpace,
-        drop,
-        index,
-        allowedBacking,
-        message,
-        ignoreWriters,
-        skipManifest,
-        backing,
-        keep,
-        reuse,
-        keepFile);
+    return copy(file, derivedFrom, allowedBacking, backing, keep, keepFile);
   }
 
   /** Returns a copy that also keeps the original image file. */
   public CheckInRequest withFileKept() {
+    return copy(file, derivedFrom, allowedBacking, backing, keepDefault, true);
+  }
+
+  private CheckInRequest copy(
+      @Nullable Path file,
+      @Nullable ImageReference derivedFrom,
+      List<Path> allowedBacking,
+      @Nullable ImageReference backing,
+      boolean keepDefault,
+      boolean keepFile) {
     return new CheckInRequest(
         file,
         name,
@@ -302,6 +252,6 @@ public record CheckInRequest(
         backing,
         keepDefault,
         reuse,
-        true);
+        keepFile);
   }
 }

@@ -7,7 +7,6 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.function.LongConsumer;
@@ -87,10 +86,7 @@ final class DiskWriter {
   }
 
   private void add(long disk, Fingerprint chunk, int from, int length) throws IOException {
-    Place place = session.reader().locate(chunk);
-    if (place == null) {
-      throw new MissingChunkException(chunk);
-    }
+    Place place = session.reader().require(chunk);
     if ((long) from + length > place.length()) {
       throw new InvalidObjectException(
           "a block map refers to bytes past the end of chunk " + chunk);

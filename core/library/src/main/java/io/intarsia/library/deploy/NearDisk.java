@@ -17,7 +17,6 @@ final class NearDisk implements Closeable {
   /** File systems clone only whole blocks; this is the usual size. */
   private static final int BLOCK = 4096;
 
-  private final KnownDisk disk;
   private final DeployedNote note;
   private final MapDifference difference;
   private final FileSource source;
@@ -31,7 +30,6 @@ final class NearDisk implements Closeable {
    */
   NearDisk(NearDisks.Candidate candidate, MapDifference difference, Path target)
       throws IOException {
-    this.disk = candidate.disk();
     this.note = candidate.note();
     this.difference = difference;
     this.source = FileSource.open(candidate.file());
@@ -42,10 +40,6 @@ final class NearDisk implements Closeable {
       source.close();
       throw e;
     }
-  }
-
-  KnownDisk disk() {
-    return disk;
   }
 
   /**

@@ -7,7 +7,6 @@ import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -86,10 +85,7 @@ final class WantedChunks {
   void write(ChunkReader reader, ExecutorService threads) throws IOException {
     FrameWindow window = new FrameWindow(file, true, progress);
     for (Fingerprint chunk : first(pieces)) {
-      Place place = reader.locate(chunk);
-      if (place == null) {
-        throw new MissingChunkException(chunk);
-      }
+      Place place = reader.require(chunk);
       for (Piece piece : take(chunk, place.length())) {
         window.add(
             place.frame(),

@@ -1,6 +1,7 @@
 package io.intarsia.library.extract;
 
 import io.intarsia.formats.filesystem.Absence;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
@@ -201,7 +202,7 @@ final class EntryWriter {
   }
 
   private boolean isNameGood(DirectoryEntry entry) {
-    if (HostPath.isName(entry.name())) {
+    if (EntryNames.isValid(entry.name())) {
       return true;
     }
     noteName(entry);

@@ -1,5 +1,6 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -81,7 +82,7 @@ final class Extraction {
   }
 
   private void refuseExisting(Posix posix, int base, byte[] name) throws LibraryException {
-    int existing = HostPath.isName(name) ? posix.openPath(base, name, false) : -Posix.ENOENT;
+    int existing = EntryNames.isValid(name) ? posix.openPath(base, name, false) : -Posix.ENOENT;
     if (existing >= 0) {
       posix.close(existing);
       throw new LibraryException(

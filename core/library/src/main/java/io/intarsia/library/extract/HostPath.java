@@ -27,22 +27,9 @@ final class HostPath {
     return Character.digit(hexadecimal, 16);
   }
 
-  /** Whether the bytes are a valid single path component. The host checks the length. */
-  static boolean isName(byte[] name) {
-    boolean dots =
-        name.length <= 2
-            && (name.length == 0 || name[0] == '.')
-            && (name.length < 2 || name[1] == '.');
-    return !dots && !has(name, (byte) '/') && !hasZero(name);
-  }
-
   static boolean hasZero(byte[] bytes) {
-    return has(bytes, (byte) 0);
-  }
-
-  private static boolean has(byte[] bytes, byte wanted) {
     for (byte b : bytes) {
-      if (b == wanted) {
+      if (b == 0) {
         return true;
       }
     }

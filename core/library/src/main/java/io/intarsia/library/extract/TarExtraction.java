@@ -1,5 +1,6 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -67,7 +68,7 @@ final class TarExtraction {
           item.entry().requireDirectory(),
           child -> {
             MountedPath below = item.child(child);
-            if (HostPath.isName(child.name())) {
+            if (EntryNames.isValid(child.name())) {
               children.push(below);
             } else {
               notes.addMissing(

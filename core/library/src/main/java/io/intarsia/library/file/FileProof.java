@@ -1,7 +1,7 @@
 package io.intarsia.library.file;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FilePiece;
 import io.intarsia.library.progress.Progress;
@@ -46,7 +46,7 @@ final class FileProof {
    * @throws LibraryException if verbatim bytes differ, which means that the file has changed
    */
   Result run(ExecutorService threads, Progress progress) throws IOException {
-    MessageDigest digest = Digests.sha256();
+    MessageDigest digest = MessageDigests.sha256();
     Set<Long> wrong = new HashSet<>();
     int underWay = 2 * Runtime.getRuntime().availableProcessors();
     progress.begin("reading back " + kept.description(), file.size());

@@ -54,44 +54,20 @@ public record DirectoryEntry(
 
   /** Returns a copy with a different content id. */
   public DirectoryEntry withContent(ContentId known) {
-    return new DirectoryEntry(
-        name,
-        type,
-        mode,
-        uid,
-        gid,
-        mtimeSeconds,
-        mtimeNanos,
-        xattrs,
-        size,
-        known,
-        directory,
-        target,
-        deviceMajor,
-        deviceMinor);
+    return copy(name, known, directory);
   }
 
   /** Returns a copy with a different name. */
   public DirectoryEntry withName(byte[] other) {
-    return new DirectoryEntry(
-        other,
-        type,
-        mode,
-        uid,
-        gid,
-        mtimeSeconds,
-        mtimeNanos,
-        xattrs,
-        size,
-        content,
-        directory,
-        target,
-        deviceMajor,
-        deviceMinor);
+    return copy(other, content, directory);
   }
 
   /** Returns a copy with a different directory fingerprint. */
   DirectoryEntry withDirectory(@Nullable Fingerprint object) {
+    return copy(name, content, object);
+  }
+
+  private DirectoryEntry copy(byte[] name, ContentId content, @Nullable Fingerprint directory) {
     return new DirectoryEntry(
         name,
         type,
@@ -103,7 +79,7 @@ public record DirectoryEntry(
         xattrs,
         size,
         content,
-        object,
+        directory,
         target,
         deviceMajor,
         deviceMinor);

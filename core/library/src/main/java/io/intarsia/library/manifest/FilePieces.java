@@ -1,5 +1,6 @@
 package io.intarsia.library.manifest;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
@@ -31,17 +32,7 @@ public record FilePieces(List<FilePiece> pieces) {
    * none.
    */
   public int firstEndingAfter(long place) {
-    int low = 0;
-    int high = pieces.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (pieces.get(middle).end() > place) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, pieces.size(), i -> pieces.get(i).end() > place);
   }
 
   public Fingerprint put(ObjectSink sink) throws IOException {

@@ -1,6 +1,6 @@
 package io.intarsia.library.patch;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.ByteArrayOutputStream;
@@ -83,7 +83,7 @@ final class GitPatch {
 
   /** The name that git gives a content. */
   private static String id(Lines text) {
-    MessageDigest sha1 = Digests.of("SHA-1");
+    MessageDigest sha1 = MessageDigests.of("SHA-1");
     sha1.update(("blob " + text.bytes().length + "\0").getBytes(StandardCharsets.US_ASCII));
     return HexFormat.of().formatHex(sha1.digest(text.bytes()));
   }

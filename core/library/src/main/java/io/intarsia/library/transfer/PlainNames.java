@@ -1,9 +1,7 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
@@ -25,11 +23,7 @@ record PlainNames(ChunkReader reader) implements SharedNames {
 
   @Override
   public int length(Fingerprint chunk) throws IOException {
-    Place place = reader.locate(chunk);
-    if (place == null) {
-      throw new MissingChunkException(chunk);
-    }
-    return place.length();
+    return reader.require(chunk).length();
   }
 
   @Override

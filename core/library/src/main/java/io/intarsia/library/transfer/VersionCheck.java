@@ -16,10 +16,8 @@ import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.gc.ReferenceWalk;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.object.StoredObject;
@@ -180,11 +178,7 @@ final class VersionCheck {
   }
 
   private int length(Fingerprint chunk) throws IOException {
-    Place place = reader.locate(chunk);
-    if (place == null) {
-      throw new MissingChunkException(chunk);
-    }
-    return place.length();
+    return reader.require(chunk).length();
   }
 
   private void checkFileSystem(@Nullable Fingerprint manifest) throws IOException {

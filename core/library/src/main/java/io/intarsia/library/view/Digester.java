@@ -1,7 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -13,7 +13,7 @@ public final class Digester {
   private Digester() {}
 
   public static byte[] sha256(ByteSource source, Progress progress) throws IOException {
-    MessageDigest digest = Digests.sha256();
+    MessageDigest digest = MessageDigests.sha256();
     byte[] step = new byte[STEP_BYTES];
     byte[] zeros = new byte[STEP_BYTES];
     long pos = 0;

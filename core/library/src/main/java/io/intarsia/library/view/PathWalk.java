@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -53,7 +54,7 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
       if (here.entry().type() != FileType.DIRECTORY) {
         return new Result(null, null);
       }
-      if (isDots(name)) {
+      if (EntryNames.isDots(name)) {
         if (name.length == 2 && way.size() > 1) {
           way.removeLast();
         }
@@ -99,10 +100,6 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
           }
         });
     return found[0];
-  }
-
-  private static boolean isDots(byte[] name) {
-    return name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
   }
 
   private static ArrayDeque<byte[]> split(byte[] path) {

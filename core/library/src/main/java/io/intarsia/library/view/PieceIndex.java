@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.library.manifest.FilePiece;
 import io.intarsia.library.manifest.FilePieces;
 import io.intarsia.library.manifest.FileRecipe;
@@ -24,17 +25,8 @@ final class PieceIndex {
 
   /** The piece that has a byte of the file, or else the next one; null behind the last. */
   @Nullable FilePiece next(long place) throws IOException {
-    int low = 0;
-    int high = parts.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (parts.get(middle).start() <= place) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    for (int part = Math.max(0, low - 1); part < Math.min(low + 1, parts.size()); part++) {
+    int after = BinarySearch.first(0, parts.size(), i -> parts.get(i).start() > place);
+    for (int part = Math.max(0, after - 1); part < Math.min(after + 1, parts.size()); part++) {
       FilePieces pieces = pieces(part);
       int first = pieces.firstEndingAfter(place);
       if (first < pieces.pieces().size()) {

@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
@@ -53,16 +54,7 @@ final class SegmentPlaces {
 
   /** Number of the first place that ends after the offset; {@link #size()} when there is none. */
   int firstEndingAfter(long offset) {
-    int low = 0;
-    int high = places.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (places.get(middle).disk() + places.get(middle).length() > offset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(
+        0, places.size(), i -> places.get(i).disk() + places.get(i).length() > offset);
   }
 }

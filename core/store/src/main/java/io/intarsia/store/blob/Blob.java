@@ -17,12 +17,18 @@ public interface Blob extends Closeable {
   void read(long position, byte[] into, int offset, int length) throws IOException;
 
   /** Whether {@link #map} can return large ranges without allocating memory. */
-  boolean isMappable();
+  default boolean isMappable() {
+    return false;
+  }
 
   /**
    * Returns a read-only buffer, memory-mapped if worthwhile, that stays valid after close.
    *
    * @throws IOException also if the range exceeds the blob
    */
-  ByteBuffer map(long position, int length) throws IOException;
+  default ByteBuffer map(long position, int length) throws IOException {
+    byte[] copy = new byte[length];
+    read(position, copy, 0, length);
+    return ByteBuffer.wrap(copy).asReadOnlyBuffer();
+  }
 }

@@ -1,9 +1,7 @@
 package io.intarsia.store.blob;
 
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -103,36 +101,6 @@ public final class MemoryBlobs implements BlobStore {
     @Override
     public void commit() {
       blobs.put(key, out.toByteArray());
-    }
-
-    @Override
-    public void close() {}
-  }
-
-  private record MemoryBlob(String key, byte[] bytes) implements Blob {
-    @Override
-    public long size() {
-      return bytes.length;
-    }
-
-    @Override
-    public void read(long position, byte[] into, int offset, int length) throws IOException {
-      if (position < 0 || position > bytes.length - length) {
-        throw new EOFException(key + " ends at byte " + bytes.length);
-      }
-      System.arraycopy(bytes, (int) position, into, offset, length);
-    }
-
-    @Override
-    public boolean isMappable() {
-      return true;
-    }
-
-    @Override
-    public ByteBuffer map(long position, int length) throws IOException {
-      byte[] copy = new byte[length];
-      read(position, copy, 0, length);
-      return ByteBuffer.wrap(copy).asReadOnlyBuffer();
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.DamagedException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import javax.crypto.Cipher;
@@ -111,18 +110,6 @@ final class SealedBlob implements Blob {
       damaged.initCause(e);
       throw damaged;
     }
-  }
-
-  @Override
-  public boolean isMappable() {
-    return false;
-  }
-
-  @Override
-  public ByteBuffer map(long position, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    read(position, bytes, 0, length);
-    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.intarsia.store.blob.Blob;
 import io.intarsia.store.error.UnreadableException;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -153,18 +152,6 @@ final class HealedBlob implements Blob {
 
   synchronized int lost() {
     return lost;
-  }
-
-  @Override
-  public boolean isMappable() {
-    return false;
-  }
-
-  @Override
-  public ByteBuffer map(long position, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    read(position, bytes, 0, length);
-    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
   }
 
   @Override

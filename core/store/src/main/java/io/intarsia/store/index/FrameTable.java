@@ -14,14 +14,6 @@ public final class FrameTable {
     return count;
   }
 
-  /** Adds a frame and returns its ordinal. */
-  public int add(
-      int packOrdinal, long offset, int storedLength, int plainLength, byte codec, long checksum) {
-    reserve(count + 1);
-    set(count, packOrdinal, offset, storedLength, plainLength, codec, checksum);
-    return count++;
-  }
-
   public int addUnplaced() {
     reserve(count + 1);
     return count++;

@@ -60,10 +60,6 @@ final class FrameJob {
     return frameNumber;
   }
 
-  int length() {
-    return length;
-  }
-
   int room() {
     return plain.length - length;
   }

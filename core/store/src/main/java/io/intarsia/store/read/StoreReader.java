@@ -8,7 +8,6 @@ import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.frame.Fingerprints;
 import io.intarsia.store.object.StoredObject;
 import io.intarsia.store.pack.PackLayout;
@@ -93,7 +92,7 @@ public final class StoreReader implements ChunkReader {
 
   @Override
   public byte[] readChunk(Fingerprint fingerprint) throws IOException {
-    Place place = place(fingerprint);
+    Place place = require(fingerprint);
     try {
       return cut(place);
     } catch (DamagedException e) {
@@ -104,7 +103,7 @@ public final class StoreReader implements ChunkReader {
   @Override
   public void readChunk(Fingerprint fingerprint, int from, byte[] into, int offset, int length)
       throws IOException {
-    Place place = place(fingerprint);
+    Place place = require(fingerprint);
     Objects.checkFromIndexSize(from, length, place.length());
     try {
       cache.read(place.frame(), packs, place.offset() + from, into, offset, length);
@@ -146,14 +145,6 @@ public final class StoreReader implements ChunkReader {
     return Arrays.copyOfRange(frame, place.offset(), place.offset() + place.length());
   }
 
-  private Place place(Fingerprint fingerprint) throws IOException {
-    Place place = locate(fingerprint);
-    if (place == null) {
-      throw new MissingChunkException(fingerprint);
-    }
-    return place;
-  }
-
   /** Finds an intact copy other than {@code damaged}. */
   private Place otherPlace(Fingerprint fingerprint, Place damaged, DamagedException problem)
       throws IOException {
@@ -175,7 +166,7 @@ public final class StoreReader implements ChunkReader {
 
   private DamagedException damaged(Fingerprint fingerprint, @Nullable String what)
       throws IOException {
-    Place place = place(fingerprint);
+    Place place = require(fingerprint);
     reportDamage(place.frame());
     return new DamagedException(
         PackLayout.key(place.frame().pack()),

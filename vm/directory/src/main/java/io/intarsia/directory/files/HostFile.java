@@ -22,10 +22,6 @@ final class HostFile implements OpenBytes {
     this.channel = file.getChannel();
   }
 
-  long size() throws IOException {
-    return channel.size();
-  }
-
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
     int start = into.position();

@@ -3,8 +3,8 @@ package io.intarsia.directory.files;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.directory.names.Names;
 import io.intarsia.fuse.node.Refusal;
+import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;
@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -64,9 +63,7 @@ public final class HostFiles {
 
   /** Makes the names in the directory durable. */
   void sync() throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DirectoryBlobs.syncDirectory(directory);
   }
 
   /** Deletes what has a number; nothing must name it any more, also after a crash. */

@@ -1,5 +1,6 @@
 package io.intarsia.fuse.library;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.TreeDirectory;
@@ -39,14 +40,7 @@ record StoredDirectory(FileTree tree, TreeDirectory directory, long place) imple
 
   /** A disk can hold names that no system would write. */
   private static boolean canBeNamed(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
-    boolean isDots =
-        name.length > 0 && name.length < 3 && name[0] == '.' && name[name.length - 1] == '.';
-    return name.length > 0 && name.length <= MAX_NAME_BYTES && !isDots;
+    return name.length <= MAX_NAME_BYTES && EntryNames.isValid(name);
   }
 
   private Entry entry(TreeEntry entry) {

@@ -2,14 +2,13 @@ package io.intarsia.live.overlay;
 
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.SparseFile;
+import io.intarsia.store.blob.DirectoryBlobs;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,18 +38,12 @@ final class LayerDirectory {
       Files.createDirectory(unfinished);
       Layer.create(unfinished, size, key);
       DirectoryOwner.give(unfinished);
-      sync(unfinished);
+      DirectoryBlobs.syncDirectory(unfinished);
       Files.move(unfinished, path(number), StandardCopyOption.ATOMIC_MOVE);
-      sync(path);
+      DirectoryBlobs.syncDirectory(path);
     } catch (IOException e) {
       delete(unfinished);
       throw e;
-    }
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

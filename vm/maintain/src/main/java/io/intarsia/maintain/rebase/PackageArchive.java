@@ -1,7 +1,7 @@
 package io.intarsia.maintain.rebase;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.tree.TreeEntry;
 import java.io.BufferedOutputStream;
@@ -192,7 +192,7 @@ final class PackageArchive {
   }
 
   private static String sha256(Path file) throws IOException {
-    MessageDigest digest = Digests.sha256();
+    MessageDigest digest = MessageDigests.sha256();
     try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
       in.transferTo(OutputStream.nullOutputStream());
     }

@@ -1,6 +1,6 @@
 package io.intarsia.maintain.rebase;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.compare.EntryDifference;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -113,7 +113,7 @@ final class PackageFiles {
   }
 
   static String md5(String text) {
-    byte[] sum = Digests.of("MD5").digest(SystemFiles.bytes(text));
+    byte[] sum = MessageDigests.of("MD5").digest(SystemFiles.bytes(text));
     return HexFormat.of().formatHex(sum);
   }
 }

@@ -116,11 +116,6 @@ final class SystemFiles {
     return slash < 0 ? path : realFolder(path.substring(0, slash), 0) + path.substring(slash);
   }
 
-  /** Resolves symbolic links in all components. */
-  String realFolder(String folder) throws IOException {
-    return realFolder(folder, 0);
-  }
-
   private String realFolder(String folder, int links) throws IOException {
     String known = realFolders.get(folder);
     if (known != null || folder.isEmpty()) {

@@ -183,8 +183,6 @@ final class BtrfsLayout {
   static final int STRIPE_OFFSET = 8;
 
   // Bits of a chunk's type
-  static final long CHUNK_SYSTEM = 1 << 1;
-  static final long CHUNK_METADATA = 1 << 2;
   static final long PROFILE_RAID0 = 1 << 3;
   static final long PROFILE_RAID1 = 1 << 4;
   static final long PROFILE_DUP = 1 << 5;

@@ -3,8 +3,8 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.CSUM_SIZE;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import io.intarsia.bytes.Digests;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.UnsupportedException;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -33,7 +33,7 @@ enum Checksums {
   SHA256 {
     @Override
     boolean matches(byte[] b) {
-      MessageDigest digest = Digests.sha256();
+      MessageDigest digest = MessageDigests.sha256();
       digest.update(b, CSUM_SIZE, b.length - CSUM_SIZE);
       return Arrays.equals(digest.digest(), 0, CSUM_SIZE, b, 0, CSUM_SIZE);
     }

@@ -133,11 +133,6 @@ final class ChunkMap {
     return ends[chunk];
   }
 
-  /** Kind of contents and profile. */
-  long type(int chunk) {
-    return types[chunk];
-  }
-
   int copies(int chunk) {
     return places[chunk * COPIES + 1] < 0 ? 1 : COPIES;
   }

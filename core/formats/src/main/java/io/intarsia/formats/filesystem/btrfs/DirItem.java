@@ -32,15 +32,4 @@ record DirItem(Key location, byte[] name, byte[] data, int size) {
         Arrays.copyOfRange(b, data, data + dataLength),
         size);
   }
-
-  /** Whether a directory may have an entry of that name. */
-  boolean hasFileName() {
-    for (byte c : name) {
-      if (c == 0 || c == '/') {
-        return false;
-      }
-    }
-    boolean dots = name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
-    return !dots;
-  }
 }

@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class DirectoryReader {
     boolean found = cursor.seek(new Key(directory.objectId(), DIR_INDEX, 0));
     while (found && cursor.isAt(directory.objectId(), DIR_INDEX)) {
       DirItem item = DirItem.parse(cursor.bytes(), cursor.dataAt(), cursor.dataSize());
-      if (item == null || !item.hasFileName() || !entry(item)) {
+      if (item == null || !EntryNames.isValid(item.name()) || !entry(item)) {
         damage = volume.malformed("entry of directory inode " + directory.objectId());
       }
       found = cursor.next();

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.UnixMode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +15,6 @@ final class Inodes {
   /** At 100 bytes each, 6 MiB. */
   private static final int MAX_PLACEHOLDERS = 1 << 16;
 
-  private static final int TYPE_MASK = 0xF000;
   private static final int MODE_MASK = 07777;
   private static final int PLACEHOLDER_MODE = 0755;
   private static final int MAX_NANOS = 999_999_999;
@@ -75,7 +75,10 @@ final class Inodes {
     byte[] b = cursor.bytes();
     int at = cursor.dataAt();
     int mode = LittleEndian.i32(b, at + INODE_MODE);
-    FileType type = type(name, mode);
+    FileType type = UnixMode.type(mode);
+    if (type == null) {
+      throw volume.malformed("type of inode " + name.objectId());
+    }
     boolean device = type == FileType.CHARACTER_DEVICE || type == FileType.BLOCK_DEVICE;
     boolean sized = !device && type != FileType.FIFO && type != FileType.SOCKET;
     int rdev = device ? LittleEndian.i32(b, at + INODE_RDEV) : 0;
@@ -97,19 +100,6 @@ final class Inodes {
         links,
         rdev >>> RDEV_MINOR_BITS,
         rdev & ((1 << RDEV_MINOR_BITS) - 1));
-  }
-
-  private FileType type(InodeNumber name, int mode) throws IOException {
-    return switch (mode & TYPE_MASK) {
-      case 0x8000 -> FileType.FILE;
-      case 0x4000 -> FileType.DIRECTORY;
-      case 0xA000 -> FileType.SYMLINK;
-      case 0x2000 -> FileType.CHARACTER_DEVICE;
-      case 0x6000 -> FileType.BLOCK_DEVICE;
-      case 0x1000 -> FileType.FIFO;
-      case 0xC000 -> FileType.SOCKET;
-      default -> throw volume.malformed("type of inode " + name.objectId());
-    };
   }
 
   private void check(boolean good, InodeNumber name, String what) throws IOException {

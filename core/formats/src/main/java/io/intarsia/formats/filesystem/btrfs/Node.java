@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.btrfs;
 
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.LittleEndian;
 import org.jspecify.annotations.Nullable;
 
@@ -62,17 +63,7 @@ record Node(byte[] bytes) {
 
   /** The last item or pointer whose key is not after the one given, or -1. */
   int floor(Key key) {
-    int low = 0;
-    int high = count();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (key.compareFrom(bytes, keyAt(middle)) <= 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low - 1;
+    return BinarySearch.first(0, count(), i -> key.compareFrom(bytes, keyAt(i)) > 0) - 1;
   }
 
   long pointer(int slot) {

@@ -68,10 +68,6 @@ final class Subvolumes {
     }
   }
 
-  int count() {
-    return ids.length;
-  }
-
   /** The number of a subvolume by its id; negative when there is none. */
   int indexOf(long id) {
     return Arrays.binarySearch(ids, id);

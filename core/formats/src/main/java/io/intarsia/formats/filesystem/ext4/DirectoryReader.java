@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
 import java.util.Arrays;
@@ -94,27 +95,14 @@ final class DirectoryReader {
       return false;
     }
     byte[] name = Arrays.copyOfRange(block, at + DE_NAME, at + DE_NAME + nameLength);
-    if (isDots(name)) {
+    if (EntryNames.isDots(name)) {
       return true;
     }
     boolean encrypted = directory.has(FLAG_ENCRYPT);
-    if (!encrypted && !isName(name)) {
+    if (!encrypted && !EntryNames.isValid(name)) {
       return false;
     }
     visitor.entry(encrypted ? EncryptedName.of(name) : name, inode);
-    return true;
-  }
-
-  private static boolean isDots(byte[] name) {
-    return name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
-  }
-
-  private static boolean isName(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
     return true;
   }
 }

@@ -1,6 +1,6 @@
 package io.intarsia.formats.filesystem.ext4;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
@@ -28,7 +28,7 @@ final class EncryptedName {
   }
 
   private static byte[] sha256(byte[] ciphertext) {
-    MessageDigest digest = Digests.sha256();
+    MessageDigest digest = MessageDigests.sha256();
     digest.update(ciphertext, MAX_PLAIN, ciphertext.length - MAX_PLAIN);
     return digest.digest();
   }

@@ -18,7 +18,6 @@ final class Ext4Layout {
   static final int S_LOG_BLOCK_SIZE = 0x18;
   static final int S_LOG_CLUSTER_SIZE = 0x1C;
   static final int S_BLOCKS_PER_GROUP = 0x20;
-  static final int S_CLUSTERS_PER_GROUP = 0x24;
   static final int S_INODES_PER_GROUP = 0x28;
   static final int S_MAGIC = 0x38;
   static final int S_STATE = 0x3A;
@@ -57,7 +56,6 @@ final class Ext4Layout {
   static final int COMPAT_FAST_COMMIT = 0x400;
   static final int COMPAT_SPARSE_SUPER2 = 0x200;
 
-  static final int INCOMPAT_FILETYPE = 0x2;
   static final int INCOMPAT_RECOVER = 0x4;
   static final int INCOMPAT_META_BG = 0x10;
   static final int INCOMPAT_EXTENTS = 0x40;
@@ -67,7 +65,6 @@ final class Ext4Layout {
   static final int INCOMPAT_CSUM_SEED = 0x2000;
   static final int INCOMPAT_LARGEDIR = 0x4000;
   static final int INCOMPAT_INLINE_DATA = 0x8000;
-  static final int INCOMPAT_ENCRYPT = 0x10000;
 
   static final int RO_COMPAT_SPARSE_SUPER = 0x1;
   static final int RO_COMPAT_LARGE_FILE = 0x2;

@@ -42,7 +42,6 @@ final class JournalLayout {
 
   static final int COMPAT_CHECKSUM = 0x1;
   static final int INCOMPAT_64BIT = 0x2;
-  static final int INCOMPAT_ASYNC_COMMIT = 0x4;
   static final int INCOMPAT_CSUM_V2 = 0x8;
   static final int INCOMPAT_CSUM_V3 = 0x10;
   static final int INCOMPAT_FAST_COMMIT = 0x20;

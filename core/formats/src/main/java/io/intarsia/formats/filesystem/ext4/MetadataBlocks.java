@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem.ext4;
 
+import io.intarsia.bytes.BinarySearch;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,16 +43,7 @@ final class MetadataBlocks {
 
   /** The first of these blocks at or after the given one, or {@link Long#MAX_VALUE}. */
   long next(long block) {
-    int low = 0;
-    int high = ranges.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ranges.get(middle).end() > block) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low == ranges.size() ? Long.MAX_VALUE : Math.max(block, ranges.get(low).start());
+    int next = BinarySearch.first(0, ranges.size(), i -> ranges.get(i).end() > block);
+    return next == ranges.size() ? Long.MAX_VALUE : Math.max(block, ranges.get(next).start());
   }
 }

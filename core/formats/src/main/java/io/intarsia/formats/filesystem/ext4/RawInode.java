@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.UnixMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,13 @@ record RawInode(
     long fileAcl,
     int extraSize,
     byte[] bytes) {
-  private static final int TYPE_SHIFT = 12;
   private static final int PERMISSIONS = 07777;
   private static final int EPOCH_MASK = 3;
   private static final int EPOCH_BITS = 2;
   private static final int NANOS_PER_SECOND = 1_000_000_000;
 
   static RawInode parse(long number, byte[] b, Superblock superblock) {
-    @Nullable FileType type = type(LittleEndian.u16(b, I_MODE) >>> TYPE_SHIFT);
+    @Nullable FileType type = UnixMode.type(LittleEndian.u16(b, I_MODE));
     boolean largeDirectory =
         type == FileType.DIRECTORY && superblock.features().hasIncompat(INCOMPAT_LARGEDIR);
     long sizeHigh =
@@ -50,19 +50,6 @@ record RawInode(
         aclHigh | LittleEndian.u32(b, I_FILE_ACL_LO),
         b.length > GOOD_OLD_INODE_SIZE ? LittleEndian.u16(b, I_EXTRA_ISIZE) : -1,
         b);
-  }
-
-  private static @Nullable FileType type(int mode) {
-    return switch (mode) {
-      case 1 -> FileType.FIFO;
-      case 2 -> FileType.CHARACTER_DEVICE;
-      case 4 -> FileType.DIRECTORY;
-      case 6 -> FileType.BLOCK_DEVICE;
-      case 8 -> FileType.FILE;
-      case 10 -> FileType.SYMLINK;
-      case 12 -> FileType.SOCKET;
-      default -> null;
-    };
   }
 
   boolean has(int flag) {

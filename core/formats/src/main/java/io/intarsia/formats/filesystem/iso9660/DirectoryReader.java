@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.iso9660;
 import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -78,20 +79,10 @@ final class DirectoryReader {
       damage = e;
       return;
     }
-    if (isName(name)) {
+    if (EntryNames.isValid(name)) {
       visitor.entry(name, number);
     } else {
       damage = volume.malformed("record " + record.position() + " of a directory: bad name");
     }
-  }
-
-  private static boolean isName(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
-    boolean dots = name.length <= 2 && (name.length < 1 || name[0] == '.');
-    return name.length > 0 && !(dots && name[name.length - 1] == '.');
   }
 }

@@ -30,7 +30,6 @@ final class RockRidge {
   private boolean nameSeen;
   private boolean targetContinues;
   private boolean targetAfterRoot;
-  private boolean isLink;
   private boolean hasAttributes;
   private boolean relocated;
   private boolean sparse;
@@ -83,7 +82,6 @@ final class RockRidge {
     } else if (signature == NM && length > 5) {
       name(b, at, length);
     } else if (signature == SL && length > 5) {
-      isLink = true;
       link(b, at + 5, at + length);
     } else if (signature == TF && length > 5) {
       times(b, at, length);
@@ -177,10 +175,6 @@ final class RockRidge {
 
   byte[] target() {
     return target.toByteArray();
-  }
-
-  boolean isLink() {
-    return isLink;
   }
 
   boolean hasAttributes() {

@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An NTFS volume as it stands on disk; its log is not replayed. */
 final class NtfsFileSystem implements FileSystem {
+  private static final int MAX_OPEN_FILES = 8;
   private static final byte[] WOF_STREAM = Names.utf16("WofCompressedData");
 
   private final Volume volume;
@@ -25,7 +27,13 @@ final class NtfsFileSystem implements FileSystem {
   private final List<String> notes;
   private final FileKinds kinds;
   private final NamedStreams namedStreams = new NamedStreams();
-  private final OpenContents contents = new OpenContents();
+
+  /** Callers reopen a file for each of its pieces, and a long run list is slow to read. */
+  private final RecentlyUsed<Long, Opened> contents =
+      new RecentlyUsed<>(
+          Runs.MAX_RUNS, opened -> Math.max(opened.runs(), Runs.MAX_RUNS / MAX_OPEN_FILES));
+
+  private record Opened(ByteSource content, int runs) {}
 
   /** Callers ask several things of one file in a row. */
   private volatile FileKinds.@Nullable Kind last;
@@ -166,9 +174,9 @@ final class NtfsFileSystem implements FileSystem {
 
   @Override
   public ByteSource open(Inode file) throws IOException {
-    ByteSource known = contents.get(file.number());
+    Opened known = contents.known(file.number());
     if (known != null) {
-      return known;
+      return known.content();
     }
     FileKinds.Kind kind = kind(file, FileType.FILE);
     String name = "file " + file.number();
@@ -181,7 +189,7 @@ final class NtfsFileSystem implements FileSystem {
     }
     ByteSource content = data.open(volume, volume.source(), name);
     if (data.resident() == null) {
-      contents.put(file.number(), content, data.runs().count());
+      contents.put(file.number(), new Opened(content, data.runs().count()));
     }
     return content;
   }
@@ -194,7 +202,7 @@ final class NtfsFileSystem implements FileSystem {
     }
     ByteSource chunks = packed.open(volume, volume.source(), name);
     ByteSource content = WofContent.open(point, chunks, kind.inode().size());
-    contents.put(kind.inode().number(), content, packed.runs().count());
+    contents.put(kind.inode().number(), new Opened(content, packed.runs().count()));
     return content;
   }
 

@@ -49,7 +49,6 @@ final class NtfsLayout {
   /** Header of an attribute. */
   static final int ATTRIBUTE_TYPE = 0x00;
 
-  static final int ATTRIBUTE_LENGTH = 0x04;
   static final int ATTRIBUTE_NON_RESIDENT = 0x08;
   static final int ATTRIBUTE_NAME_LENGTH = 0x09;
   static final int ATTRIBUTE_NAME_OFFSET = 0x0A;
@@ -141,7 +140,6 @@ final class NtfsLayout {
   static final int ENTRY_REFERENCE = 0x00;
 
   static final int ENTRY_LENGTH = 0x08;
-  static final int ENTRY_KEY_LENGTH = 0x0A;
   static final int ENTRY_FLAGS = 0x0C;
   static final int ENTRY_KEY = 0x10;
   static final int ENTRY_HAS_CHILD = 1;
@@ -179,7 +177,6 @@ final class NtfsLayout {
   /** Records of the master file table with a purpose of their own. */
   static final long RECORD_MFT = 0;
 
-  static final long RECORD_MIRROR = 1;
   static final long RECORD_LOG = 2;
   static final long RECORD_VOLUME = 3;
   static final long RECORD_ROOT = 5;

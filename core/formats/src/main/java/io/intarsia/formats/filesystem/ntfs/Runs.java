@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem.ntfs;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.util.Arrays;
@@ -142,16 +143,6 @@ final class Runs {
 
   /** The run that holds a virtual cluster; {@link #count} when none does. */
   int runOf(long vcn) {
-    int low = 0;
-    int high = count;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ends[middle] > vcn) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, count, i -> ends[i] > vcn);
   }
 }

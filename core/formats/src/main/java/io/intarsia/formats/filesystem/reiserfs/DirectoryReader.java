@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.reiserfs;
 
 import static io.intarsia.bytes.LittleEndian.u16;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
 import java.util.Arrays;
@@ -68,7 +69,7 @@ final class DirectoryReader {
   }
 
   private void entry(Item item, byte[] name, long object) throws IOException {
-    if (name.length <= 2 && name[0] == '.' && name[name.length - 1] == '.') {
+    if (EntryNames.isDots(name)) {
       return;
     }
     // Ids are used again, so that none comes near 2^31.

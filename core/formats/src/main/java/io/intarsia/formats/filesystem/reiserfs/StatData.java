@@ -8,6 +8,7 @@ import static io.intarsia.bytes.LittleEndian.u32;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.UnixMode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,10 @@ record StatData(Inode inode, boolean old, int generation) {
     byte[] bytes = item.leaf();
     int at = item.start();
     int mode = u16(bytes, at + MODE);
-    FileType type = type(volume, object, mode);
+    FileType type = UnixMode.type(mode);
+    if (type == null) {
+      throw volume.malformed(Key.name(object) + " has no known type");
+    }
     long size = old ? u32(bytes, at + OLD_SIZE) : i64(bytes, at + SIZE);
     if (size < 0) {
       throw volume.malformed(Key.name(object) + " has a negative size");
@@ -79,18 +83,5 @@ record StatData(Inode inode, boolean old, int generation) {
             (device & 0xFF) | ((device >>> 20) << 8));
     // Where there is no room for a generation, the id of the directory stands for it.
     return new StatData(inode, old, old || isDevice ? (int) (object >>> 32) : shared);
-  }
-
-  private static FileType type(Volume volume, long object, int mode) throws MalformedException {
-    return switch (mode >> 12) {
-      case 1 -> FileType.FIFO;
-      case 2 -> FileType.CHARACTER_DEVICE;
-      case 4 -> FileType.DIRECTORY;
-      case 6 -> FileType.BLOCK_DEVICE;
-      case 8 -> FileType.FILE;
-      case 10 -> FileType.SYMLINK;
-      case 12 -> FileType.SOCKET;
-      default -> throw volume.malformed(Key.name(object) + " has no known type");
-    };
   }
 }

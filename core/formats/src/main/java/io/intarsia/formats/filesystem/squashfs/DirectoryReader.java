@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
 
@@ -51,7 +52,7 @@ final class DirectoryReader {
       throw bad("name");
     }
     byte[] name = take(cursor, nameLength);
-    if (!isName(name)) {
+    if (!EntryNames.isValid(name)) {
       throw bad("name");
     }
     visitor.entry(name, inodeBlock | LittleEndian.u16(entry, 0));
@@ -67,15 +68,5 @@ final class DirectoryReader {
 
   private MalformedException bad(String what) {
     return volume.malformed("directory inode " + directory.reference() + ": bad " + what);
-  }
-
-  private static boolean isName(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
-    boolean dots = name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
-    return !dots;
   }
 }

@@ -5,7 +5,6 @@ final class SquashfsLayout {
   static final long MAGIC = 0x73717368L;
   static final int SUPERBLOCK_BYTES = 96;
 
-  static final int S_INODES = 4;
   static final int S_BLOCK_SIZE = 12;
   static final int S_FRAGMENTS = 16;
   static final int S_COMPRESSION = 20;

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.udf.UdfLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
@@ -62,20 +63,10 @@ final class Directory {
 
   private void visit(byte[] identifier, long entry, EntryVisitor visitor) throws IOException {
     byte[] name = Text.utf8(identifier, 0, identifier.length);
-    if (name == null || !isName(name)) {
+    if (name == null || !EntryNames.isValid(name)) {
       damage = volume.malformed("directory " + number + " has an entry with a bad name");
     } else {
       visitor.entry(name, entry);
     }
-  }
-
-  private static boolean isName(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
-    boolean dots = name.length <= 2 && (name.length < 1 || name[0] == '.');
-    return name.length > 0 && !(dots && name[name.length - 1] == '.');
   }
 }

@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.EntryVisitor;
 import java.io.IOException;
@@ -127,12 +128,8 @@ final class DirectoryReader {
   }
 
   private void entry(byte[] name, long number) throws IOException {
-    check(name.length > 0, "name");
-    boolean dots = name[0] == '.' && (name.length == 1 || (name.length == 2 && name[1] == '.'));
-    if (!dots) {
-      for (byte b : name) {
-        check(b != 0 && b != '/', "name");
-      }
+    if (!EntryNames.isDots(name)) {
+      check(EntryNames.isValid(name), "name");
       visitor.entry(name, number);
     }
   }

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.UnixMode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 record RawInode(
     long number, FileType type, long size, long links, Fork data, Fork attributes, byte[] bytes) {
-  private static final int TYPE_SHIFT = 12;
   private static final int PERMISSIONS = 07777;
   private static final int NANOS_PER_SECOND = 1_000_000_000;
   private static final int DEVICE_MINOR_BITS = 18;
 
   static RawInode parse(Volume volume, long number, byte[] b) throws IOException {
     verify(volume, number, b);
-    @Nullable FileType type = type(BigEndian.u16(b, DI_MODE) >>> TYPE_SHIFT);
+    @Nullable FileType type = UnixMode.type(BigEndian.u16(b, DI_MODE));
     if (type == null) {
       throw volume.malformed("inode " + number + ": unknown type");
     }
@@ -72,19 +72,6 @@ record RawInode(
     if (BigEndian.i64(b, DI_INO) != number || !volume.hasUuid(b, DI_UUID)) {
       throw volume.malformed("inode " + number + ": of another place or file system");
     }
-  }
-
-  private static @Nullable FileType type(int mode) {
-    return switch (mode) {
-      case 1 -> FileType.FIFO;
-      case 2 -> FileType.CHARACTER_DEVICE;
-      case 4 -> FileType.DIRECTORY;
-      case 6 -> FileType.BLOCK_DEVICE;
-      case 8 -> FileType.FILE;
-      case 10 -> FileType.SYMLINK;
-      case 12 -> FileType.SOCKET;
-      default -> null;
-    };
   }
 
   private static long flags2(byte[] b) {

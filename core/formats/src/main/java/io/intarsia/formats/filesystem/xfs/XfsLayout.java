@@ -52,7 +52,6 @@ final class XfsLayout {
 
   static final int INCOMPAT_FTYPE = 0x1;
   static final int INCOMPAT_META_UUID = 0x4;
-  static final int INCOMPAT_BIGTIME = 0x8;
   static final int INCOMPAT_NEEDSREPAIR = 0x10;
 
   /** FTYPE, SPINODES, META_UUID, BIGTIME, NEEDSREPAIR, NREXT64, EXCHRANGE, PARENT. */
@@ -207,7 +206,6 @@ final class XfsLayout {
   static final int DA_INFO_SIZE_V5 = 56;
   static final int DA_NODE_HEADER_SIZE = 16;
   static final int DA_NODE_HEADER_SIZE_V5 = 64;
-  static final int DA_NODE_ENTRY_SIZE = 8;
   static final int DA_NODE_BEFORE = 4;
   static final int DA_MAX_DEPTH = 5;
   static final int ATTR_LEAF_HEADER_SIZE = 32;

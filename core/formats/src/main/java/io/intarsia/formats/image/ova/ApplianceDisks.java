@@ -78,13 +78,7 @@ final class ApplianceDisks implements AutoCloseable {
   }
 
   private void add(BackingFiles.Backing backing) throws IOException {
-    DiskImage image;
-    try {
-      image = opener.open(backing, null);
-    } catch (IOException | RuntimeException e) {
-      backing.source().close();
-      throw e;
-    }
+    DiskImage image = opener.openOrClose(backing, null);
     images.add(image);
     if (image.format().equals(ApplianceImage.OVA) || image.format().equals(ApplianceImage.OVF)) {
       throw new UnsupportedException(

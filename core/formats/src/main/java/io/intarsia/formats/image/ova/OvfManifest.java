@@ -1,7 +1,7 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.Attachment;
@@ -103,7 +103,7 @@ record OvfManifest(List<Line> lines) {
    * @throws MalformedException when it is another
    */
   static void check(Line line, ByteSource file) throws IOException {
-    MessageDigest digest = Digests.of(line.algorithm);
+    MessageDigest digest = MessageDigests.of(line.algorithm);
     byte[] step = new byte[(int) Math.min(STEP_BYTES, file.size())];
     for (long at = 0; at < file.size(); at += step.length) {
       int length = (int) Math.min(step.length, file.size() - at);

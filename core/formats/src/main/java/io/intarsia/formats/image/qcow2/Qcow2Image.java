@@ -106,12 +106,7 @@ public final class Qcow2Image implements DiskImage {
           new BackingFiles.Backing(given, BackingFiles.none(given.description())), "raw");
     }
     BackingFiles.Backing backing = files.open(header.backingName());
-    try {
-      return opener.open(backing, header.extensions().backingFormat());
-    } catch (IOException | RuntimeException e) {
-      backing.source().close();
-      throw e;
-    }
+    return opener.openOrClose(backing, header.extensions().backingFormat());
   }
 
   @Override

@@ -10,7 +10,6 @@ final class VdiLayout {
   static final int HEADER_LENGTH = 400;
   static final int KIND_OFFSET = 76;
   static final int DESCRIPTION_OFFSET = 84;
-  static final int DESCRIPTION_BYTES = 256;
   static final int MAP_OFFSET = 340;
   static final int DATA_OFFSET = 344;
   static final int SECTOR_SIZE_OFFSET = 360;

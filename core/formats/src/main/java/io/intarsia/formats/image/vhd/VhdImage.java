@@ -63,13 +63,7 @@ public final class VhdImage implements DiskImage {
       ByteSource file, DynamicHeader header, BackingFiles files, BackingOpener opener)
       throws IOException {
     BackingFiles.Backing backing = files.open(header.parentName());
-    DiskImage parent;
-    try {
-      parent = opener.open(backing, FORMAT);
-    } catch (IOException | RuntimeException e) {
-      backing.source().close();
-      throw e;
-    }
+    DiskImage parent = opener.openOrClose(backing, FORMAT);
     if (parent instanceof VhdImage vhd && !vhd.footer.uuid().equals(header.parentUuid())) {
       parent.close();
       throw new MalformedException(

@@ -33,7 +33,6 @@ final class VhdLayout {
   static final int DYNAMIC_HEADER_OFFSET = 16;
   static final int TIME_OFFSET = 24;
   static final int CREATOR_OFFSET = 28;
-  static final int CREATOR_VERSION_OFFSET = 32;
   static final int ORIGINAL_SIZE_OFFSET = 40;
   static final int CURRENT_SIZE_OFFSET = 48;
   static final int CYLINDERS_OFFSET = 56;

@@ -68,13 +68,7 @@ public final class VhdxImage implements DiskImage {
       ByteSource file, ParentLocator locator, BackingFiles files, BackingOpener opener)
       throws IOException {
     BackingFiles.Backing backing = files.open(locator.name());
-    DiskImage parent;
-    try {
-      parent = opener.open(backing, FORMAT);
-    } catch (IOException | RuntimeException e) {
-      backing.source().close();
-      throw e;
-    }
+    DiskImage parent = opener.openOrClose(backing, FORMAT);
     if (parent instanceof VhdxImage vhdx
         && !locator.linkages().contains(vhdx.header.dataWriteId().toString())) {
       parent.close();

@@ -124,13 +124,7 @@ public final class VmdkImage implements DiskImage {
           file.description(), "it has a parent, but the parent's file name is missing");
     }
     BackingFiles.Backing backing = files.open(name);
-    DiskImage parent;
-    try {
-      parent = opener.open(backing, null);
-    } catch (IOException | RuntimeException e) {
-      backing.source().close();
-      throw e;
-    }
+    DiskImage parent = opener.openOrClose(backing, null);
     if (parent instanceof VmdkImage vmdk
         && vmdk.descriptor != null
         && vmdk.descriptor.contentId() != descriptor.parentContentId()) {

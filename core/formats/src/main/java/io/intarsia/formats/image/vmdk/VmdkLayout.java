@@ -64,7 +64,6 @@ final class VmdkLayout {
 
   static final int ENTRY_BYTES = 4;
   static final int TABLE_ENTRIES = 512;
-  static final long ENTRY_ZERO = 1;
 
   static final int MARKER_SIZE_OFFSET = 8;
   static final int MARKER_TYPE_OFFSET = 12;

@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.image.Attachment;
@@ -67,7 +67,7 @@ final class AttachmentTree {
         writer.chunk(put(bytes, at, length));
       }
     }
-    StoredObject object = writer.finish().withAttributes(Digests.sha256().digest(bytes));
+    StoredObject object = writer.finish().withAttributes(MessageDigests.sha256().digest(bytes));
     return ContentId.ofList(inserter.putObject(object));
   }
 

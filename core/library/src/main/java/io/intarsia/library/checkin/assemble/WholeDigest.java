@@ -1,6 +1,6 @@
 package io.intarsia.library.checkin.assemble;
 
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.checkin.plan.Contents;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -36,7 +36,7 @@ final class WholeDigest {
 
   WholeDigest(Contents contents) {
     this.contents = contents;
-    this.digest = Digests.sha256();
+    this.digest = MessageDigests.sha256();
   }
 
   void begin(int newContent) {

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.base;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.ContentId;
@@ -145,17 +146,7 @@ final class BasePieces {
     }
 
     private int firstEndingAfter(long offset) {
-      int low = 0;
-      int high = steps.size();
-      while (low < high) {
-        int middle = (low + high) >>> 1;
-        if (steps.get(middle).isAfter(offset)) {
-          high = middle;
-        } else {
-          low = middle + 1;
-        }
-      }
-      return low;
+      return BinarySearch.first(0, steps.size(), i -> steps.get(i).isAfter(offset));
     }
   }
 

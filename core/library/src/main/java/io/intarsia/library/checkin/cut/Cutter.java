@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin.cut;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.bytes.Digests;
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.MalformedException;
@@ -140,7 +140,7 @@ public final class Cutter {
       Fingerprint sha256 = Fingerprint.ofChunk(buffer, at, length);
       return Piece.chunk(0, length, fingerprints.ofSha256(sha256), at).withSha256(sha256);
     }
-    MessageDigest whole = Digests.sha256();
+    MessageDigest whole = MessageDigests.sha256();
     whole.update(buffer, at, length);
     return Piece.chunk(0, length, fingerprints.ofSha256(digestSoFar(whole)), at).withBegun(whole);
   }

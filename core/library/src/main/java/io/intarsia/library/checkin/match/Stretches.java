@@ -49,7 +49,7 @@ final class Stretches implements BlockMap.Visitor {
     if (ended == null) {
       return;
     }
-    Place place = locate(ended);
+    Place place = reader.require(ended);
     Stretch.Piece first = pieces.getFirst();
     Stretch.Piece last = pieces.getLast();
     if (last.from() + last.length() > place.length()) {
@@ -62,14 +62,6 @@ final class Stretches implements BlockMap.Visitor {
             : new Stretch.Parts(ended, place.length(), pieces));
     pieces.clear();
     chunk = null;
-  }
-
-  private Place locate(Fingerprint fingerprint) throws IOException {
-    Place place = reader.locate(fingerprint);
-    if (place == null) {
-      throw new MissingChunkException(fingerprint);
-    }
-    return place;
   }
 
   @Override
@@ -101,7 +93,7 @@ final class Stretches implements BlockMap.Visitor {
     if (content.kind() == ContentId.Kind.CHUNK) {
       long passed = Math.clamp(covered - diskOffset, 0, length);
       if (passed == length) {
-        locate(id);
+        reader.require(id);
         return;
       }
       chunk(diskOffset + passed, id, from + passed, length - passed);

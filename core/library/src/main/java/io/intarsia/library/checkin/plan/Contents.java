@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Ranges;
@@ -235,16 +236,9 @@ public final class Contents {
   }
 
   private int firstClaimEndingAfter(int content, long offset) {
-    int low = firstClaim[content];
-    int high = firstClaim[content + 1];
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (claims.file(middle) + claims.length(middle) > offset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(
+        firstClaim[content],
+        firstClaim[content + 1],
+        i -> claims.file(i) + claims.length(i) > offset);
   }
 }

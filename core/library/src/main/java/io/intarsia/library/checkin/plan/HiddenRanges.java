@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.util.Arrays;
@@ -73,17 +74,7 @@ final class HiddenRanges {
    * none.
    */
   int firstEndingAfter(long offset) {
-    int low = 0;
-    int high = size;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (end[middle] > offset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, size, i -> end[i] > offset);
   }
 
   long start(int i) {

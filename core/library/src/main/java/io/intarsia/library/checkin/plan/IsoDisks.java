@@ -37,19 +37,10 @@ final class IsoDisks {
     if (!partitioned || !ISO.equals(Signatures.name(disk))) {
       return table;
     }
-    List<Partition> partitions = new ArrayList<>(whole(disk).partitions());
+    List<Partition> partitions = new ArrayList<>(PartitionTables.whole(disk).partitions());
     partitions.addAll(table.partitions());
     return new PartitionTable(
         table.scheme(), partitions, table.problems(), table.sectorBytes(), table.neededBytes());
-  }
-
-  /** The disk as its only partition. */
-  static PartitionTable whole(ByteSource disk) {
-    List<Partition> whole =
-        disk.size() == 0
-            ? List.of()
-            : List.of(new Partition(0, 0, disk.size(), "disk", null, null));
-    return new PartitionTable("none", whole, List.of(), 0);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.RangeList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -113,16 +114,6 @@ public final class OwnedRanges {
    * Number of the first range that ends after the disk offset; {@link #size()} when there is none.
    */
   public int firstEndingAfter(long diskOffset) {
-    int low = 0;
-    int high = size;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (disk[middle] + length[middle] > diskOffset) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return BinarySearch.first(0, size, i -> disk[i] + length[i] > diskOffset);
   }
 }

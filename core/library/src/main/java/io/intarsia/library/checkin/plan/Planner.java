@@ -5,6 +5,7 @@ import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.formats.filesystem.signature.Signatures;
 import io.intarsia.formats.partition.Partition;
 import io.intarsia.formats.partition.PartitionTable;
+import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.formats.partition.VolumeSource;
 import io.intarsia.formats.partition.lvm.LogicalVolume;
@@ -73,7 +74,8 @@ public final class Planner {
   public List<PlacePlan> survey() throws IOException {
     long start = 0;
     for (ByteSource source : sources) {
-      PartitionTable table = options.index() ? IsoDisks.table(source) : IsoDisks.whole(source);
+      PartitionTable table =
+          options.index() ? IsoDisks.table(source) : PartitionTables.whole(source);
       disks.add(new ImagePlan.Disk(start, source.size(), table, 0));
       addPartitions(start, table);
       start += source.size();

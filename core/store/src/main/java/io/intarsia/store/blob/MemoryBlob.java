@@ -1,12 +1,10 @@
-package io.intarsia.cluster;
+package io.intarsia.store.blob;
 
-import io.intarsia.store.blob.Blob;
 import java.io.EOFException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
-/** A small value, in memory. */
-public record ValueBlob(String key, byte[] bytes) implements Blob {
+/** A blob in memory. */
+public record MemoryBlob(String key, byte[] bytes) implements Blob {
   @Override
   public long size() {
     return bytes.length;
@@ -23,13 +21,6 @@ public record ValueBlob(String key, byte[] bytes) implements Blob {
   @Override
   public boolean isMappable() {
     return true;
-  }
-
-  @Override
-  public ByteBuffer map(long position, int length) throws IOException {
-    byte[] copy = new byte[length];
-    read(position, copy, 0, length);
-    return ByteBuffer.wrap(copy).asReadOnlyBuffer();
   }
 
   @Override

@@ -4,8 +4,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /** Creates the message digests that every JDK provides. */
-public final class Digests {
-  private Digests() {}
+public final class MessageDigests {
+  private MessageDigests() {}
 
   public static MessageDigest sha256() {
     return of("SHA-256");

@@ -1,0 +1,21 @@
+package io.intarsia.formats.filesystem;
+
+/** Rules for the names in a directory, as raw bytes. */
+public final class EntryNames {
+  private EntryNames() {}
+
+  /** Whether a name is {@code .} or {@code ..}. */
+  public static boolean isDots(byte[] name) {
+    return name.length > 0 && name.length <= 2 && name[0] == '.' && name[name.length - 1] == '.';
+  }
+
+  /** Whether a file can have this name: it is not empty or dots, and has no slash or NUL. */
+  public static boolean isValid(byte[] name) {
+    for (byte b : name) {
+      if (b == 0 || b == '/') {
+        return false;
+      }
+    }
+    return name.length > 0 && !isDots(name);
+  }
+}
