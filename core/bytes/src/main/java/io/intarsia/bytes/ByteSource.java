@@ -42,10 +42,7 @@ public interface ByteSource extends AutoCloseable {
     return size();
   }
 
-  /**
-   * Reads {@code length} bytes into a new array; {@code length} must have been bounded by the
-   * caller.
-   */
+  /** Reads into a new array; the caller must have bounded {@code length}. */
   default byte[] read(long offset, int length) throws IOException {
     Ranges.check(this, offset, length);
     byte[] bytes = new byte[length];
@@ -54,10 +51,9 @@ public interface ByteSource extends AutoCloseable {
   }
 
   /**
-   * A view of a part of this source. Closing the view does not close this source.
+   * A view whose description ends in {@code name}. Closing it does not close this source.
    *
-   * @param name what the part is, appended to the description
-   * @throws OutOfRangeException when the part does not lie inside this source
+   * @throws OutOfRangeException if the range is not inside this source
    */
   default ByteSource slice(String name, long offset, long length) throws IOException {
     return new SlicedSource(this, name, offset, length);

@@ -1,26 +1,17 @@
 package io.intarsia.bytes;
 
-/**
- * Gathers ranges in order, in bounded memory. When they become too many, the smallest gaps between
- * them count as parts of them.
- */
+/** Collects ordered ranges in bounded memory, merging across the smallest gaps if necessary. */
 public final class CoarseRanges {
   private final int limit;
   private RangeList ranges = new RangeList();
   private long bridged;
 
-  /**
-   * @param limit of their number, at least 1
-   */
+  /** Keeps at most {@code limit} ranges, which is at least 1. */
   public CoarseRanges(int limit) {
     this.limit = limit;
   }
 
-  /**
-   * Adds a range that is not empty.
-   *
-   * @param from not before the end of the last range
-   */
+  /** Adds a non-empty range that does not start before the end of the previous one. */
   public void add(long from, long to) {
     append(from, to);
     while (ranges.count() > limit) {
@@ -38,7 +29,7 @@ public final class CoarseRanges {
     ranges.add(from - end <= bridged ? end : from, to);
   }
 
-  /** All that was added, and perhaps more. */
+  /** A superset of the added ranges. */
   public RangeList list() {
     return ranges;
   }

@@ -9,7 +9,6 @@ import java.util.function.IntFunction;
 public final class ControlCharacters {
   private ControlCharacters() {}
 
-  /** Whether a code point is one. */
   public static boolean has(int point) {
     return Character.isISOControl(point) || point == 0x2028 || point == 0x2029 || isBidi(point);
   }

@@ -19,12 +19,7 @@ public final class DeviceHold implements Closeable {
     this.descriptor = descriptor;
   }
 
-  /**
-   * Holds a device.
-   *
-   * @return null when it is mounted, even read only, or held by another process
-   * @throws IOException when it cannot be opened
-   */
+  /** Returns null if the device is mounted (even read-only) or held by another process. */
   public static @Nullable DeviceHold of(Path device) throws IOException {
     int descriptor = Linux.open(device, Linux.O_EXCL | Linux.O_NONBLOCK);
     if (descriptor == -Linux.EBUSY) {

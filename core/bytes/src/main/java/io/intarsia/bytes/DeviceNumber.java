@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Which block device a file of {@code /dev} stands for. */
+/** The device numbers of block devices. */
 final class DeviceNumber {
   private DeviceNumber() {}
 

@@ -16,7 +16,7 @@ final class DeviceUse {
 
   private DeviceUse() {}
 
-  /** Whether something may write to a device: all but mounts that are read only. */
+  /** Whether something may write to a device; read-only mounts do not count. */
   static boolean isHeld(Path device) throws IOException {
     return isClaimed(device) && !isMountedReadOnly(device) && !isHeldByReadOnlyPartitions(device);
   }

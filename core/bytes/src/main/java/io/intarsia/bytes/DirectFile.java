@@ -10,13 +10,12 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes large parts of a file past the page cache ({@code O_DIRECT}): the kernel need not find
- * pages for them or copy them, which costs more than compressing where memory is scarce, and pages
- * of other files stay cached. Where the file system or the bytes do not allow that, they go through
- * the page cache. They are durable when the file has been forced, either way. Thread-safe.
+ * Writes large buffers with {@code O_DIRECT} where possible. This avoids allocating and copying
+ * pages, which can cost more than compression, and keeps other files cached. Either way, the data
+ * is durable only after the file is forced. Thread-safe.
  */
 public final class DirectFile implements Closeable {
-  /** What places and lengths must be multiples of to go past the page cache. */
+  /** The alignment of offsets and lengths for direct I/O. */
   public static final int ALIGNMENT = 4096;
 
   /** For fewer bytes, waiting for the disk takes longer than finding pages for them. */
@@ -32,11 +31,7 @@ public final class DirectFile implements Closeable {
     this.direct = direct;
   }
 
-  /**
-   * Opens a file that is open for writing a second time.
-   *
-   * @param plain open on the same file; stays open
-   */
+  /** Opens a second channel to a file; {@code plain} stays open. */
   public static DirectFile open(Path path, FileChannel plain) {
     return new DirectFile(plain, openDirect(path));
   }
@@ -56,7 +51,7 @@ public final class DirectFile implements Closeable {
     return null;
   }
 
-  /** Null where this cannot be: tmpfs of old kernels, some network file systems. */
+  /** Null if unsupported, as on tmpfs of old kernels and some network file systems. */
   private static @Nullable FileChannel openDirect(Path path) {
     if (DIRECT == null) {
       return null;
@@ -68,22 +63,14 @@ public final class DirectFile implements Closeable {
     }
   }
 
-  /**
-   * A buffer for {@link #write}, outside the heap.
-   *
-   * @param length a multiple of {@link #ALIGNMENT}
-   */
+  /** An off-heap buffer; the length must be a multiple of {@link #ALIGNMENT}. */
   public static ByteBuffer buffer(int length) {
     return ByteBuffer.allocateDirect(length + ALIGNMENT - 1).alignedSlice(ALIGNMENT);
   }
 
   /**
-   * Writes all that remains in a buffer.
-   *
-   * @param buffer goes past the page cache if it is of {@link #buffer}, at and up to a multiple of
-   *     {@link #ALIGNMENT}, as the place is, and long enough for that to be worth it
-   * @throws IOException as writing through the page cache does, which is tried when the other way
-   *     fails
+   * Writes the rest of a buffer. Uses direct I/O for a long enough, aligned write from a {@link
+   * #buffer}, and the page cache otherwise or if that fails.
    */
   public void write(ByteBuffer buffer, long position) throws IOException {
     int from = buffer.position();
@@ -100,7 +87,6 @@ public final class DirectFile implements Closeable {
     FullWrites.write(plain, buffer, position + (buffer.position() - from));
   }
 
-  /** Closes what {@link #open} opened. */
   @Override
   public void close() throws IOException {
     FileChannel channel = direct;

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Has a directory's owner own what root makes there, as with sudo: that user works in the directory
- * at the same time, and after root. Does nothing in other processes, nor in directories of root.
+ * Gives files that root creates, as under sudo, to the directory's owner, who also works there.
+ * Does nothing for other users or in root's directories.
  *
- * <p>Follows no links, and no names twice: the owner may replace files and directories meanwhile.
+ * <p>Never follows links or resolves a name twice, since the owner may replace entries meanwhile.
  */
 public final class DirectoryOwner {
   private static final String UID = "unix:uid";
@@ -37,7 +37,6 @@ public final class DirectoryOwner {
     }
   }
 
-  /** Work in a directory that stays the same one, whatever its name leads to. */
   @FunctionalInterface
   private interface Work {
     void in(Path directory) throws IOException;
@@ -89,10 +88,7 @@ public final class DirectoryOwner {
     }
   }
 
-  /**
-   * Makes an empty file for a database where there is none: SQLite gives the files beside it to the
-   * owner that it has.
-   */
+  /** Creates a missing database file, since SQLite gives its side files the same owner. */
   public static void createFile(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory != null && isOthers(directory) && !Files.exists(file)) {
@@ -122,7 +118,7 @@ public final class DirectoryOwner {
     }
   }
 
-  /** A file with several names may be one of root's that the owner of the directory linked to. */
+  /** A hard link may be one that the directory's owner made to a file of root's. */
   private void change(Path entry) throws IOException {
     Map<String, Object> is =
         Files.readAttributes(

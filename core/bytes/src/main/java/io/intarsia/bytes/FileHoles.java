@@ -5,10 +5,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 
 /**
- * Where a file has holes, as {@code lseek} with {@code SEEK_DATA} and {@code SEEK_HOLE} tells. It
- * has a descriptor of its own, because these calls move the file position, and opens it on first
- * use. A file system (or device) that does not tell, or tells wrongly, counts as having no holes.
- * Safe for use by several threads.
+ * Finds holes with {@code SEEK_DATA} and {@code SEEK_HOLE}, on its own lazily opened descriptor
+ * because they move the position. Without reliable support, there are no holes. Thread-safe.
  */
 final class FileHoles implements HoleCache.Finder, AutoCloseable {
   private static final int NOT_OPEN = -1;
@@ -20,9 +18,7 @@ final class FileHoles implements HoleCache.Finder, AutoCloseable {
   private boolean reliable;
   private boolean closed;
 
-  /**
-   * @param expected the file that the path must still lead to when the holes are first asked for
-   */
+  /** The path must still lead to the {@code expected} file on first use. */
   FileHoles(Path path, long size, FileState expected) {
     this.path = path;
     this.size = size;

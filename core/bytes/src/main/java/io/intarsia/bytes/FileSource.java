@@ -9,19 +9,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A regular file or a block device. Its size is that of the moment when it was opened.
- *
- * <p>An interrupt does not break it: the JDK closes a file channel when a thread that reads from it
- * is interrupted, and then the file is opened again, the read goes on, and the thread's interrupt
- * flag is set when the read returns.
- *
- * <p>Holes need native access ({@code --enable-native-access}).
+ * A regular file or block device, with its size fixed at opening. It survives interrupts by
+ * reopening the channel, and preserves the interrupt flag. Hole detection needs {@code
+ * --enable-native-access}.
  */
 public final class FileSource implements ByteSource {
-  /**
-   * Bounds the buffer outside the heap that the JDK keeps per reading thread and copies through; of
-   * this size it stays in the processor's cache.
-   */
+  /** Bounds the JDK's per-thread off-heap copy buffer, and keeps it in the CPU cache. */
   private static final int MAX_TRANSFER = 1 << 17;
 
   private final Path path;
@@ -43,21 +36,12 @@ public final class FileSource implements ByteSource {
     this.holes = new HoleCache(size, fileHoles);
   }
 
-  /**
-   * Opens a file for reading, following symbolic links.
-   *
-   * @throws java.nio.file.NoSuchFileException and its siblings as {@link FileChannel#open} does
-   * @throws IOException when it is neither a regular file nor a block device
-   */
+  /** Opens a regular file or block device, following links; throws as {@link FileChannel#open}. */
   public static FileSource open(Path path) throws IOException {
     return open(path, path.toString());
   }
 
-  /**
-   * Opens a file as {@link #open(Path)} does.
-   *
-   * @param description what messages call it, where its path would tell the user nothing
-   */
+  /** Uses {@code description} instead of the path in messages. */
   public static FileSource open(Path path, String description) throws IOException {
     if (!FileState.isRegular(path) && !FileState.isBlockDevice(path)) {
       throw new IOException(path + " is neither a regular file nor a block device");
@@ -71,10 +55,7 @@ public final class FileSource implements ByteSource {
     }
   }
 
-  /**
-   * Loads what hole detection needs, as the first search for a hole does otherwise; it takes tens
-   * of milliseconds, for which a caller may have a thread.
-   */
+  /** Preloads hole detection, which takes tens of milliseconds. */
   public static void loadHoleDetection() {
     Linux.load();
   }
@@ -84,7 +65,6 @@ public final class FileSource implements ByteSource {
     return FileState.of(path);
   }
 
-  /** The path by which it was opened. */
   public Path path() {
     return path;
   }
@@ -117,7 +97,7 @@ public final class FileSource implements ByteSource {
     }
   }
 
-  /** Reads some bytes; returns false when an interrupt, whose flag is cleared, came between. */
+  /** Returns false, with the interrupt flag cleared, if the read was interrupted. */
   private boolean readOnce(ByteBuffer buffer, long offset) throws IOException {
     FileChannel current = channel;
     try {

@@ -9,21 +9,14 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The state of a file at one moment. Two equal states mean that the file was neither changed nor
- * replaced in between, as far as the file system's clock shows.
- *
- * @param size in bytes; 0 for a block device
- * @param mtimeNanos last change of the bytes, since 1970
- * @param ctimeNanos last change of bytes or attributes, since 1970
- * @param inode number in its file system
- * @param device number of its file system
+ * Detects that a file was changed or replaced, within the resolution of its timestamps. Times are
+ * Unix nanoseconds; the size is in bytes, and 0 for a block device.
  */
 public record FileState(long size, long mtimeNanos, long ctimeNanos, long inode, long device) {
   private static final int TYPE_MASK = 0170000;
   private static final int REGULAR = 0100000;
   private static final int BLOCK_DEVICE = 0060000;
 
-  /** The state of the file that the path leads to, following symbolic links. */
   public static FileState of(Path path) throws IOException {
     Map<String, Object> is = Files.readAttributes(path, "unix:size,lastModifiedTime,ctime,ino,dev");
     return new FileState(
@@ -34,7 +27,6 @@ public record FileState(long size, long mtimeNanos, long ctimeNanos, long inode,
         (Long) attribute(is, "dev"));
   }
 
-  /** Whether both are states of one file. */
   public boolean sameFile(FileState other) {
     return inode == other.inode && device == other.device;
   }

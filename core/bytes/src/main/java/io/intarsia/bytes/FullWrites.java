@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** Writes that end when everything is written; a channel may write a part at a time. */
+/** Writes whole buffers, since a channel may write only part of one. */
 public final class FullWrites {
   private FullWrites() {}
 
-  /** Writes all that remains in a buffer at a place of a file. */
   public static void write(FileChannel file, ByteBuffer bytes, long place) throws IOException {
     long at = place;
     while (bytes.hasRemaining()) {

@@ -39,10 +39,7 @@ public final class HostFileSystem {
 
   private HostFileSystem() {}
 
-  /**
-   * The name of the file system that a file or directory lies on, if other hosts may write to it at
-   * the same time; else null, also where the system does not tell.
-   */
+  /** The name of a path's file system if other hosts may write to it; null if not or unknown. */
   public static @Nullable String sharedName(Path path) throws IOException {
     int descriptor = Linux.open(path, Linux.O_NONBLOCK);
     if (descriptor < 0) {
@@ -56,21 +53,13 @@ public final class HostFileSystem {
     }
   }
 
-  /**
-   * Likewise, by what the system tells of the file.
-   *
-   * @param device number of its file system; drivers in FUSE for local disks, such as ntfs-3g, have
-   *     that of the disk, and all others one with the major number 0
-   */
+  /** For FUSE, the device decides: local drivers such as ntfs-3g have a non-zero major number. */
   static @Nullable String sharedName(int type, String device) {
     boolean isLocal = type == FUSE && !device.startsWith("0:");
     return isLocal ? null : SHARED.get(type);
   }
 
-  /**
-   * Whether a refused lease means a writer. Clients of NFS and SMB refuse one also where the server
-   * has not handed the file to them, which is the server's choice.
-   */
+  /** Whether a refused lease implies a writer. NFS and SMB also refuse one without a delegation. */
   static boolean hasMeaningfulLeases(int type) {
     return type != NFS && type != SMB && type != CIFS && type != SMB2;
   }

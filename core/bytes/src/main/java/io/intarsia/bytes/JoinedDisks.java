@@ -71,7 +71,7 @@ public final class JoinedDisks implements ByteSource {
     return size();
   }
 
-  /** The disk that holds the byte; the number of disks behind the last. */
+  /** The index of the disk that holds the byte; the number of disks if it is past the end. */
   private int diskAt(long offset) {
     int disk = 0;
     while (disk < ends.length && ends[disk] <= offset) {

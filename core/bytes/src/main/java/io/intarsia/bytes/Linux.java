@@ -15,13 +15,11 @@ import java.util.Arrays;
 import java.util.NoSuchElementException;
 
 /**
- * The few calls of the C library that the JDK does not offer. All go through one method handle of
- * the shape {@code long f(long, long, long, long)}, because making a handle costs tens of
- * milliseconds and calling it nothing; narrower arguments and the variadic ones of {@code fcntl}
- * are passed in the same registers on x86-64 and AArch64 Linux, and a function that has fewer
- * ignores the others.
+ * C library calls that the JDK lacks. All share one {@code long f(long, long, long, long)} handle,
+ * because creating a handle takes tens of milliseconds. On x86-64 and AArch64 Linux, narrower and
+ * variadic arguments use the same registers, and extra ones are ignored.
  *
- * <p>Results are those of the kernel: not negative, or the negated error number.
+ * <p>Results are non-negative, or the negated error number.
  */
 final class Linux {
   static final int ENOENT = 2;
@@ -137,7 +135,7 @@ final class Linux {
     return new IOException(what + ": error " + -result + " from the operating system");
   }
 
-  /** Likewise, with a reason in words for what users meet. */
+  /** Describes common errors in words. */
   static FileSystemException failure(Path path, long result) {
     String reason =
         switch ((int) -result) {

@@ -42,10 +42,8 @@ public final class OpenForWriting {
   private OpenForWriting() {}
 
   /**
-   * Whether a writer is seen now. False means that none is seen, which on network file systems, on
-   * files of other users and on devices without a mount is less than that there is none.
-   *
-   * @throws IOException when the file cannot be opened
+   * Whether a writer is detected. Some go undetected on network file systems, for other users'
+   * files and on unmounted devices.
    */
   public static boolean isOpenForWriting(Path path) throws IOException {
     boolean device = FileState.isBlockDevice(path);
@@ -63,7 +61,7 @@ public final class OpenForWriting {
     }
   }
 
-  /** A lease that could be had is given back at once. */
+  /** A lease that is granted is released at once. */
   static boolean leaseIsRefused(int descriptor, short type) {
     Linux.fcntl(descriptor, F_SETSIG, SIGURG);
     int result = Linux.fcntl(descriptor, F_SETLEASE, type);
@@ -97,12 +95,7 @@ public final class OpenForWriting {
     }
   }
 
-  /**
-   * Takes all locks that QEMU takes on an image, until the descriptor is closed: then no VM starts
-   * from it.
-   *
-   * @return false when another program has one of them; true also where there are no locks
-   */
+  /** Takes QEMU's image locks until the descriptor is closed; false if another program has one. */
   static boolean lock(int descriptor) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment lock = lock(arena, QEMU_FIRST_BYTE, QEMU_BYTES);

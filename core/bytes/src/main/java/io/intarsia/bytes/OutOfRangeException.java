@@ -2,10 +2,7 @@ package io.intarsia.bytes;
 
 import java.io.IOException;
 
-/**
- * A read that would leave its source: the structure that named the place is wrong, or the source
- * was cut short.
- */
+/** A read beyond the end of a source, due to a bad offset or a truncated source. */
 public final class OutOfRangeException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -10,10 +10,7 @@ public abstract class OverlaySource implements ByteSource {
   private final ByteSource base;
   private final int blockSize;
 
-  /**
-   * @param base is closed with this
-   * @param blockSize in bytes; blocks are counted from the beginning of the source
-   */
+  /** Takes ownership of {@code base}. The block size is in bytes. */
   protected OverlaySource(ByteSource base, int blockSize) {
     this.base = base;
     this.blockSize = blockSize;

@@ -3,17 +3,13 @@ package io.intarsia.bytes;
 import java.io.IOException;
 import java.util.Arrays;
 
-/**
- * Ranges of a disk, put one after the other without their gaps. Scattered ranges can so be read in
- * large pieces, and ahead, without a byte that lies between them. Immutable.
- */
+/** Concatenates ranges of a disk, so that they can be read in large pieces. Immutable. */
 public final class PackedRanges {
   private final RangeList ranges;
 
   /** Where each range begins among the packed bytes; the last value is their number. */
   private final long[] starts;
 
-  /** Reads packed bytes. */
   @FunctionalInterface
   public interface Reader {
     void read(long offset, byte[] target, int targetOffset, int length) throws IOException;
@@ -22,17 +18,11 @@ public final class PackedRanges {
   /** Takes the pieces of the disk that some packed bytes consist of. */
   @FunctionalInterface
   public interface Pieces<E extends Exception> {
-    /**
-     * One piece.
-     *
-     * @param at bytes of the pieces before it
-     */
+    /** A piece that starts {@code at} bytes into the packed range. */
     void piece(long diskOffset, int at, int length) throws E;
   }
 
-  /**
-   * @param ranges not changed afterwards
-   */
+  /** The list must not be modified afterwards. */
   public PackedRanges(RangeList ranges) {
     this.ranges = ranges;
     this.starts = new long[ranges.count() + 1];
@@ -41,7 +31,6 @@ public final class PackedRanges {
     }
   }
 
-  /** Bytes of all ranges. */
   public long size() {
     return starts[starts.length - 1];
   }

@@ -4,10 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bounded cache of byte arrays by number. It keeps four candidates per place and drops the one
- * that was used the longest time ago. Lock-free: two threads that miss the same page both load it.
- */
+/** A lock-free, four-way set-associative LRU cache. Two threads may load the same page. */
 public final class PageCache {
   private static final int WAYS = 4;
 
@@ -32,10 +29,7 @@ public final class PageCache {
     }
   }
 
-  /**
-   * @param capacity at most so many pages, rounded down to a power of two but at least 4; the
-   *     caller bounds the memory by it
-   */
+  /** The capacity, in pages, is rounded down to a power of two, but is at least 4. */
   public PageCache(int capacity) {
     int sets = Integer.highestOneBit(Math.max(1, capacity / WAYS));
     this.pages = new AtomicReferenceArray<>(sets * WAYS);

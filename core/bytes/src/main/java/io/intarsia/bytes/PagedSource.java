@@ -4,11 +4,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the pages of another source that were read last, for readers of many small structures. The
- * first read in a page loads one block of it: a structure that stands alone among other data is
- * then not read with its surroundings, which may be far apart below. Reads of a page's length and
- * more go straight to that source, and do not push pages out. Holes are passed on. Closing it
- * closes that source.
+ * A page cache for readers of many small structures. The first read in a page loads only one block,
+ * so an isolated structure does not pull in its surroundings. Reads of a page or more bypass the
+ * cache. Owns the source.
  */
 public final class PagedSource implements ByteSource {
   private static final int PAGE_BITS = 16;
@@ -28,10 +26,7 @@ public final class PagedSource implements ByteSource {
   private final PageCache blocks;
   private final PageCache begun;
 
-  /**
-   * @param maxBytes bound of the memory that pages take, at least 256 KiB; single blocks take an
-   *     eighth of it beside
-   */
+  /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
   public PagedSource(ByteSource source, int maxBytes) {
     this.source = source;
     this.cache = new PageCache(maxBytes >> PAGE_BITS);

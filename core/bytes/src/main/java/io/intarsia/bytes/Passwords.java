@@ -2,9 +2,9 @@ package io.intarsia.bytes;
 
 import java.util.regex.Pattern;
 
-/** Keeps passwords out of messages and logs, where people and libraries repeat addresses. */
+/** Redacts passwords from URLs in messages and logs. */
 public final class Passwords {
-  /** Before the host; a password may have signs there that should have been escaped. */
+  /** The user info, in which a password may contain unescaped characters. */
   private static final Pattern USER =
       Pattern.compile(
           "(?<=:/{1,3})(?:[^\\s/:@'\"\\[]+:(?!\\d+(?:[/\\s]|$))[^\\s'\"]*|[^\\s/'\"]*)@");
@@ -14,7 +14,7 @@ public final class Passwords {
 
   private Passwords() {}
 
-  /** The text with dots for what stands in addresses as user, password or token. */
+  /** Replaces user names, passwords and tokens in URLs with dots. */
   public static String hidden(String text) {
     return PARAMETER
         .matcher(USER.matcher(text).replaceAll("...@"))

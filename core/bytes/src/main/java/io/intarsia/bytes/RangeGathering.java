@@ -21,7 +21,6 @@ public final class RangeGathering {
     }
   }
 
-  /** Adds all ranges of a list. */
   public void add(RangeList list) throws IOException {
     list.visit(0, Long.MAX_VALUE, this::add);
   }

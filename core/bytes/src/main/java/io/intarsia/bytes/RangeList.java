@@ -12,17 +12,12 @@ public final class RangeList {
 
   private int length;
 
-  /** Takes ranges in order. */
   @FunctionalInterface
   public interface Visitor {
     void range(long from, long to) throws IOException;
   }
 
-  /**
-   * Adds a range, which may be empty.
-   *
-   * @param from not before the end of the last range
-   */
+  /** Adds a possibly empty range that does not start before the end of the previous one. */
   public void add(long from, long to) {
     if (from >= to) {
       return;
@@ -89,7 +84,6 @@ public final class RangeList {
     return range < length && bounds[range] < to;
   }
 
-  /** How many ranges there are. */
   public int count() {
     return length / 2;
   }
@@ -133,7 +127,7 @@ public final class RangeList {
   /** Index of the first range that ends behind an offset. */
   private int rangeBehind(long offset) {
     int found = Arrays.binarySearch(bounds, 0, length, offset);
-    // an end is no part of its range; between two bounds, an odd place lies in a range
+    // ends are exclusive, so an odd insertion point is inside a range
     int next = found >= 0 ? found + 1 : -found - 1;
     return next % 2 == 0 ? next : next - 1;
   }

@@ -10,9 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
- * Reads bytes for which each request takes long, such as those of another machine. It asks for
- * whole blocks and keeps the last ones. The longer reading goes on in order, the further it asks
- * ahead. Thread-safe.
+ * A block cache for high-latency sources, whose read-ahead grows on sequential reads. Thread-safe.
  */
 public final class ReadAhead {
   /** Bytes that one request asks for at most. */
@@ -30,16 +28,12 @@ public final class ReadAhead {
   private final Requests requests;
   private final RecentlyUsed<Long, Future<byte[]>> blocks = new RecentlyUsed<>(KEPT);
 
-  /** Begins requests, and does not wait for them. */
   @FunctionalInterface
   public interface Requests {
-    /** Asks for exactly these bytes. They begin at a multiple of 64 KiB. */
+    /** Starts a request for exactly these bytes, at a multiple of 64 KiB. */
     CompletableFuture<byte[]> ask(long offset, int length);
   }
 
-  /**
-   * @param size bytes that there are
-   */
   public ReadAhead(long size, Requests requests) {
     this.size = size;
     this.requests = requests;
@@ -75,7 +69,7 @@ public final class ReadAhead {
     return answers;
   }
 
-  /** Goes as far ahead as the blocks before these are here without a gap. */
+  /** Reads ahead by as much as the preceding run of cached blocks. */
   private long endAhead(long first, long end) {
     int behind = 0;
     while (behind < AHEAD && blocks.known(first - 1 - behind) != null) {
@@ -100,7 +94,7 @@ public final class ReadAhead {
     return answer;
   }
 
-  /** A copy, so that a block that stays keeps no others in memory. */
+  /** Copies, so that one cached block does not retain the others. */
   private static Future<byte[]> block(CompletableFuture<byte[]> all, int at) {
     return all.thenApply(
         bytes -> Arrays.copyOfRange(bytes, at, Math.min(bytes.length, at + BLOCK)));

@@ -6,29 +6,24 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the values that were used last, up to a sum of their weights. Thread-safe. */
+/** An LRU cache, bounded by total weight. Thread-safe. */
 public final class RecentlyUsed<K, V> {
   private final long limit;
   private final ToLongFunction<V> weight;
   private final Map<K, V> values = new LinkedHashMap<>(16, 0.75f, true);
   private long sum;
 
-  /**
-   * @param limit of the sum; a single value may weigh more
-   */
+  /** A single value may exceed the limit. */
   public RecentlyUsed(long limit, ToLongFunction<V> weight) {
     this.limit = limit;
     this.weight = weight;
   }
 
-  /**
-   * @param limit of their number
-   */
+  /** Limits the number of values. */
   public RecentlyUsed(int limit) {
     this(limit, _ -> 1);
   }
 
-  /** Makes a value that is not there. */
   @FunctionalInterface
   public interface Loader<V, E extends Exception> {
     V load() throws E;
@@ -50,7 +45,6 @@ public final class RecentlyUsed<K, V> {
     return values.get(key);
   }
 
-  /** Keeps a value, in place of another one of that key. */
   public synchronized void put(K key, V value) {
     forget(key);
     values.put(key, value);
@@ -62,7 +56,6 @@ public final class RecentlyUsed<K, V> {
     }
   }
 
-  /** Drops a value. */
   public synchronized void forget(K key) {
     V dropped = values.remove(key);
     if (dropped != null) {

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 public final class ShellQuoting {
   private ShellQuoting() {}
 
-  /** One word, whatever it holds. */
+  /** Quotes one word for a shell. */
   public static String of(String word) {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }

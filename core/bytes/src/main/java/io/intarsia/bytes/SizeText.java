@@ -25,10 +25,9 @@ public final class SizeText {
   }
 
   /**
-   * Reads {@code 20GiB}, {@code 20G} for the same, {@code 20GB} with powers of 1000, or a number of
-   * bytes.
+   * Parses {@code 20GiB}, {@code 20G} (the same), {@code 20GB} (decimal) or plain bytes.
    *
-   * @throws IllegalArgumentException if it is no size, with a message for people
+   * @throws IllegalArgumentException with a message for the user
    */
   public static long parse(String text) {
     int end = 0;

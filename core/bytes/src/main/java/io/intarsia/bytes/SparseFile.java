@@ -14,17 +14,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A file of fixed length that is read and written at any position, and in which holes can be made.
- * Unlike a channel of the JDK, it stays open when a thread that uses it is interrupted.
- *
- * <p>Thread-safe, but for {@link #close}: the caller must see to it that no other call runs or
- * follows. Failures are {@link FileSystemException}s whose reason says what the system said.
+ * A fixed-length file with positional I/O and hole punching, which survives interrupts.
+ * Thread-safe, except that no call may overlap or follow {@link #close}. Failures are {@link
+ * FileSystemException}s with the system's reason.
  */
 public final class SparseFile implements Closeable {
   /** Small enough for the allocator to have it at hand. */
   private static final int MAX_TRANSFER = 1 << 16;
 
-  /** A virtual thread would hold one of the few that run all of them while the disk works. */
+  /** Syncing on a virtual thread would pin its carrier thread. */
   private static final ExecutorService SYNCS =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync-", 0).factory());
 
@@ -40,7 +38,7 @@ public final class SparseFile implements Closeable {
     this.knowsHoles = HostFileSystem.hasReliableHoles(Linux.fileSystemType(descriptor));
   }
 
-  /** Makes a file that is one hole, durable but for its name. */
+  /** Creates and syncs an empty sparse file, but does not sync its directory. */
   public static void create(Path path, long size) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       file.setLength(size);
@@ -57,11 +55,7 @@ public final class SparseFile implements Closeable {
     return new SparseFile(path, Linux.lseek(descriptor, 0, Linux.SEEK_END), descriptor);
   }
 
-  /**
-   * Keeps VMs of QEMU and other callers of this method from the file until it is closed.
-   *
-   * @return false when one of them has the file
-   */
+  /** Excludes QEMU and other callers until closed; returns false if one has the file. */
   public boolean lock() {
     return OpenForWriting.lock(descriptor);
   }
@@ -132,12 +126,7 @@ public final class SparseFile implements Closeable {
     }
   }
 
-  /**
-   * Returns when everything that was written before is durable.
-   *
-   * @throws SyncFailedException when it is not; the kernel may have dropped what was written, so
-   *     that a second call would succeed without it
-   */
+  /** Syncs all earlier writes. Never retry a failure: the kernel may have dropped the data. */
   public void sync() throws SyncFailedException {
     int result =
         Thread.currentThread().isVirtual()
@@ -148,12 +137,10 @@ public final class SparseFile implements Closeable {
     }
   }
 
-  /** See {@link ByteSource#nextData}. */
   public long nextData(long offset) throws IOException {
     return knowsHoles && offset < size ? seek(offset, Linux.SEEK_DATA) : Math.min(offset, size);
   }
 
-  /** See {@link ByteSource#nextHole}. */
   public long nextHole(long offset) throws IOException {
     return knowsHoles && offset < size ? seek(offset, Linux.SEEK_HOLE) : size;
   }
@@ -172,7 +159,7 @@ public final class SparseFile implements Closeable {
     return Math.min(found, size);
   }
 
-  /** False when a signal came between and the call is to be repeated. */
+  /** Returns false if a signal interrupted the call, which must then be repeated. */
   private boolean succeeded(long result) throws IOException {
     if (result < 0 && result != -Linux.EINTR) {
       throw Linux.failure(path, result);

@@ -11,12 +11,7 @@ import java.io.IOException;
  */
 public interface WritableDisk extends ByteSource {
 
-  /**
-   * Writes bytes at a position.
-   *
-   * @throws OutOfRangeException when the range does not lie inside the disk; nothing is written
-   *     then
-   */
+  /** Writes nothing and throws {@link OutOfRangeException} if the range is not inside the disk. */
   void write(long offset, byte[] source, int sourceOffset, int length) throws IOException;
 
   /** Makes a range read as zeros, and frees its space on the host where that is possible. */

@@ -10,21 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Text that people and their editors write: in UTF-8 or UTF-16, with or without a byte order mark,
- * with the line ends of any system. The same words are the same text.
- */
+/** Decodes user-written text: UTF-8 or UTF-16, with any byte order mark and line endings. */
 public final class WrittenText {
   private static final int MAX_BYTES = 1 << 20;
   private static final char MARK = '\uFEFF';
 
   private WrittenText() {}
 
-  /**
-   * Reads a file.
-   *
-   * @throws IOException if it is no text, or longer than 1 MiB; its message names the file
-   */
+  /** Reads a text file of up to 1 MiB; errors name the file. */
   public static String read(Path file) throws IOException {
     byte[] bytes;
     try (InputStream in = Files.newInputStream(file)) {
@@ -46,11 +39,7 @@ public final class WrittenText {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
   }
 
-  /**
-   * The text that bytes are, with {@code \n} between its lines.
-   *
-   * @throws CharacterCodingException if they are none
-   */
+  /** Decodes text, normalizing line endings to {@code \n}. */
   public static String of(byte[] bytes) throws CharacterCodingException {
     String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     if (text.indexOf('\0') >= 0) {
@@ -60,8 +49,8 @@ public final class WrittenText {
   }
 
   /**
-   * The same text in UTF-8, for programs that know no other; what is no text stays as it is. Files
-   * that were joined, such as a chain of certificates, lose all their marks.
+   * Converts text to UTF-8 without byte order marks, even in concatenated files such as certificate
+   * chains. Binary data is returned unchanged.
    */
   public static byte[] plain(byte[] bytes) {
     try {

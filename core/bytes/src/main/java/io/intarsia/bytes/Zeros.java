@@ -9,10 +9,8 @@ public final class Zeros {
 
   private Zeros() {}
 
-  /** Whether all {@code length} bytes from {@code offset} are zero. */
   public static boolean isZero(byte[] bytes, int offset, int length) {
-    // The comparison of arrays is vector code from its first call on; a loop here would have to be
-    // compiled first.
+    // Array comparison is a vectorized intrinsic, so it needs no JIT warm-up.
     int end = offset + length;
     for (int from = offset; from < end; from += ZEROS.length) {
       int to = Math.min(from + ZEROS.length, end);

@@ -1,15 +1,15 @@
 package io.intarsia.catalog;
 
-/** What a user or a group may do with an image. Each right includes those before it. */
+/** A user's or group's permission on an image. Each includes the previous ones. */
 public enum AccessRight {
-  /** Know of the image, and read its versions. */
+  /** See the image and read its versions. */
   READ,
-  /** Add versions, and say what the image is. */
+  /** Add versions and describe the image. */
   WRITE,
   /** Everything that the owner may do. */
   ADMIN;
 
-  /** Whether this right is enough for what needs another one. */
+  /** Whether this permission includes {@code needed}. */
   public boolean includes(AccessRight needed) {
     return compareTo(needed) >= 0;
   }

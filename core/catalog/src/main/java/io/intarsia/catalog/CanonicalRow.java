@@ -5,9 +5,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The canonical text of a row: table and fields, separated by tabs, null as {@code \N}. It is what
- * a dump hands out and what the row's checksum is over. Its form is fixed for ever by the checksums
- * that are stored.
+ * The canonical text of a row, for dumps and checksums: table and fields separated by tabs, with
+ * null as {@code \N}. Stored checksums depend on it, so it must never change.
  */
 public final class CanonicalRow {
   private static final HexFormat HEX = HexFormat.of();
@@ -92,7 +91,7 @@ public final class CanonicalRow {
     return new CanonicalRow("record").add(number).add(payload);
   }
 
-  /** For people: the beginning of a row that is long, such as that of a record. */
+  /** The row, truncated for messages. */
   public String shortened() {
     return shortened(text.toString());
   }

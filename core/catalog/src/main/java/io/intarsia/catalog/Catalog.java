@@ -6,14 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalog: images, versions and where they come from, as the fold over a store's numbered
- * records. It holds ids, never bytes of images, and it can be rebuilt by applying all records from
- * 1 to an empty catalog. It keeps what each record says, so that a record that is lost can be
- * written again.
+ * Images, versions and their provenance, derived by applying a store's records in order. It holds
+ * no image data and can be rebuilt. It also keeps each record's payload, so that a lost record can
+ * be restored.
  *
- * <p>Several processes may have the same catalog open. What a method returns was true in one
- * moment; a caller that decides on it holds the store's commit lock. An instance may be used by
- * several threads, one at a time.
+ * <p>Several processes may share a catalog, so callers that act on a result must hold the commit
+ * lock. An instance may be used by one thread at a time.
  */
 public interface Catalog extends AutoCloseable {
 
@@ -21,38 +19,30 @@ public interface Catalog extends AutoCloseable {
   long lastRecord() throws CatalogException;
 
   /**
-   * Applies a record, in one transaction that also sets the last record.
+   * Applies a record, numbered from 1, in one transaction, and keeps its payload.
    *
-   * @param recordNumber number of the record, from 1
-   * @param author who made it; null for a record of a release that did not say it
-   * @param payload what the record says, byte for byte: it is kept
-   * @return false if the record had been applied before, by another process perhaps, and nothing
-   *     was done; true if it was applied now
-   * @throws CatalogOrderException if the record before it has not been applied
+   * @param author null for records of releases that did not store it
+   * @return false if the record had already been applied
+   * @throws CatalogOrderException if the previous record has not been applied
    * @throws ChangeRefusedException if the change contradicts the catalog
    */
   boolean apply(
       long recordNumber, CatalogChange change, @Nullable RecordAuthor author, byte[] payload)
       throws CatalogException;
 
-  /** The same, of a record that does not say who made it. */
+  /** Applies a record without an author. */
   default boolean apply(long recordNumber, CatalogChange change, byte[] payload)
       throws CatalogException {
     return apply(recordNumber, change, null, payload);
   }
 
-  /**
-   * Finds out whether a change could be applied now, and leaves everything as it is. Asked under
-   * the commit lock before the record is written.
-   *
-   * @throws ChangeRefusedException if the change contradicts the catalog
-   */
+  /** Throws {@link ChangeRefusedException} if a change would not apply. Needs the commit lock. */
   void check(CatalogChange change) throws CatalogException;
 
-  /** Who made an applied record; null if it does not say that. */
+  /** The author of an applied record; null if it has none. */
   @Nullable RecordAuthor author(long recordNumber) throws CatalogException;
 
-  /** What an applied record says; null if that is not kept. */
+  /** The payload of an applied record; null if it was not kept. */
   byte @Nullable [] record(long recordNumber) throws CatalogException;
 
   /** Whether the catalog keeps the payloads of all records that were applied. */
@@ -81,12 +71,7 @@ public interface Catalog extends AutoCloseable {
   /** The versions of an image by number; none if no image has the id. */
   List<Version> versions(long imageId, boolean includeRemoved) throws CatalogException;
 
-  /**
-   * The present versions of all images, by the id of the image and by number. That takes a fraction
-   * of the time of asking image by image.
-   *
-   * @param defaultOnly whether only the default version of each image is wanted
-   */
+  /** The present versions of all images, by image id and number; much faster than per image. */
   List<Version> presentVersions(boolean defaultOnly) throws CatalogException;
 
   /** A version, present or removed, or null if there never was one. */
@@ -95,17 +80,13 @@ public interface Catalog extends AutoCloseable {
   /** The file systems of a version, by disk and partition. */
   List<VersionFileSystem> fileSystems(VersionId id) throws CatalogException;
 
-  /**
-   * The present versions that hold a file system with this UUID, the one added last first.
-   *
-   * @param limit how many at most
-   */
+  /** Up to {@code limit} present versions with this file system UUID, newest first. */
   List<Version> newestVersionsWithFileSystem(String uuid, long limit) throws CatalogException;
 
   /** The versions derived from a version, removed ones included, in the order they were added. */
   List<Version> children(VersionId parent) throws CatalogException;
 
-  /** Hands out all versions, removed ones included, each after the one it was derived from. */
+  /** Visits all versions, including removed ones, parents before children. */
   void eachVersion(Consumer<Version> visitor) throws CatalogException;
 
   /** All live images by name (in the order of its bytes). */
@@ -120,23 +101,13 @@ public interface Catalog extends AutoCloseable {
   /** Sums over the present versions. */
   CatalogTotals totals() throws CatalogException;
 
-  /**
-   * The remembered SHA-256 of what an object stands for, or null if none is. Digests are a cache:
-   * they do not come from records and are not kept by a rebuild.
-   *
-   * @param object fingerprint of the object, 32 bytes
-   */
+  /** The cached SHA-256 of an object's contents, or null. A rebuild empties this cache. */
   byte @Nullable [] digest(byte[] object) throws CatalogException;
 
-  /**
-   * Remembers the SHA-256 of what an object stands for.
-   *
-   * @param object fingerprint of the object, 32 bytes
-   * @param sha256 32 bytes
-   */
+  /** Caches the SHA-256 of an object's contents. Both arguments have 32 bytes. */
   void putDigest(byte[] object, byte[] sha256) throws CatalogException;
 
-  /** The rows of a catalog one by one, as text. No other method is called until it is closed. */
+  /** A cursor over the rows as text. No other method may be called until it is closed. */
   interface RowCursor extends AutoCloseable {
     /** The next row in the form of {@link CanonicalRow}, or null after the last. */
     @Nullable String next() throws CatalogException;
@@ -145,13 +116,9 @@ public interface Catalog extends AutoCloseable {
     void close() throws CatalogException;
   }
 
-  /**
-   * Everything that comes from records as of one moment, by table and key. Catalogs with the same
-   * rows are equal, whatever keeps them.
-   */
+  /** A snapshot of all rows derived from records, by table and key, for comparing catalogs. */
   RowCursor rows() throws CatalogException;
 
-  /** Hands out all {@link #rows}. */
   default void dump(Consumer<String> row) throws CatalogException {
     try (RowCursor rows = rows()) {
       for (String next = rows.next(); next != null; next = rows.next()) {
@@ -160,11 +127,7 @@ public interface Catalog extends AutoCloseable {
     }
   }
 
-  /**
-   * Compares all that comes from records with another catalog.
-   *
-   * @return null if both are equal, else what differs first, for people
-   */
+  /** Describes the first difference from another catalog; null if they are equal. */
   default @Nullable String firstDifference(Catalog other) throws CatalogException {
     try (RowCursor mine = rows();
         RowCursor others = other.rows()) {
@@ -183,14 +146,9 @@ public interface Catalog extends AutoCloseable {
     }
   }
 
-  /**
-   * Looks at everything that is stored.
-   *
-   * @throws CatalogDamagedException if something is wrong, saying what
-   */
+  /** Checks all stored data; throws {@link CatalogDamagedException} on damage. */
   void checkIntegrity() throws CatalogException;
 
-  /** Closing twice does nothing. */
   @Override
   void close() throws CatalogException;
 }

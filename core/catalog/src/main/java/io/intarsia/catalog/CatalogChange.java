@@ -5,26 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one record says about the catalog. Everything is explicit, so that applying the same records
- * again gives the same catalog: ids and numbers are assigned before the record is written, under
- * the commit lock, from {@link Catalog#nextImageId} and {@link Catalog#nextVersionNumber}.
- *
- * <p>Times are of the years 0 to 9999 and are kept in whole milliseconds; what is finer is cut off.
+ * The effect of one record. Ids and numbers are assigned under the commit lock before the record is
+ * written, so replaying the records is deterministic. Times are in the years 0 to 9999, truncated
+ * to milliseconds.
  */
 public sealed interface CatalogChange {
 
   /**
-   * A check-in. The image comes into being with its first version.
+   * A check-in. The first version creates the image.
    *
-   * @param id a known image or the next image id, with a number that no version of it has had
-   * @param imageName the image's name at this time; for a new image a name that no image has
-   * @param owner who owns the image if it is new; a known image keeps its owner
-   * @param manifest fingerprint of the image manifest, 32 bytes; not to be changed
-   * @param message what the user said, or null
-   * @param derivedFrom a known version, removed or not, or null
+   * @param id a known image or the next image id, with an unused version number
+   * @param imageName the image's current name; must be unused if the image is new
+   * @param owner applies only if the image is new
+   * @param manifest fingerprint of the image manifest, 32 bytes; must not be modified
+   * @param derivedFrom a known version, possibly removed, or null
    * @param sourceFormat format of the file that was checked in, such as {@code qcow2}
    * @param fileSystems at most one for each disk and partition
-   * @param access the access list of the image if it is new; a known image keeps its own
+   * @param access applies only if the image is new
    */
   record VersionAdded(
       VersionId id,
@@ -74,10 +71,7 @@ public sealed interface CatalogChange {
   }
 
   /**
-   * A present version was looked at again by newer readers: same disk, new manifest.
-   *
-   * @param manifest fingerprint of the new image manifest, 32 bytes; not to be changed
-   * @param sizes what is to be shown from now on
+   * A version was re-analyzed: same disk, new sizes and manifest (32 bytes, not to be modified).
    */
   record VersionReplaced(
       VersionId id, byte[] manifest, VersionSizes sizes, List<VersionFileSystem> fileSystems)
@@ -88,7 +82,7 @@ public sealed interface CatalogChange {
     }
   }
 
-  /** A present version is present no longer. If it was the chosen default, the newest one is. */
+  /** A version was removed. If it was the pinned default, the newest becomes the default. */
   record VersionRemoved(VersionId id, Instant at) implements CatalogChange {
     public VersionRemoved {
       at = CatalogLimits.requireTime(at);
@@ -98,11 +92,7 @@ public sealed interface CatalogChange {
   /** A known image gets a name that no image has. */
   record ImageRenamed(long imageId, String newName) implements CatalogChange {}
 
-  /**
-   * The bare name of an image means this version from now on.
-   *
-   * @param number a present version, or null for "the newest"
-   */
+  /** Pins the default version of an image; a null number means the newest. */
   record DefaultSet(long imageId, @Nullable Long number) implements CatalogChange {
     public DefaultSet {
       if (number != null && number < 1) {
@@ -111,11 +101,7 @@ public sealed interface CatalogChange {
     }
   }
 
-  /**
-   * A user locked or unlocked an image. What a lock forbids is up to the library.
-   *
-   * @param lock who holds it; null for an unlocked image, and for locks without a holder
-   */
+  /** An image was locked or unlocked; {@code lock} is null unless there is a holder. */
   record ImageLocked(long imageId, boolean locked, @Nullable ImageLock lock)
       implements CatalogChange {
     public ImageLocked {
@@ -130,7 +116,7 @@ public sealed interface CatalogChange {
     }
   }
 
-  /** Users and groups get or lose rights to an image. */
+  /** Permissions on an image were granted or revoked. */
   record AccessChanged(long imageId, List<AccessGrant> grants) implements CatalogChange {
     public AccessChanged {
       grants = List.copyOf(grants);
@@ -140,11 +126,7 @@ public sealed interface CatalogChange {
   /** An image has another owner. */
   record OwnerChanged(long imageId, String owner) implements CatalogChange {}
 
-  /**
-   * What an image is, in words.
-   *
-   * @param description or null for none
-   */
+  /** Sets an image's description; null removes it. */
   record ImageDescribed(long imageId, @Nullable String description) implements CatalogChange {}
 
   /** An image gets, changes or loses labels. */
@@ -155,12 +137,11 @@ public sealed interface CatalogChange {
   }
 
   /**
-   * A live image was made. Its id is the number of this record, its first layer 0.
+   * A live image was created. Its id is this record's number, and its first layer is 0.
    *
-   * @param name that no live image has
-   * @param key under which its overlay is encrypted, empty for none; the catalog does not keep it
+   * @param key the overlay's encryption key, empty for none; not kept in the catalog
    * @param base the manifest of a present version, or null
-   * @param host where it was made, if several hosts share the store; the catalog does not keep it
+   * @param host the creating host in a shared store; not kept in the catalog
    */
   record LiveCreated(
       String name,
@@ -178,7 +159,7 @@ public sealed interface CatalogChange {
       }
     }
 
-    /** One of a store that no other host has. */
+    /** For a store that is not shared. */
     public LiveCreated(
         String name,
         String owner,
@@ -191,23 +172,13 @@ public sealed interface CatalogChange {
   }
 
   /**
-   * A live image goes on on another host, from the version that it stands on. It gets a new id, the
-   * number of this record. What was written to it before stays a live image of its own.
-   *
-   * @param id of the one that stays
-   * @param keptAs its name from now on, which no live image has
-   * @param key as that of {@link LiveCreated}
-   * @param host where the live image is now
+   * A live image moved to {@code host}, restarting from its backing version with this record's
+   * number as its id. The old one, {@code id}, keeps its writes and is renamed to {@code keptAs}.
    */
   record LiveTakenOver(long id, String keptAs, byte[] key, LiveHost host)
       implements CatalogChange {}
 
-  /**
-   * What was written to a live image is part of a version, on which it stands from now on.
-   *
-   * @param base the manifest of a present version
-   * @param firstLayer the first layer that this version does not have
-   */
+  /** A live image is now backed by a present version with its layers before {@code firstLayer}. */
   record LiveRebased(long id, LiveBase base, long firstLayer) implements CatalogChange {}
 
   /** A live image is gone, and its name free. */

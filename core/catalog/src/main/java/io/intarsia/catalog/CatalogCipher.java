@@ -1,30 +1,19 @@
 package io.intarsia.catalog;
 
-/**
- * What hides from others what a catalog says. Sealing is deterministic: equal values in equal
- * contexts give equal results, by which a value is looked up, and others do not. Thread-safe.
- */
+/** Encrypts catalog values deterministically per context, so they can be looked up. Thread-safe. */
 public interface CatalogCipher {
-  /** Hides nothing, and finds damage by chance only. */
+  /** No encryption; detects only accidental damage. */
   static CatalogCipher none() {
     return PlainCatalog.INSTANCE;
   }
 
-  /** Whether values stand in the catalog as they are. */
+  /** Whether values are stored unencrypted. */
   boolean isPlain();
 
-  /**
-   * What stands in the catalog for a value.
-   *
-   * @param context the column, and where values are not looked up, the row
-   */
+  /** The context names the column and, for values that are not looked up, the row. */
   String seal(String context, String value);
 
-  /**
-   * The inverse of {@link #seal}.
-   *
-   * @throws IllegalArgumentException if that is not what {@code seal} gave in this context
-   */
+  /** Throws {@link IllegalArgumentException} unless {@link #seal} made it in this context. */
   String open(String context, String sealed);
 
   /** The checksum of a row. */

@@ -2,7 +2,7 @@ package io.intarsia.catalog;
 
 import org.jspecify.annotations.Nullable;
 
-/** The file system of the catalog has no room left. */
+/** The catalog's file system is out of space. */
 public final class CatalogFullException extends CatalogException {
   private static final long serialVersionUID = 1L;
 

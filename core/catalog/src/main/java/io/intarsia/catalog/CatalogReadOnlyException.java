@@ -2,7 +2,7 @@ package io.intarsia.catalog;
 
 import org.jspecify.annotations.Nullable;
 
-/** The catalog was opened for reading, or lies where this process may not write. */
+/** The catalog was opened read-only, or this process cannot write to it. */
 public final class CatalogReadOnlyException extends CatalogException {
   private static final long serialVersionUID = 1L;
 

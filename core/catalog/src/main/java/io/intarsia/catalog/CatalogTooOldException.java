@@ -1,9 +1,6 @@
 package io.intarsia.catalog;
 
-/**
- * The catalog was written by an older Intarsia, or has no content yet, and opening it only for
- * reading does not change that.
- */
+/** The catalog is outdated or empty, and cannot be upgraded because it was opened read-only. */
 public final class CatalogTooOldException extends CatalogException {
   private static final long serialVersionUID = 1L;
 

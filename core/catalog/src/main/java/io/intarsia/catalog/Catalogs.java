@@ -3,12 +3,10 @@ package io.intarsia.catalog;
 import java.io.IOException;
 
 /**
- * Where a store keeps its catalog: opens it, and puts a rebuilt one in its place. An implementation
- * translates its errors into those of this package, so that the library can go on without a catalog
- * that is damaged, full, read-only or too old.
+ * Opens and replaces a store's catalog. Implementations throw this package's exceptions, so that
+ * the library can work around a damaged, full, read-only or outdated catalog.
  */
 public interface Catalogs {
-  /** What a catalog is opened for. */
   enum Mode {
     /** The catalog must exist. Works where nothing can be written, too. */
     READ_ONLY,
@@ -18,7 +16,7 @@ public interface Catalogs {
     READ_WRITE
   }
 
-  /** What reports call the catalog of a data key. */
+  /** The display name of the catalog of a data key. */
   String name(int epoch);
 
   /**
@@ -32,31 +30,19 @@ public interface Catalogs {
    */
   Catalog open(CatalogKey key, Mode mode) throws CatalogException;
 
-  /**
-   * Opens the catalog for reading while no other process uses it: works where there is no room
-   * left, too.
-   */
+  /** Opens the catalog for exclusive reading, which works even on a full disk. */
   Catalog openAlone(CatalogKey key) throws CatalogException;
 
-  /** What a rebuilt catalog is made of. */
   interface Source {
-    /** Fills an empty catalog. */
     void fill(Catalog empty) throws IOException;
 
-    /**
-     * Refuses by an exception to replace a catalog that knows more than this source.
-     *
-     * @param lastRecord the last record that the catalog to be replaced has applied
-     */
+    /** Throws if the old catalog, which is at {@code lastRecord}, is ahead of this source. */
     void requireAll(long lastRecord) throws IOException;
   }
 
-  /**
-   * Replaces the catalog by one that is made anew. Other processes that have it open go on with the
-   * new content, unless the old catalog was damaged.
-   */
+  /** Rebuilds the catalog. Other processes see the new content, unless the old one was damaged. */
   void rebuild(CatalogKey key, Source source) throws IOException;
 
-  /** Deletes the catalogs of older data keys. A process that has one open goes on with it. */
+  /** Deletes the catalogs of older data keys; processes that have one open can keep using it. */
   void deleteBefore(int epoch) throws IOException;
 }

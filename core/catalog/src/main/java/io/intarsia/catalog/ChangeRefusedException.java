@@ -2,10 +2,7 @@ package io.intarsia.catalog;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A change contradicts what the catalog holds: a name that is taken, a version that is not there.
- * The catalog is as before.
- */
+/** A change contradicts the catalog, such as a duplicate name, and was not applied. */
 public final class ChangeRefusedException extends CatalogException {
   private static final long serialVersionUID = 1L;
 

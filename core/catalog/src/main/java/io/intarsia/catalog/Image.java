@@ -4,18 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image as the catalog knows it. An image whose versions were all removed stays, and so does its
- * name: a later check-in under the name continues its numbers.
+ * An image. It outlives its versions, so a later check-in continues its version numbers.
  *
- * @param id never changes and is never used again, from 1
- * @param name unique among all images
- * @param owner who made the image
- * @param created time of its first check-in, in whole milliseconds
- * @param chosenDefault number of the version that was set as default, or null for "the newest"
- * @param locked whether a user locked the image; the catalog only remembers it
+ * @param id from 1; never changes and is never reused
+ * @param created time of the first check-in, in whole milliseconds
+ * @param chosenDefault the pinned default version, or null for the newest
+ * @param locked recorded here, but enforced by the library
  * @param versionCount number of present versions
- * @param newestVersion number of the newest present version, or null if none is
- * @param details what people said about it
+ * @param newestVersion the newest present version, or null if there is none
  */
 public record Image(
     long id,
@@ -28,13 +24,12 @@ public record Image(
     @Nullable Long newestVersion,
     ImageDetails details) {
 
-  /** The same image with other details. */
   public Image with(ImageDetails other) {
     return new Image(
         id, name, owner, created, chosenDefault, locked, versionCount, newestVersion, other);
   }
 
-  /** Number of the version that the bare name means, or null if no version is present. */
+  /** The number of the default version, or null if no version is present. */
   public @Nullable Long defaultVersion() {
     return chosenDefault != null ? chosenDefault : newestVersion;
   }

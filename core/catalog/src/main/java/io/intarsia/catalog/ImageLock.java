@@ -3,14 +3,7 @@ package io.intarsia.catalog;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who locked an image, and why.
- *
- * @param holder name of the user
- * @param reason for people, or null
- * @param holderMayCommit whether the lock lets its holder add versions
- * @param since in whole milliseconds
- */
+/** Who locked an image, why and when (in whole milliseconds), and whether they may commit. */
 public record ImageLock(
     String holder, @Nullable String reason, boolean holderMayCommit, Instant since) {
   public ImageLock {

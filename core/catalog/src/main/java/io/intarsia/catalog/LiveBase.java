@@ -1,12 +1,10 @@
 package io.intarsia.catalog;
 
 /**
- * The stored disk that a live image stands on. It is kept while the live image needs it, whatever
- * becomes of its version.
+ * The backing disk of a live image, which is kept even if its version is removed.
  *
- * @param version the version, perhaps removed by now
- * @param manifest fingerprint of the image manifest that has the disk, 32 bytes; not to be changed
- * @param disk number of the disk in it, from 0
+ * @param manifest fingerprint of the image manifest, 32 bytes; must not be modified
+ * @param disk index in the manifest, from 0
  */
 public record LiveBase(VersionId version, byte[] manifest, int disk) {
   public LiveBase {

@@ -4,15 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A live image as the catalog knows it: a writable disk with a name. Its bytes lie elsewhere.
+ * The metadata of a live image.
  *
- * @param id number of the record that made it
- * @param name unique among live images
- * @param owner who made it
+ * @param id the number of the record that created it
  * @param created in whole milliseconds
- * @param virtualBytes size of the disk
- * @param base what it reads where nothing was written; null for zeros
- * @param firstLayer number of the first layer of its overlay that counts: the base has those before
+ * @param base the backing disk; null for zeros
+ * @param firstLayer the first overlay layer that the base does not contain
  */
 public record LiveEntry(
     long id,

@@ -1,9 +1,4 @@
 package io.intarsia.catalog;
 
-/**
- * The host that has what is written to a live image.
- *
- * @param id unique among the hosts that share the store
- * @param name for people
- */
+/** The host that has a live image's overlay: its unique id and display name. */
 public record LiveHost(String id, String name) {}

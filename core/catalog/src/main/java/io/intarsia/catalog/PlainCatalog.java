@@ -3,7 +3,7 @@ package io.intarsia.catalog;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/** Values as they are, with checksums against chance. */
+/** Unencrypted values, with checksums against accidental damage. */
 final class PlainCatalog implements CatalogCipher {
   static final PlainCatalog INSTANCE = new PlainCatalog();
 

@@ -1,9 +1,7 @@
 package io.intarsia.catalog;
 
 /**
- * Where marking begins: the manifest of a present version, or one that a live image stands on.
- *
- * @param id the version; one that a live image stands on may be removed, or have another manifest
- * @param manifest fingerprint of the image manifest, 32 bytes; not to be changed
+ * A gc root: the manifest (32 bytes, not to be modified) of a present version or of a live image's
+ * base. In the latter case the version may be removed or have another manifest.
  */
 public record Root(VersionId id, byte[] manifest) {}

@@ -4,20 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version as the catalog knows it. A removed version stays, with {@link #removedAt} set.
+ * A version. A removed one remains, with {@link #removedAt} set.
  *
- * @param id image and number
- * @param manifest fingerprint of the image manifest, 32 bytes; not to be changed
+ * @param manifest fingerprint of the image manifest, 32 bytes; must not be modified
  * @param created time of the check-in, in whole milliseconds
- * @param message what the user said at check-in, or null
- * @param derivedFrom the version that this one was made from, perhaps of another image and perhaps
- *     removed by now, or null
- * @param sizes what the check-in measured
+ * @param derivedFrom the parent, possibly removed or of another image, or null
  * @param sourceFormat format of the file that was checked in, such as {@code qcow2}
- * @param recordNumber number of the record that added the version
- * @param manifestRecordNumber number of the record that the manifest comes from: the same, or the
- *     last one that replaced it
- * @param removedAt when the version was removed, or null while it is present
+ * @param recordNumber the record that added the version
+ * @param manifestRecordNumber the record that last set the manifest
  */
 public record Version(
     VersionId id,

@@ -26,12 +26,7 @@ public enum VersionOrder implements Comparator<String> {
   RUBY,
   GO;
 
-  /**
-   * The order of a package manager.
-   *
-   * @param manager as in {@link InstalledPackage#manager}
-   * @throws IllegalArgumentException if there is none of that name
-   */
+  /** The order of a package manager; throws {@link IllegalArgumentException} if it is unknown. */
   public static VersionOrder of(String manager) {
     for (VersionOrder order : values()) {
       if (order.manager().equals(manager)) {

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A file is no database, or is damaged. */
+/** A file is not a database, or is damaged. */
 public final class DamagedException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -10,12 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 
-/**
- * Tells a full disk, or a limit on the size of files, from other reasons for which a database
- * cannot be used.
- */
+/** Recognizes errors caused by a full disk or a file size limit. */
 public final class FullDisk {
-  /** Where Linux says what this process may do: a name, what holds, what it could be raised to. */
+  /** The process's resource limits: name, soft limit and hard limit. */
   private static final Path LIMITS = Path.of("/proc/self/limits");
 
   private static final Pattern FILE_LIMIT = Pattern.compile("Max file size +(\\d+) .*");
@@ -26,11 +23,8 @@ public final class FullDisk {
   private FullDisk() {}
 
   /**
-   * Whether want of room is the reason of an error. SQLite says so of the file and its log, but not
-   * of the index of the log, which it also cannot do without.
-   *
-   * @param file of the database
-   * @param code the primary code of the error
+   * Whether a primary error code is due to lack of space, which SQLite misreports for the WAL
+   * index.
    */
   public static boolean isReason(String file, int code) {
     return code == SQLiteErrorCode.SQLITE_FULL.code

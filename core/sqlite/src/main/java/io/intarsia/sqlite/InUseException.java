@@ -3,7 +3,7 @@ package io.intarsia.sqlite;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Another process has the database, and keeps it. */
+/** Another process has the database locked exclusively. */
 public final class InUseException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -29,11 +29,10 @@ public final class Sql implements Closeable {
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
   /**
-   * Opens the database, or makes an empty one.
+   * Opens or creates the database and runs the {@code settings} statements.
    *
-   * @param settings statements that are run before others
-   * @throws InUseException if another process has it for itself
-   * @throws DamagedException if the file is no database
+   * @throws InUseException if another process has it locked exclusively
+   * @throws DamagedException if the file is not a database
    */
   public Sql(Path file, String... settings) throws IOException {
     this.file = file;
@@ -57,7 +56,6 @@ public final class Sql implements Closeable {
     }
   }
 
-  /** Takes the rows of a query. */
   @FunctionalInterface
   public interface Reading<T> {
     T read(ResultSet rows) throws SQLException, IOException;
@@ -68,13 +66,12 @@ public final class Sql implements Closeable {
     return lock;
   }
 
-  /** A transaction. */
   @FunctionalInterface
   public interface Work<T> {
     @Nullable T run() throws IOException;
   }
 
-  /** Changes something, all of it or nothing. */
+  /** Runs the work in one transaction. */
   public <T> @Nullable T change(Work<T> work) throws IOException {
     lock.lock();
     try {
@@ -96,10 +93,7 @@ public final class Sql implements Closeable {
     }
   }
 
-  /**
-   * @param parameters {@link Long}, {@link Integer}, {@link Double}, {@link String}, {@code byte[]}
-   *     or null each
-   */
+  /** Parameters are {@link Long}, Integer, Double, String, {@code byte[]} or null. */
   public <T> T query(String sql, Reading<T> reading, @Nullable Object... parameters)
       throws IOException {
     lock.lock();
@@ -161,7 +155,7 @@ public final class Sql implements Closeable {
     return statement;
   }
 
-  /** The driver cannot use most statements again that failed, such as on a full disk. */
+  /** Most statements cannot be reused after a failure, such as a full disk. */
   private void forget(String sql) {
     try (PreparedStatement failed = statements.remove(sql)) {
       return;

@@ -18,10 +18,7 @@ import org.apache.lucene.store.IndexOutput;
 import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.store.OutputStreamIndexOutput;
 
-/**
- * Files of Lucene as blobs of a store: so they are encrypted where the store is. The writer holds a
- * lock of the store.
- */
+/** Lucene's files as blobs, so they share the store's encryption. The writer holds a store lock. */
 final class BlobDirectory extends BaseDirectory {
   /** Ends with the number of the index's format. */
   static final String FOLDER = "search/text-1/";

@@ -37,7 +37,7 @@ public final class LuceneText implements TextIndex {
 
   static final String WORD = "word";
 
-  /** Lucene says there what could make it faster, on standard error; kept from being collected. */
+  /** Silences Lucene's performance hints; referenced here so that it is not garbage-collected. */
   private static final Logger LOGGER = Logger.getLogger("org.apache.lucene");
 
   static {
@@ -96,7 +96,7 @@ public final class LuceneText implements TextIndex {
     return Fingerprint.read(bytes.bytes, bytes.offset);
   }
 
-  /** Whether an index is missing, damaged or of another Lucene, and has to be made anew. */
+  /** Whether an index is missing, damaged or incompatible, and must be rebuilt. */
   static boolean isUnusable(IOException e) {
     return e instanceof IndexNotFoundException
         || e instanceof CorruptIndexException

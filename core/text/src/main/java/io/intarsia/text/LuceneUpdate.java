@@ -57,11 +57,7 @@ final class LuceneUpdate implements TextIndex.Update {
     visit(content -> known.add(LuceneText.fingerprint(content)));
   }
 
-  /**
-   * Goes on with the index of a store, or begins it anew where its files cannot be read.
-   *
-   * @param lock closed with this
-   */
+  /** Opens a store's index, or recreates an unreadable one. Takes ownership of the lock. */
   static LuceneUpdate begin(BlobStore blobs, Coordination.Held lock) throws IOException {
     LuceneUpdate begun = null;
     try {

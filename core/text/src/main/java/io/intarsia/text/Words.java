@@ -6,10 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.lucene.util.BytesRef;
 
-/**
- * The words of a text as {@code grep -w -i} sees them: letters, digits and {@code _}, in UTF-8. A
- * word is known by its first bytes, so that two very long ones may be taken for the same.
- */
+/** Splits UTF-8 text into words as {@code grep -w -i} does. Very long words are truncated. */
 final class Words {
   private static final int MAX_WORD_BYTES = 255;
 
@@ -99,7 +96,7 @@ final class Words {
     return bytes;
   }
 
-  /** A capital letter stays if no small one leads to it, such as the sign of Kelvin. */
+  /** Keeps capitals that are not the upper case of any letter, such as the Kelvin sign. */
   private static int folded(int character) {
     int capital = Character.toUpperCase(character);
     int small = Character.toLowerCase(capital);

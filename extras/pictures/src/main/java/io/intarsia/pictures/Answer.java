@@ -37,12 +37,7 @@ final class Answer {
         .array();
   }
 
-  /**
-   * Reads the numbers into their place.
-   *
-   * @return the power of the noise upon them
-   * @throws PictureException if there is no such noise
-   */
+  /** Reads the numbers and returns their noise power, which must be valid. */
   static double read(byte[] block, float[] numbers, int from, int to) throws PictureException {
     float noise =
         block.length < Float.BYTES

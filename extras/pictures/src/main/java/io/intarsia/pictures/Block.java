@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
-/** Bytes in a file behind their length and checksum. */
+/** A block of bytes preceded by its length and checksum. */
 final class Block {
   private static final int HEADER_BYTES = 8;
 
@@ -19,13 +19,7 @@ final class Block {
     out.write(bytes);
   }
 
-  /**
-   * Reads a block.
-   *
-   * @param most bytes that it can have
-   * @param what is in the file, for messages
-   * @throws PictureException if it is damaged, cut short or longer
-   */
+  /** Reads a block of at most {@code most} bytes; {@code what} names the file in errors. */
   static byte[] read(InputStream in, int most, String what) throws IOException {
     byte[] header = in.readNBytes(HEADER_BYTES);
     if (header.length == HEADER_BYTES) {

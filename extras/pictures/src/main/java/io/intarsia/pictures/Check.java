@@ -1,9 +1,9 @@
 package io.intarsia.pictures;
 
 /**
- * Sums of a picture's numbers that only the owner can make: each number is added to one of 256
- * sums, or taken from it, as the key says. The sums of two pictures are as far apart as the
- * pictures, with an error of about 9 percent, and a server that sees neither cannot aim at them.
+ * A keyed sketch of a picture: each number is added to or subtracted from one of 256 sums. The
+ * distance of two sketches estimates that of the pictures to about 9 percent, and a server cannot
+ * forge a match.
  */
 final class Check {
   static final int SUMS = 256;

@@ -10,9 +10,7 @@ final class Hadamard {
   private final float[][] square;
   private final float[][] turned;
 
-  /**
-   * @param length of a row: a power of 4
-   */
+  /** The row length must be a power of 4. */
   Hadamard(int length) {
     side = 1 << (Integer.numberOfTrailingZeros(length) / 2);
     square = new float[side][side];

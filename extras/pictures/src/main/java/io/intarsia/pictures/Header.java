@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * How files of samples and answers begin: what everybody may know of a picture.
+ * The public header of sample and answer files.
  *
- * @param samples percent of the numbers that are kept
- * @param planes 1 is grey, 3 is colour
+ * @param samples the percentage of numbers kept
+ * @param planes 1 for grey, 3 for colour
  * @param id of this sensing of the picture, in hexadecimal
  */
 record Header(int samples, int planes, int width, int height, String id) {
@@ -23,7 +23,7 @@ record Header(int samples, int planes, int width, int height, String id) {
   static final int ID_BYTES = 16;
   static final int BYTES = 40;
 
-  /** Pixels of the padded picture; what a command's memory has room for. */
+  /** The most pixels in a padded picture that fit in a command's memory. */
   static final int MAX_PIXELS = 1 << 25;
 
   private static final int VERSION = 1;
@@ -44,7 +44,6 @@ record Header(int samples, int planes, int width, int height, String id) {
     return samples == 10 || samples == 25 || samples == 50 || samples == ALL;
   }
 
-  /** Whether a picture is not too large. */
   static boolean fits(int width, int height) {
     return width > 0 && height > 0 && (long) padded(width) * padded(height) <= MAX_PIXELS;
   }
@@ -92,12 +91,7 @@ record Header(int samples, int planes, int width, int height, String id) {
     return (int) crc.getValue();
   }
 
-  /**
-   * Reads a header.
-   *
-   * @param what is in the file, for messages
-   * @throws PictureException if it is another file, of a later version, or damaged
-   */
+  /** Reads a header, rejecting foreign, newer or damaged files; {@code what} is for messages. */
   static Header read(InputStream in, byte[] magic, String what) throws IOException {
     byte[] header = in.readNBytes(BYTES);
     if (header.length < BYTES || !Arrays.equals(header, 0, magic.length, magic, 0, magic.length)) {

@@ -7,13 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import javax.imageio.stream.ImageInputStream;
 
-/**
- * What ImageIO does not say of a JPEG: how many colour components it has, and how its camera was
- * held.
- *
- * @param components 4 are CMYK
- * @param orientation as EXIF numbers it; 1 is upright
- */
+/** A JPEG's component count (4 is CMYK) and EXIF orientation (1 is upright). */
 record JpegMarkers(int components, int orientation) {
   private static final int UPRIGHT = 1;
   private static final int LAST_ORIENTATION = 8;

@@ -60,10 +60,7 @@ record Level(int plane, int number, int width, int height, int percent) {
     return (firstRow(group + 1) - firstRow(group)) * keptOutputs();
   }
 
-  /**
-   * Which outputs are kept, in ascending order: a choice that everybody knows, and no picture
-   * changes.
-   */
+  /** The kept outputs in ascending order; the choice is public and independent of the picture. */
   int[] outputs() {
     int[] outputs = new int[keptOutputs()];
     long state = plane * 8L + number;

@@ -1,9 +1,8 @@
 package io.intarsia.pictures;
 
 /**
- * Tells numbers from the noise upon them. The numbers are taken for a mixture of normal
- * distributions around zero, which is learnt from what is seen. All depends on magnitudes alone, so
- * it is computed once for each bin of them. {@link StrictMath} gives the same on every machine.
+ * Denoises numbers with a learned zero-mean Gaussian mixture, computed once per magnitude bin.
+ * {@link StrictMath} makes the result the same on every machine.
  */
 final class Mixture {
   private static final double MIN_WEIGHT = 1e-6;
@@ -24,13 +23,11 @@ final class Mixture {
   }
 
   /**
-   * Learns from what is seen.
+   * Fits the mixture and returns the mean squared error.
    *
-   * @param counts how many magnitudes are in each bin
-   * @param width of a bin
-   * @param noise power of the noise
-   * @param share set to the part of a number in each bin that is no noise, on average
-   * @return how far the numbers are from that, squared, on average
+   * @param counts a histogram of magnitudes, with bins of {@code width}
+   * @param noise the noise power
+   * @param share receives the expected signal fraction for each bin
    */
   double learn(int[] counts, double width, double noise, float[] share) {
     int kinds = weights.length;

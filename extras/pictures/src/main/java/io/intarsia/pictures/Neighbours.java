@@ -1,9 +1,8 @@
 package io.intarsia.pictures;
 
 /**
- * Tells details from noise by their neighbours, which are known only where the secret order was
- * undone: numbers with as busy surroundings, in place and in the other two bands, are judged
- * together.
+ * Denoises the unshuffled coefficients by grouping those with similar local energy, both nearby and
+ * in the other two bands.
  */
 final class Neighbours {
   private static final int KINDS = 16;
@@ -36,18 +35,14 @@ final class Neighbours {
     this.size = level.size();
   }
 
-  /**
-   * Leaves of a level what is likely behind its noise.
-   *
-   * @param noise its power
-   */
+  /** Denoises a level, given the noise power. */
   static void clean(float[] numbers, Level level, double noise) {
     Neighbours neighbours = new Neighbours(numbers, level);
     char[] surroundings = neighbours.surroundings();
     neighbours.clean(surroundings, neighbours.kinds(surroundings), noise);
   }
 
-  /** How busy it is around each number. */
+  /** The local energy around each number. */
   private char[] surroundings() {
     char[] result = new char[size];
     int band = width * height;
@@ -96,7 +91,7 @@ final class Neighbours {
     return mirrored < length ? mirrored : 2 * length - 1 - mirrored;
   }
 
-  /** Which kind each sort of surroundings is, so that all kinds have about as many numbers. */
+  /** Assigns local energies to classes of roughly equal size. */
   private byte[] kinds(char[] surroundings) {
     int[] counts = new int[SURROUNDINGS];
     for (char each : surroundings) {

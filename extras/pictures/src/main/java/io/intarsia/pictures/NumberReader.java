@@ -1,6 +1,6 @@
 package io.intarsia.pictures;
 
-/** Reads what {@link NumberWriter} wrote; of other bytes it makes some numbers, too. */
+/** Reads what {@link NumberWriter} wrote; other input yields arbitrary numbers. */
 final class NumberReader extends NumberCoder {
   private final byte[] bytes;
   private int next;

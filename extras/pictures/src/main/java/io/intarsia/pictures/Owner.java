@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner's part: senses pictures, and recovers them with what a server answers. Each sensing has
- * an id and keys of its own, which nobody can choose: a key used twice would give pictures away.
+ * The owner's side: senses pictures and recovers them from a server's answer. Each sensing has a
+ * fresh id and keys, because reusing a key would leak pictures.
  */
 public final class Owner {
   /** More than a file of samples can have. */
@@ -20,19 +20,10 @@ public final class Owner {
     this.key = key;
   }
 
-  /**
-   * A sensed picture.
-   *
-   * @param file the file of samples
-   * @param decibels how near the recovered picture comes: PSNR of its brightness
-   */
+  /** The file of samples, and the PSNR of the recovered luminance. */
   public record Sensed(byte[] file, double decibels) {}
 
-  /**
-   * Senses a picture, and solves it once to know what a right answer is like.
-   *
-   * @param samples percent of the numbers to keep: 10, 25, 50 or 100
-   */
+  /** Senses 10, 25, 50 or 100 percent of a picture, and solves it once to calibrate the check. */
   public Sensed sense(Picture picture, int samples) throws IOException {
     byte[] id = new byte[Header.ID_BYTES];
     new SecureRandom().nextBytes(id);
@@ -47,12 +38,9 @@ public final class Owner {
   }
 
   /**
-   * Recovers a picture.
+   * Recovers a picture from a server's answer, or solves it locally if that is null.
    *
-   * @param samples the file of samples
-   * @param answer the server's, or null to solve it here
-   * @throws PictureException if the key is another one, a file is damaged, or the answer false or
-   *     for other samples
+   * @throws PictureException if the key is wrong, a file is damaged, or the answer does not match
    */
   public Picture recover(InputStream samples, @Nullable InputStream answer) throws IOException {
     return new Recovery(key, samples.readNBytes(MAX_BYTES)).recover(answer);

@@ -1,11 +1,6 @@
 package io.intarsia.pictures;
 
-/**
- * A picture of 8 bits: one plane of grey, or brightness and two planes of colour (Cb and Cr, as in
- * JPEG) of half the width and height.
- *
- * @param planes line by line, without gaps
- */
+/** An 8-bit picture in packed rows: grey, or luminance with half-size Cb and Cr as in JPEG. */
 public record Picture(int width, int height, byte[][] planes) {
   static final int COLOUR = 3;
 

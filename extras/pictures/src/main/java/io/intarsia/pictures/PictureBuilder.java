@@ -10,9 +10,7 @@ final class PictureBuilder {
   private final byte[] brightness;
   private final short[][] colourSums;
 
-  /**
-   * @param orientation as EXIF numbers it: 1 is upright, from 5 on the sides are exchanged
-   */
+  /** The EXIF orientation is 1 for upright; from 5 on, width and height are swapped. */
   PictureBuilder(int fileWidth, int fileHeight, int orientation, boolean grey) {
     this.fileWidth = fileWidth;
     this.fileHeight = fileHeight;
@@ -24,11 +22,7 @@ final class PictureBuilder {
         new short[grey ? 0 : Picture.COLOUR - 1][Picture.side(width, 1) * Picture.side(height, 1)];
   }
 
-  /**
-   * Adds a line.
-   *
-   * @param colours red, green and blue of 8 bits each; or grey
-   */
+  /** Adds a line of 8-bit RGB or grey values. */
   void add(int line, int[] colours) {
     for (int column = 0; column < fileWidth; column++) {
       // Mirrored or upside down in the file, and then perhaps with exchanged sides.

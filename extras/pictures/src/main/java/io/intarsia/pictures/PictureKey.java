@@ -33,11 +33,7 @@ public final class PictureKey {
     this.key = key;
   }
 
-  /**
-   * Makes a key in a file that only its owner can read.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if there is a file of this name
-   */
+  /** Creates a key in a new file that only its owner can read. */
   public static PictureKey create(Path file) throws IOException {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
@@ -54,11 +50,7 @@ public final class PictureKey {
     return new PictureKey(key);
   }
 
-  /**
-   * The key in the text of such a file.
-   *
-   * @throws PictureException if it holds none
-   */
+  /** Parses the text of a key file, or throws {@link PictureException}. */
   public static PictureKey of(String text) throws PictureException {
     Matcher line = LINE.matcher(text.strip());
     if (!line.matches()) {

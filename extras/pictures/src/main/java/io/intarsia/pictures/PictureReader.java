@@ -22,7 +22,7 @@ import javax.imageio.stream.FileImageInputStream;
 import javax.imageio.stream.ImageInputStream;
 import org.w3c.dom.Node;
 
-/** Reads PNG and JPEG files. What would come back as something else is refused. */
+/** Reads PNG and JPEG files, rejecting those that could not be reproduced. */
 public final class PictureReader {
   private static final String PNG_METADATA = "javax_imageio_png_1.0";
   private static final int MAX_PROFILE_BYTES = 1 << 22;
@@ -38,10 +38,10 @@ public final class PictureReader {
   }
 
   /**
-   * Reads a picture and turns it upright, as its camera says.
+   * Reads a picture and applies its EXIF orientation.
    *
-   * @throws PictureException if it is none, is too large, or has what would be lost: transparent
-   *     parts, more than 8 bits, inks instead of colours
+   * @throws PictureException if it is invalid or too large, or has transparency, more than 8 bits
+   *     or CMYK colours
    */
   public static Picture read(Path file) throws IOException {
     try (ImageInputStream in = new FileImageInputStream(file.toFile())) {

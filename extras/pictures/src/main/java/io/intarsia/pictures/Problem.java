@@ -3,9 +3,8 @@ package io.intarsia.pictures;
 import java.util.Arrays;
 
 /**
- * Finds numbers of which samples of their transform are known, by orthogonal approximate message
- * passing: a linear estimate and a judgement by magnitudes, in turn. One thread and no library does
- * the sums in one order, so the result is the same to the last bit on every machine.
+ * Recovers numbers from samples of their transform by orthogonal approximate message passing. It is
+ * single-threaded and uses no library, so the result is bit-identical on every machine.
  */
 final class Problem {
   /** Samples are rounded to multiples of it. */
@@ -31,18 +30,10 @@ final class Problem {
   private final int[] counts = new int[BINS];
   private final float[] factors = new float[BINS];
 
-  /**
-   * What was found.
-   *
-   * @param numbers with noise upon them that is white and normal
-   * @param noise its power
-   */
+  /** The numbers with white Gaussian noise, and the noise power. */
   record Solution(float[] numbers, double noise) {}
 
-  /**
-   * @param samples of one row after the other
-   * @param outputs which outputs of each row's transform they are
-   */
+  /** The samples are row by row; {@code outputs} are their indexes in each row's transform. */
   Problem(float[] samples, int[] outputs, int rowLength) {
     this.samples = samples;
     this.outputs = outputs;
@@ -93,7 +84,7 @@ final class Problem {
     return new Solution(seen, noise);
   }
 
-  /** What the samples have that the guess does not explain; returns its mean power. */
+  /** Computes the residual of a guess and returns its mean power. */
   private double rest(float[] guess, float[] rest) {
     System.arraycopy(guess, 0, rest, 0, guess.length);
     float[] kept = new float[outputs.length];
@@ -113,7 +104,7 @@ final class Problem {
     return sum / samples.length;
   }
 
-  /** Makes of the rest what the numbers look like through noise; returns the largest magnitude. */
+  /** Turns the residual into a noisy estimate; returns the largest magnitude. */
   private float look(float[] guess, float[] rest) {
     float factor = (float) inverseShare;
     float largest = 0;

@@ -6,7 +6,7 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 
-/** Encrypts what the server has no business with, bound to the open part of the file. */
+/** Encrypts the private part of a file, authenticating the public part with it. */
 final class Seal {
   private static final int TAG_BITS = 128;
 
@@ -23,12 +23,7 @@ final class Seal {
     }
   }
 
-  /**
-   * Decrypts.
-   *
-   * @param open begins with the open part
-   * @throws PictureException if the key is another one, or any byte of the file
-   */
+  /** Decrypts; throws {@link PictureException} if the key is wrong or the file was modified. */
   static byte[] decrypt(SecretKey key, byte[] open, int openLength, byte[] sealed)
       throws PictureException {
     try {

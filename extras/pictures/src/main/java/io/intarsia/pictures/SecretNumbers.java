@@ -8,10 +8,7 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.IvParameterSpec;
 
-/**
- * Random numbers that a key decides: the stream of AES in counter mode, in words of 64 bits. They
- * can be read in either direction.
- */
+/** A keyed, random-access stream of 64-bit words, from AES in counter mode. */
 final class SecretNumbers {
   private static final VarHandle WORD =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

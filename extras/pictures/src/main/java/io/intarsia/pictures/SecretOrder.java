@@ -21,7 +21,6 @@ final class SecretOrder {
     }
   }
 
-  /** Undoes {@link #hide}. */
   void restore(float[] numbers) {
     for (int i = 0; i < numbers.length; i++) {
       long word = random.at(i);

@@ -5,9 +5,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The server's part: finds the details of a picture from its samples, without the key, in an order
- * that only the owner can undo. Memory stays below 60 MB whatever the input says, and the time
- * below that of a picture of the largest size. Threads may call it at once.
+ * The server's side: recovers a picture's shuffled details from its samples, without the key. For
+ * any input, it uses under 60 MB and no more time than for the largest picture. Thread-safe.
  */
 public final class Solver {
   /** The more rounds, the better; from here on there is little to gain. */
@@ -16,10 +15,9 @@ public final class Solver {
   private Solver() {}
 
   /**
-   * Reads a file of samples and writes the answer, group by group.
+   * Reads samples up to their optional encrypted part, and writes the answer group by group.
    *
-   * @param samples is read up to its encrypted part, which may be missing
-   * @throws PictureException if they are no samples or damaged; the answer is incomplete then
+   * @throws PictureException if the samples are invalid; the answer is then incomplete
    */
   public static void solve(InputStream samples, OutputStream answer) throws IOException {
     Header header = Header.read(samples, Header.SAMPLES, "samples");

@@ -49,7 +49,6 @@ final class Wavelets {
     }
   }
 
-  /** Undoes {@link #forward}. */
   static void inverse(float[] plane, int width, int height) {
     for (int level = LEVELS - 1; level >= 0; level--) {
       columns(plane, width, width >> level, height >> level, false);

@@ -25,7 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
 
-/** A file in a live directory, which another process shows. */
+/** A file in a live directory that another process has mounted. */
 public final class DirectoryFile {
   private static final String USER = "user.";
   private static final String RAW = "raw";
@@ -37,10 +37,7 @@ public final class DirectoryFile {
     this.path = path;
   }
 
-  /**
-   * Whether a word of a command line means a file, and no live image: it has a slash, or the
-   * command runs in a live directory.
-   */
+  /** Whether an argument names a file: it has a slash, or we are in a live directory. */
   public static boolean isMeant(String word) {
     try {
       return word.contains("/") || isLive(Path.of("").toAbsolutePath());
@@ -49,7 +46,7 @@ public final class DirectoryFile {
     }
   }
 
-  /** The same of a file that is there: else the word may mean a live image. */
+  /** Like {@link #isMeant}, but the file must also exist. */
   public static boolean isFound(String word) {
     return word.contains("/") || (isMeant(word) && Files.exists(Path.of(word)));
   }
@@ -58,11 +55,7 @@ public final class DirectoryFile {
     return Files.getFileStore(directory).name().equals(LiveDirectory.MOUNT_SOURCE);
   }
 
-  /**
-   * A file by its path, which may not exist yet.
-   *
-   * @throws LibraryException if no live directory is there
-   */
+  /** The file need not exist; throws {@link LibraryException} outside a live directory. */
   public static DirectoryFile of(String path) throws IOException {
     Path file = Path.of(path).toAbsolutePath();
     Path above = file.getParent();
@@ -78,10 +71,9 @@ public final class DirectoryFile {
   }
 
   /**
-   * Makes a version of the disk in the file, as it is at one moment. Of a raw disk nothing is read
-   * or stored again that the directory has stored.
+   * Stores a snapshot of the file as a version, reusing a raw disk's already stored data.
    *
-   * @throws LibraryException if the file needs others, which nobody allowed it to read
+   * @throws LibraryException if the file refers to others that it is not allowed to read
    */
   public CheckInResult commit(Library library, CheckInRequest request, Progress progress)
       throws IOException {
@@ -111,7 +103,7 @@ public final class DirectoryFile {
     }
   }
 
-  /** The sealed file under the name that people know. */
+  /** The snapshot, described by the file's user-visible name. */
   private ByteSource named(ByteSource file) throws IOException {
     return file.slice(path.toString(), 0, file.size());
   }
@@ -125,11 +117,7 @@ public final class DirectoryFile {
     }
   }
 
-  /**
-   * Makes the file, which begins as a version.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if there is one
-   */
+  /** Creates the file, which must not exist, as a clone of a version. */
   public void create(ImageReference version) throws IOException {
     Files.createFile(path);
     try {
@@ -143,7 +131,6 @@ public final class DirectoryFile {
     }
   }
 
-  /** Length of the file in bytes. */
   public long size() throws IOException {
     return Files.size(path);
   }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** The directory of a store whose files are deduplicated while they are written. */
 public final class LiveDirectory implements Closeable {
-  /** What lists of mounts call a live directory. */
+  /** The source name of a live directory in mount tables. */
   public static final String MOUNT_SOURCE = "intarsia-live";
 
   private final Library library;
@@ -44,11 +44,9 @@ public final class LiveDirectory implements Closeable {
   }
 
   /**
-   * Opens the directory, or makes it.
+   * Opens or creates the directory for {@code user}; {@code notes} receives background errors.
    *
-   * @param user who mounts it, and owns a new one
-   * @param notes told of what goes wrong in the background
-   * @throws LibraryException if another process shows it, or the store is encrypted
+   * @throws LibraryException if another process has it mounted, or the store is encrypted
    */
   public static LiveDirectory open(
       Library library, int user, int group, Storing.Limits limits, Consumer<String> notes)
@@ -96,7 +94,6 @@ public final class LiveDirectory implements Closeable {
     }
   }
 
-  /** What a mount of it answers the kernel. */
   public Requests requests() {
     return requests;
   }

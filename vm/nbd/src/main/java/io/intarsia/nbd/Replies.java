@@ -7,10 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Writes the replies to requests. Data lie in a buffer of {@link Buffers} behind room for the head,
- * so that a reply is one array and one call.
- */
+/** Writes replies. Buffers reserve space for the header, so that a reply takes one write. */
 final class Replies {
   private static final int SIMPLE_HEAD = 16;
   private static final int CHUNK_HEAD = 20;

@@ -5,7 +5,7 @@ import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.RecordAuthor;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the table {@code author}, which a catalog has from the first record with one on. */
+/** The table {@code author}, which is created with the first record that has an author. */
 final class Authors {
   static final String SELECT = "SELECT record_number, name, made_millis, row_check FROM author ";
 
@@ -30,7 +30,6 @@ final class Authors {
         database.check(CanonicalRow.author(recordNumber, author)));
   }
 
-  /** The line of the present row of a result. */
   static CanonicalRow readLine(Rows rows) throws CatalogException {
     return CanonicalRow.author(rows.integer(1), read(rows));
   }

@@ -30,10 +30,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What each kind of change does to the tables. Called inside a transaction; refuses what
- * contradicts them, after which the transaction is to be rolled back.
- */
+/** Applies changes inside a transaction, which the caller rolls back if one is refused. */
 final class ChangeApplier {
   private final Database database;
 
@@ -125,7 +122,7 @@ final class ChangeApplier {
     }
   }
 
-  /** Whether the image is new; it is there then. */
+  /** Creates the image if necessary, and returns whether it is new. */
   private boolean requireImageFor(VersionAdded added) throws CatalogException {
     long imageId = added.id().imageId();
     ImageRow image = Images.row(database, imageId);
@@ -196,7 +193,7 @@ final class ChangeApplier {
     }
   }
 
-  /** The id of an image, of which something is going to be said. */
+  /** Returns the id of an image whose details are about to change. */
   private long describable(long imageId) throws CatalogException {
     Schema.CURRENT.migrate(database, Schema.DETAILS);
     return requireImage(imageId).id();
@@ -288,7 +285,7 @@ final class ChangeApplier {
     return found.getFirst();
   }
 
-  /** What a removed version needed may be gone. */
+  /** The data of a removed version may be gone. */
   private void requireManifest(LiveBase base) throws CatalogException {
     if (!Arrays.equals(requirePresent(base.version()).manifest(), base.manifest())) {
       throw refused("the backing version of a live image has a different manifest");

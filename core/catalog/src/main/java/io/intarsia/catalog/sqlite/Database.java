@@ -28,19 +28,14 @@ final class Database implements AutoCloseable {
   private final CatalogCipher cipher;
   private final @Nullable Path scratch;
 
-  /** Queries that are not in use, by their text. Preparing one takes longer than reading a row. */
+  /** Idle prepared statements by SQL text. Preparing one takes longer than reading a row. */
   private final Map<String, PreparedStatement> idle = new HashMap<>();
 
-  /**
-   * @param name what error messages call the catalog
-   */
   Database(Connection connection, String name, CatalogCipher cipher) {
     this(connection, name, cipher, null);
   }
 
-  /**
-   * @param scratch a directory that is to be deleted with the connection, or null
-   */
+  /** The name is for error messages; {@code scratch} is a directory to delete on close. */
   Database(Connection connection, String name, CatalogCipher cipher, @Nullable Path scratch) {
     this.connection = connection;
     this.name = name;
@@ -48,7 +43,6 @@ final class Database implements AutoCloseable {
     this.scratch = scratch;
   }
 
-  /** What error messages call the catalog. */
   String name() {
     return name;
   }
@@ -57,15 +51,11 @@ final class Database implements AutoCloseable {
     return cipher;
   }
 
-  /** The checksum of a row. */
   long check(CanonicalRow line) {
     return cipher.check(line.toString());
   }
 
-  /**
-   * @param parameters {@link Long}, {@link Boolean}, {@link String}, {@link Sealed}, {@code byte[]}
-   *     or null each
-   */
+  /** Parameters are {@link Long}, Boolean, String, {@link Sealed}, {@code byte[]} or null. */
   Rows query(String sql, @Nullable Object... parameters) throws CatalogException {
     try {
       PreparedStatement known = idle.remove(sql);
@@ -82,7 +72,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Takes back a query whose results are closed. The connection closes it with itself. */
+  /** Returns a statement whose results are closed to the pool. */
   void giveBack(String sql, PreparedStatement statement) throws SQLException {
     if (!sql.startsWith("SELECT") || idle.putIfAbsent(sql, statement) != null) {
       statement.close();
@@ -126,13 +116,12 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Work that reads. */
   @FunctionalInterface
   interface Reading<T extends @Nullable Object> {
     T read() throws CatalogException;
   }
 
-  /** Reads with several queries what is true in one moment. */
+  /** Runs several queries on one snapshot. */
   <T extends @Nullable Object> T inOneMoment(Reading<T> reading) throws CatalogException {
     execute("BEGIN");
     try {
@@ -145,7 +134,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Gives up a transaction because of an error, which stays the one that is reported. */
+  /** Rolls back after an error, without masking that error. */
   void rollback(Throwable because) {
     try {
       execute("ROLLBACK");
@@ -179,7 +168,7 @@ final class Database implements AutoCloseable {
     String message = "the catalog " + name;
     if (code == SQLiteErrorCode.SQLITE_CORRUPT.code
         || code == SQLiteErrorCode.SQLITE_NOTADB.code
-        // The statements are right, so these speak of a schema or a value that is not ours.
+        // Our statements are valid, so these codes indicate a foreign schema or value.
         || code == SQLiteErrorCode.SQLITE_ERROR.code
         || code == SQLiteErrorCode.SQLITE_MISMATCH.code) {
       return damaged(name, String.valueOf(e.getMessage()), e);
@@ -212,7 +201,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** No switch: one over types makes 20 classes at each start. */
+  /** Avoids a type switch, which would generate 20 classes at each start. */
   private void bind(PreparedStatement statement, int column, @Nullable Object parameter)
       throws SQLException {
     if (parameter == null) {
@@ -253,7 +242,7 @@ final class Database implements AutoCloseable {
     }
   }
 
-  /** Closes because of an error, which stays the one that is reported. */
+  /** Closes after an error, without masking that error. */
   void closeBecause(Throwable because) {
     try {
       close();

@@ -14,10 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rows of the table {@code image_detail}: what people said about images. A catalog has the table
- * from the first record with an author on.
- */
+/** The table {@code image_detail}, which is created with the first record that has an author. */
 final class DetailRows {
   static final String SELECT = "SELECT image_id, kind, name, value, row_check FROM image_detail ";
   static final String ORDER = "ORDER BY image_id, kind, name";
@@ -32,7 +29,6 @@ final class DetailRows {
   private static final String HOLDER_MAY_COMMIT = "holder-may-commit";
   private static final String SINCE = "since";
 
-  /** A row. */
   private record Row(long imageId, String kind, String name, String value) {}
 
   private DetailRows() {}
@@ -63,7 +59,6 @@ final class DetailRows {
     return details;
   }
 
-  /** What the rows of one image say. */
   private static final class Parts {
     private final Rows rows;
     private final Map<String, AccessRight> access = new HashMap<>();
@@ -164,9 +159,7 @@ final class DetailRows {
     }
   }
 
-  /**
-   * @param value null to take the row away
-   */
+  /** A null value deletes the row. */
   private static void put(
       Database database, long imageId, String kind, String name, @Nullable String value)
       throws CatalogException {

@@ -5,7 +5,6 @@ import io.intarsia.catalog.CatalogException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the table {@code digest}. */
 final class Digests {
   private Digests() {}
 

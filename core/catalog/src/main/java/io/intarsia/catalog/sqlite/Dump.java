@@ -6,10 +6,7 @@ import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.VersionId;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All rows that come from records, line by line in canonical order, as of one moment. Reading a row
- * verifies its checksum.
- */
+/** A snapshot of all rows derived from records, in canonical order, with verified checksums. */
 final class Dump implements Catalog.RowCursor {
   private enum Table {
     APPLIED("SELECT last_record, row_check FROM applied ORDER BY id"),

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Rows of the table {@code file_system}. */
 final class FileSystems {
   /** All columns in the order of the dump, for a query that goes on with WHERE or ORDER BY. */
   static final String SELECT =

@@ -1,8 +1,8 @@
 package io.intarsia.catalog.sqlite;
 
 /**
- * Numbers that would tell much about an image. In a sealed catalog they stand behind a text of
- * their row, separated by tabs, and their own columns hold 0.
+ * Sensitive numbers. An encrypted catalog appends them, tab-separated, to an encrypted text of the
+ * row, and stores 0 in their own columns.
  */
 final class HiddenNumbers {
   private HiddenNumbers() {}
@@ -15,11 +15,7 @@ final class HiddenNumbers {
     return joined.toString();
   }
 
-  /**
-   * The numbers behind a text.
-   *
-   * @throws IllegalArgumentException if there are not {@code count}
-   */
+  /** Throws {@link IllegalArgumentException} unless there are {@code count} numbers. */
   static long[] numbers(String joined, int count) {
     long[] numbers = new long[count];
     int end = joined.length();

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the tables {@code image} and {@code chosen_default}. */
 final class Images {
   /** The column by which images are found. */
   static final String NAME = "image.name";
@@ -31,9 +30,7 @@ final class Images {
 
   private Images() {}
 
-  /**
-   * @param rest what follows the tables in the query; {@code image} is called {@code i}
-   */
+  /** Appends {@code rest} to the query, in which {@code image} has the alias {@code i}. */
   static List<Image> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
     List<Image> images = new ArrayList<>();
@@ -75,7 +72,6 @@ final class Images {
         ImageDetails.NONE);
   }
 
-  /** The row at the beginning of the present row of a result. */
   static ImageRow readRow(Rows rows) throws CatalogException {
     long id = rows.integer(1);
     ImageRow row =

@@ -2,7 +2,7 @@ package io.intarsia.catalog.sqlite;
 
 import io.intarsia.catalog.CatalogException;
 
-/** Everything that can be known of a catalog's health without the records. */
+/** All checks of a catalog that do not need the records. */
 final class Integrity {
   private Integrity() {}
 

@@ -28,9 +28,7 @@ final class LiveRows {
     return Schema.CURRENT.number(database) >= Schema.LIVE_IMAGES;
   }
 
-  /**
-   * @param rest what follows the table in the query
-   */
+  /** Appends {@code rest} to the query. */
   static List<LiveEntry> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
     List<LiveEntry> found = new ArrayList<>();

@@ -62,10 +62,8 @@ final class Opening {
   }
 
   /**
-   * Where the file may be written, it is opened so, with changes forbidden: a connection that
-   * cannot write cannot tidy up after itself, and would leave the log and its index behind. Where
-   * it may not, SQLite needs the log's index of a process that writes; where there is none, the
-   * file alone is read, which nobody changes then.
+   * Opens read-write with changes forbidden if possible, because a read-only connection leaves the
+   * WAL files behind. Otherwise it needs a writer's WAL index, or reads the file as immutable.
    */
   Database forReading() throws CatalogException {
     if (!Files.exists(file)) {
@@ -87,10 +85,7 @@ final class Opening {
     }
   }
 
-  /**
-   * For reading by one process alone, others wait for it: without memory shared with them, for
-   * which a full disk has no room.
-   */
+  /** Opens exclusively, without the shared-memory file that a full disk cannot hold. */
   Database alone() throws CatalogException {
     Properties properties = new Properties();
     properties.setProperty("busy_timeout", Long.toString(BUSY_TIMEOUT_MILLIS));
@@ -107,7 +102,7 @@ final class Opening {
     return inspected(database);
   }
 
-  /** A log that was not written back cannot be left out: then both are read from copies. */
+  /** A WAL that was not checkpointed cannot be ignored, so both files are read from copies. */
   private Database withoutLog(CatalogException why) throws CatalogException {
     Path log = Path.of(file + "-wal");
     if (!Files.isRegularFile(log)) {
@@ -182,7 +177,7 @@ final class Opening {
     return "jdbc:sqlite:file:" + file.toUri().getRawPath() + "?" + options;
   }
 
-  /** Throws the error on unless it says that the place does not let SQLite write. */
+  /** Rethrows the error unless it means that SQLite may not write here. */
   private static void requireForbidden(CatalogException e) throws CatalogException {
     int code = primaryCode(e);
     if (code != SQLiteErrorCode.SQLITE_CANTOPEN.code

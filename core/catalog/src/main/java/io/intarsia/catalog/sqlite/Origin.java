@@ -2,7 +2,7 @@ package io.intarsia.catalog.sqlite;
 
 import io.intarsia.catalog.CatalogException;
 
-/** Which store a catalog is of: one that was copied from another store would pass for it. */
+/** Records which store a catalog belongs to, to detect one copied from another store. */
 final class Origin {
   private static final String OF_STORE = "SELECT store FROM origin WHERE id = 1";
 

@@ -4,7 +4,6 @@ import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogException;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the table {@code record}. */
 final class Records {
   static final String SELECT = "SELECT number, payload, row_check FROM record ";
 
@@ -45,7 +44,6 @@ final class Records {
     };
   }
 
-  /** The line of the present row of a result. */
   static CanonicalRow readLine(Rows rows) throws CatalogException {
     long number = rows.integer(1);
     CanonicalRow line = CanonicalRow.record(number, payload(rows, number));

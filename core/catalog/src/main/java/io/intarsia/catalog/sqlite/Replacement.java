@@ -20,7 +20,7 @@ final class Replacement {
     }
     try {
       sync(rebuilt, StandardOpenOption.WRITE);
-      // First: a log that outlived its catalog would be taken for the new one's.
+      // Delete the WAL first: a stale one would be applied to the new catalog.
       Files.deleteIfExists(Path.of(target + "-wal"));
       Files.deleteIfExists(Path.of(target + "-shm"));
       Files.move(rebuilt, target, StandardCopyOption.ATOMIC_MOVE);

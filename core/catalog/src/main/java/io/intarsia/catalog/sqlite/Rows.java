@@ -11,10 +11,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The result of a query, row by row, with errors of the catalog's own types. Columns count from 1.
- * A value that the catalog would not have written is damage.
- */
+/** A query result with columns numbered from 1. Unexpected values are reported as damage. */
 final class Rows implements AutoCloseable {
   private final Database database;
   private final String sql;
@@ -66,7 +63,7 @@ final class Rows implements AutoCloseable {
     }
   }
 
-  /** A text that stands sealed. */
+  /** Decrypts a text column. */
   String sealed(int column, String context) throws CatalogException {
     return required(sealedOrNull(column, context), column);
   }
@@ -80,12 +77,12 @@ final class Rows implements AutoCloseable {
     }
   }
 
-  /** Whether numbers that tell much stand behind texts. */
+  /** Whether the catalog uses {@link HiddenNumbers}. */
   boolean hidesNumbers() {
     return !database.cipher().isPlain();
   }
 
-  /** Numbers behind a text, none of them negative. */
+  /** Parses {@link HiddenNumbers}, which must not be negative. */
   long[] hidden(String joined, int count) throws CatalogException {
     try {
       return HiddenNumbers.numbers(joined, count);
@@ -94,7 +91,7 @@ final class Rows implements AutoCloseable {
     }
   }
 
-  /** Bytes that stand as they are, or whose digits stand sealed. */
+  /** Bytes, stored either plain or as encrypted digits. */
   byte[] bytes(int column, String context) throws CatalogException {
     if (database.cipher().isPlain()) {
       return bytes(column);

@@ -9,14 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables of every version of Intarsia up to this one, as numbered migrations. The number of the
- * last one that a catalog has seen stands in its {@code user_version}, so that the usual case, a
- * catalog that is current, is recognized by reading one page.
+ * The schema as numbered migrations. {@code user_version} holds the last one applied, so an
+ * up-to-date catalog is recognized by reading one page.
  *
- * @param folder where the scripts lie, as a resource
- * @param migrations names of the scripts; the n-th brings a catalog from n - 1 to n
- * @param required how many of them every catalog sees; the others run when a record needs them, so
- *     that an older Intarsia can use the store until then
+ * @param folder the resource directory of the scripts
+ * @param migrations script names; the n-th upgrades from n - 1 to n
+ * @param required how many are always applied; the others run when a record needs them, so that
+ *     older releases can use the store until then
  */
 record Schema(String folder, List<String> migrations, int required) {
   /** "INTC" in the file's header tells a catalog from other SQLite databases. */
@@ -41,19 +40,18 @@ record Schema(String folder, List<String> migrations, int required) {
   /** The schema that has authors of records, and details of images. */
   static final int DETAILS = 5;
 
-  /** A schema all of whose migrations every catalog sees. */
+  /** A schema whose migrations are all required. */
   Schema(String folder, List<String> migrations) {
     this(folder, migrations, migrations.size());
   }
 
-  /** What is to be done with a database before it is used. */
   enum State {
     NEW,
     BEHIND,
     READY
   }
 
-  /** Looks at a database in one moment: another process may be making its tables just now. */
+  /** Inspects one snapshot, since another process may be creating the tables. */
   State inspect(Database database) throws CatalogException {
     database.execute("BEGIN");
     try {
@@ -92,7 +90,6 @@ record Schema(String folder, List<String> migrations, int required) {
     return number < required ? State.BEHIND : State.READY;
   }
 
-  /** Whether a catalog has authors of records, and details of images. */
   static boolean hasDetails(Database database) throws CatalogException {
     return CURRENT.number(database) >= DETAILS;
   }
@@ -102,10 +99,7 @@ record Schema(String folder, List<String> migrations, int required) {
     return database.number("PRAGMA user_version");
   }
 
-  /**
-   * Runs the migrations that the database has not seen, in one transaction. Another process may
-   * have done it just now.
-   */
+  /** Runs the missing migrations in one transaction; another process may just have done so. */
   void complete(Database database) throws CatalogException {
     database.execute("BEGIN IMMEDIATE");
     try {
@@ -119,11 +113,7 @@ record Schema(String folder, List<String> migrations, int required) {
     }
   }
 
-  /**
-   * Runs the migrations that the database has not seen, inside of a transaction.
-   *
-   * @param last number of the last one
-   */
+  /** Runs the missing migrations up to {@code last}, inside the caller's transaction. */
   void migrate(Database database, int last) throws CatalogException {
     for (long next = number(database) + 1; next <= last; next++) {
       database.execute(script(migrations.get((int) next - 1)));

@@ -10,10 +10,7 @@ import java.nio.file.Path;
 final class ScratchCopy {
   private ScratchCopy() {}
 
-  /**
-   * @param why what made the copy necessary; is reported with a failure
-   * @return a new directory with the two files under their names
-   */
+  /** Copies both files into a new directory; {@code why} is reported if that fails. */
   static Path of(Path file, Path log, CatalogException why) throws CatalogException {
     try {
       Path scratch = Files.createTempDirectory("intarsia-catalog");

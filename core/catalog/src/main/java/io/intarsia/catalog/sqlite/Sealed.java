@@ -5,13 +5,9 @@ import io.intarsia.catalog.VersionId;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A text that stands sealed in a column.
- *
- * @param context as {@link CatalogCipher#seal} has it
- */
+/** A text to be encrypted in the context given to {@link CatalogCipher#seal}. */
 record Sealed(String context, @Nullable String value) {
-  /** A text by which rows are found: sealed alike in every row. */
+  /** A searchable text, encrypted identically in every row. */
   static Sealed lookUp(String column, @Nullable String value) {
     return new Sealed(column, value);
   }
@@ -26,7 +22,7 @@ record Sealed(String context, @Nullable String value) {
     return new Sealed(context(column, id), value);
   }
 
-  /** Bytes as they are, or their digits sealed. */
+  /** The bytes themselves, or their encrypted digits. */
   static Object bytes(CatalogCipher cipher, String context, byte[] value) {
     return cipher.isPlain() ? value : new Sealed(context, HexFormat.of().formatHex(value));
   }

@@ -3,12 +3,9 @@ package io.intarsia.catalog.sqlite;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.CatalogCipher;
-import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogLimits;
 import io.intarsia.catalog.CatalogOrderException;
-import io.intarsia.catalog.CatalogTooNewException;
-import io.intarsia.catalog.CatalogTooOldException;
 import io.intarsia.catalog.CatalogTotals;
 import io.intarsia.catalog.Catalogs;
 import io.intarsia.catalog.Image;
@@ -39,25 +36,12 @@ final class SqliteCatalog implements Catalog {
     this.fold = new ChangeApplier(database);
   }
 
-  /**
-   * Opens the catalog in a file.
-   *
-   * @throws CatalogTooOldException if its schema is older than this program and the mode is {@link
-   *     Catalogs.Mode#READ_ONLY}
-   * @throws CatalogTooNewException if its schema is newer than this program
-   * @throws CatalogDamagedException if the file is not a catalog, or damaged
-   * @throws CatalogException if the file cannot be opened, or does not exist in {@link
-   *     Catalogs.Mode#READ_ONLY}
-   */
+  /** Opens the catalog in a file, with the exceptions of {@link Catalogs#open}. */
   static SqliteCatalog open(Path file, Catalogs.Mode mode) throws CatalogException {
     return open(file, mode, CatalogCipher.none());
   }
 
-  /**
-   * The same, of a catalog that is sealed.
-   *
-   * @param cipher the one that it was created with
-   */
+  /** Opens an encrypted catalog. */
   static SqliteCatalog open(Path file, Catalogs.Mode mode, CatalogCipher cipher)
       throws CatalogException {
     Opening opening = new Opening(file, Schema.CURRENT, cipher);
@@ -65,23 +49,17 @@ final class SqliteCatalog implements Catalog {
         mode == Catalogs.Mode.READ_WRITE ? opening.forWriting() : opening.forReading());
   }
 
-  /**
-   * Opens the catalog in a file for reading while no other process has it: works on a full disk,
-   * too. Others wait until it is closed.
-   */
+  /** Opens for exclusive reading, which works even on a full disk. Others wait. */
   static SqliteCatalog openAlone(Path file, CatalogCipher cipher) throws CatalogException {
     return new SqliteCatalog(new Opening(file, Schema.CURRENT, cipher).alone());
   }
 
-  /**
-   * Loads the database's driver with its native library, as the first opening does otherwise: for a
-   * thread of its own while there is something else to do.
-   */
+  /** Preloads the driver and its native library, typically on a background thread. */
   static void load() {
     try {
       Opening.empty(CatalogCipher.none()).close();
     } catch (CatalogException e) {
-      // Whoever opens a catalog then meets the same, and is told.
+      // Opening a catalog will report the same error.
     }
   }
 
@@ -90,37 +68,28 @@ final class SqliteCatalog implements Catalog {
     return openInMemory(CatalogCipher.none());
   }
 
-  /** The same, its values sealed like those of another. */
+  /** An in-memory catalog encrypted like another one. */
   static SqliteCatalog openInMemory(CatalogCipher cipher) throws CatalogException {
     return new SqliteCatalog(Opening.inMemory(Schema.CURRENT, cipher));
   }
 
   /**
-   * Takes over all rows of a catalog that was rebuilt elsewhere, and closed, and drops its own, in
-   * one transaction. Other processes that have this one open go on with what it then holds.
-   *
-   * @throws CatalogDamagedException if this one is damaged so that it cannot; see {@link #replace}
+   * Replaces all rows with those of a closed, rebuilt catalog in one transaction, which other
+   * processes then see. If this one is too damaged for that, use {@link #replace}.
    */
   synchronized void takeOver(Path rebuilt) throws CatalogException {
     Replacement.takeOver(database, rebuilt);
   }
 
   /**
-   * Puts a catalog that was rebuilt elsewhere in the same file system, and closed, in the place of
-   * another, durably. For one that is damaged: a process that has the other one open would delete
-   * the new one's log when it closes.
+   * Durably renames a closed, rebuilt catalog over a damaged one. Use it only then: a process with
+   * the old file open would delete the new one's WAL on close.
    */
   static void replace(Path target, Path rebuilt) throws CatalogException {
     Replacement.replace(target, rebuilt);
   }
 
-  /**
-   * Makes sure that this is the catalog of a store. One that is of none yet becomes it, where it is
-   * open for writing.
-   *
-   * @param store the store's id
-   * @throws CatalogDamagedException if it is that of another store
-   */
+  /** Checks that the catalog belongs to this store, claiming an unowned one if writable. */
   synchronized void requireStore(String store, Catalogs.Mode mode) throws CatalogException {
     if (!Origin.isOf(database, store) && mode == Catalogs.Mode.READ_WRITE) {
       Origin.set(database, store);
@@ -337,10 +306,7 @@ final class SqliteCatalog implements Catalog {
     Integrity.check(database);
   }
 
-  /**
-   * Closes the connection. The last process that closes a catalog leaves one file. Closing twice
-   * does nothing.
-   */
+  /** The last process to close a catalog leaves a single file. Idempotent. */
   @Override
   public synchronized void close() throws CatalogException {
     database.close();

@@ -19,17 +19,11 @@ public final class SqliteCatalogs implements Catalogs {
 
   private final Path directory;
 
-  /**
-   * @param directory of the store
-   */
   public SqliteCatalogs(Path directory) {
     this.directory = directory;
   }
 
-  /**
-   * Loads the driver with its native library, as the first opening does otherwise. For a thread of
-   * its own while there is something else to do.
-   */
+  /** Preloads the driver and its native library, typically on a background thread. */
   public static void load() {
     SqliteCatalog.load();
   }
@@ -84,7 +78,7 @@ public final class SqliteCatalogs implements Catalogs {
     }
   }
 
-  /** Exchanges the rows of the old catalog, and its file only where nobody can work with that. */
+  /** Replaces the old catalog's rows, or its file if that is unusable. */
   private void takeOver(CatalogKey key, Path rebuilt, Source source) throws IOException {
     long last = 0;
     try (SqliteCatalog old = open(file(key), key, Mode.READ_WRITE)) {

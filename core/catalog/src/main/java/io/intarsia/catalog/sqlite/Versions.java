@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of the tables {@code version} and {@code file_system}. */
 final class Versions {
   private static final String SELECT =
       """
@@ -87,9 +86,7 @@ final class Versions {
         limit);
   }
 
-  /**
-   * @param rest what follows the table in the query, which is called {@code v}
-   */
+  /** Appends {@code rest} to the query, in which the table has the alias {@code v}. */
   static List<Version> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
     List<Version> versions = new ArrayList<>();
@@ -106,7 +103,7 @@ final class Versions {
     return database.query(SELECT + rest, parameters);
   }
 
-  /** Summed up here and not by the database, which takes an overflow for an error. */
+  /** Sums in Java, because SQLite treats an overflow as an error. */
   static CatalogTotals totals(Database database) throws CatalogException {
     long images = 0;
     long versions = 0;
@@ -130,7 +127,6 @@ final class Versions {
     return sum > Long.MAX_VALUE - more ? Long.MAX_VALUE : sum + more;
   }
 
-  /** The version in the present row of a {@link #cursor}. */
   static Version read(Rows rows) throws CatalogException {
     Long derivedImage = rows.integerOrNull(6);
     Long derivedNumber = rows.integerOrNull(7);

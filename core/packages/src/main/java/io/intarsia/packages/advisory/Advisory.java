@@ -4,14 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong with a version of a package.
+ * A vulnerability in a version of a package.
  *
  * @param id such as {@code CVE-2023-0464}
- * @param aliases other names of the same
- * @param severity in the publisher's words, or null
- * @param summary for people, or null
- * @param fixed oldest later version without it, in the order of the package's manager; null if
- *     there is none
+ * @param aliases other ids of the same vulnerability
+ * @param severity as the publisher rates it, or null
+ * @param summary a short description, or null
+ * @param fixed the oldest later version with a fix; null if there is none
  */
 public record Advisory(
     String id,

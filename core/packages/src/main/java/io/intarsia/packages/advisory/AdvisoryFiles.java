@@ -24,9 +24,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Advisories as people download them: JSON files of osv.dev, plain, gzipped or in zip archives, in
- * any folders, and the document of Debian's security tracker under any name. What a file is shows
- * in its first bytes.
+ * Reads downloaded advisories: OSV JSON files (plain, gzipped or zipped) and the export of Debian's
+ * security tracker. Formats are detected from the first bytes.
  */
 public final class AdvisoryFiles {
   private static final JsonFactory JSON = new JsonFactory();
@@ -34,7 +33,7 @@ public final class AdvisoryFiles {
   private static final int GZIP = 0x1f8b;
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** Files that lie beside advisories, and hold none: hidden ones, and texts for people. */
+  /** Files to ignore: hidden files and documentation. */
   private static final Pattern OTHER =
       Pattern.compile("(?i)(?:.*/)?(?:\\..+|readme|licen[cs]e|copying|[^/]*\\.(?:md|txt|csv))");
 
@@ -46,22 +45,12 @@ public final class AdvisoryFiles {
     this.findings = findings;
   }
 
-  /**
-   * What was read.
-   *
-   * @param documents how many were advisories
-   * @param unread files that may have more advisories
-   */
+  /** The number of advisories read, and the unreadable files that may hold more. */
   public record Read(long documents, List<Unread> unread) {}
 
-  /**
-   * A file that could not be read, wholly or in part.
-   *
-   * @param name of the file; in an archive that of the archive, a colon and its own
-   */
+  /** A fully or partly unreadable file, named {@code ARCHIVE:NAME} inside an archive. */
   public record Unread(String name, String reason) {}
 
-  /** Reads a file, or all files below a directory. */
   public static Read read(Path from, Findings findings) throws IOException {
     AdvisoryFiles files = new AdvisoryFiles(findings);
     for (Path file : files.list(from)) {
@@ -133,12 +122,7 @@ public final class AdvisoryFiles {
     }
   }
 
-  /**
-   * Reads advisories: one, a list, or one after the other. Jackson finds out how they are encoded.
-   *
-   * @param path for people
-   * @param name below the directory or in the archive
-   */
+  /** Reads one advisory, an array or a sequence, in any encoding; {@code path} is for messages. */
   private void document(InputStream in, String path, String name) {
     long before = count;
     boolean isWhole = true;

@@ -35,9 +35,9 @@ final class Affected {
   }
 
   /**
-   * Whether it is about another module of RHEL and those built from it. Modules bring the same
-   * packages in several streams, which are mended one by one. Their releases say {@code .module},
-   * and only the summary names the stream: {@code perl:5.32 security update}.
+   * Whether the advisory is for another stream of a RHEL module. Streams are patched separately,
+   * their releases contain {@code .module}, and only the summary names the stream, as in {@code
+   * perl:5.32 security update}.
    */
   boolean isOfOtherModule(Subject subject, @Nullable String summary) {
     List<String> fixes =

@@ -5,10 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/**
- * All that Debian's security tracker knows, in one document: {@code data/json} of
- * security-tracker.debian.org. It lists the state of each CVE in each release by source package.
- */
+/** Reads {@code data/json} of security-tracker.debian.org: CVE states by source and release. */
 final class DebianTracker {
   private static final String ECOSYSTEM = "Debian";
 
@@ -21,11 +18,7 @@ final class DebianTracker {
     this.findings = findings;
   }
 
-  /**
-   * Reads from the first package's object up to the document's end.
-   *
-   * @return whether it was the tracker's document
-   */
+  /** Reads the rest of the document; returns whether it was the tracker's. */
   static boolean read(JsonParser json, Findings findings) {
     DebianTracker tracker = new DebianTracker(json, findings);
     do {

@@ -8,8 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which packages of languages a distribution has packaged. What it mends there keeps the version,
- * and its own advisories say so.
+ * Finds language packages that the distribution ships, and patches without changing the version.
  */
 final class Distributed {
   private static final Set<String> SYSTEM = Set.of("dpkg", "rpm", "apk", "pacman");
@@ -40,7 +39,7 @@ final class Distributed {
     return SYSTEM.contains(each.manager());
   }
 
-  /** Whether the distribution's advisories are about it, and those of its language are not. */
+  /** Whether only the distribution's advisories apply, not those of its language. */
   boolean isMended(InstalledPackage each) {
     return PATCHED_BY_DISTRIBUTION.contains(each.manager()) && isCovered(each);
   }

@@ -7,12 +7,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those whose advisories tell of a package: a registry such as {@code PyPI}, or the release of a
- * distribution.
- *
- * @param family such as {@code Debian}
- * @param release such as {@code 12}; null where there is none, or none is stated
- * @param codename of the release, such as {@code bookworm}, or null
+ * A source of advisories: a registry such as {@code PyPI}, or a family such as {@code Debian} with
+ * its release ({@code 12}) and codename ({@code bookworm}), if known.
  */
 record Ecosystem(String family, @Nullable String release, @Nullable String codename) {
   private static final String RED_HAT = "Red Hat";
@@ -20,10 +16,7 @@ record Ecosystem(String family, @Nullable String release, @Nullable String coden
   private static final String OPEN_EULER = "openEuler";
   private static final String TUMBLEWEED = "Tumbleweed";
 
-  /**
-   * By the {@code ID} of the system. Distributions that are derived from one of them are not here:
-   * they change some of its packages, and have versions of their own.
-   */
+  /** By os-release {@code ID}. Derivatives are omitted, since they have their own versions. */
   private static final Map<String, String> DISTRIBUTIONS =
       Map.ofEntries(
           Map.entry("debian", "Debian"),
@@ -67,7 +60,7 @@ record Ecosystem(String family, @Nullable String release, @Nullable String coden
     String release =
         switch (system.id()) {
           case "opensuse-tumbleweed" -> TUMBLEWEED;
-          // Its service packs stand only there: openEuler 22.03 (LTS-SP4).
+          // Only the name has the service pack: openEuler 22.03 (LTS-SP4).
           case OPEN_EULER -> numbers(system.name());
           default -> system.release();
         };
@@ -95,7 +88,7 @@ record Ecosystem(String family, @Nullable String release, @Nullable String coden
       return numbers.equals(release); // each service pack has packages of its own
     }
     if (said.startsWith("enterprise_linux:")) {
-      // What a minor release mends, none before it does.
+      // A fix in one minor release is missing from all earlier ones.
       return major(numbers).equals(major(release));
     }
     return said.equals(release) || (release + ".").startsWith(numbers + ".");

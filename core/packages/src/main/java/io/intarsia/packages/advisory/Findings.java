@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * What advisories say of the packages of some versions. All packages are named first, then the
- * advisories are read once, of which only those stay in memory that hit a package.
+ * Matches advisories against packages. All packages are registered first, so that the advisories
+ * are read once and only the matches are kept in memory.
  */
 public final class Findings {
   private final Map<String, Set<Subject>> subjects = new HashMap<>();
   private final Map<Subject, Map<String, Advisory>> found = new HashMap<>();
 
-  /** Whose packages there are, and whether any advisory is for them. */
+  /** The ecosystems of the packages, and whether any advisory covers each. */
   private final Map<Ecosystem, Boolean> ecosystems = new HashMap<>();
 
   /** Ecosystems that advisories have named so far. */
@@ -55,14 +55,14 @@ public final class Findings {
     return List.copyOf(subjects.getOrDefault(key(family, name), Set.of()));
   }
 
-  /** Notes that there are advisories for some of those whose packages there are. */
+  /** Records that advisories exist for the matching ecosystems. */
   void cover(String name, Predicate<Ecosystem> which) {
     if (named.add(name)) {
       ecosystems.replaceAll((ecosystem, isCovered) -> isCovered || which.test(ecosystem));
     }
   }
 
-  /** Whether all releases of a distribution whose packages there are have advisories. */
+  /** Whether advisories exist for every release of this distribution that is in use. */
   boolean isCovered(String family) {
     return ecosystems.entrySet().stream()
         .allMatch(each -> each.getValue() || !each.getKey().family().equals(family));
@@ -89,15 +89,10 @@ public final class Findings {
         .merge(advisory.id(), advisory, (a, b) -> a.fixed() == null ? b : a);
   }
 
-  /**
-   * What there is to say of a version.
-   *
-   * @param vulnerable packages with the advisories that hit them, by id
-   * @param gaps what no advisory could hit, with the reason, for people
-   */
+  /** The vulnerable packages with their advisories, and explanations of what was not covered. */
   public record Result(Map<InstalledPackage, List<Advisory>> vulnerable, List<String> gaps) {}
 
-  /** Says it of a version that was asked about, after the advisories were read. */
+  /** The result for a registered version, once the advisories have been read. */
   public Result of(InstalledSoftware software) {
     Distributed distributed = new Distributed(software);
     Gaps gaps = new Gaps(software);
@@ -116,10 +111,7 @@ public final class Findings {
     return new Result(vulnerable, gaps.texts());
   }
 
-  /**
-   * Several publishers may write about the same vulnerability: of those that add none to the
-   * others, one is enough.
-   */
+  /** Drops advisories that only repeat another publisher's. */
   private List<Advisory> distinct(List<Subject> subjects) {
     List<Advisory> all = new ArrayList<>();
     for (Subject subject : subjects) {

@@ -7,20 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a version has that no advisory could hit. */
+/** The packages of a version that no advisory covers. */
 final class Gaps {
   private final InstalledSoftware software;
 
-  /** Numbers of packages by what is said of them. */
+  /** Package counts by reason. */
   private final Map<String, Integer> packages = new TreeMap<>();
 
   Gaps(InstalledSoftware software) {
     this.software = software;
   }
 
-  /**
-   * @param names what advisories would call the package
-   */
+  /** The {@code names} are those that advisories would use for the package. */
   void add(InstalledPackage each, List<Subject> names) {
     packages.merge(reason(each, names), 1, Integer::sum);
   }

@@ -7,9 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/**
- * Reads JSON of which only some fields count. Whatever has another type than expected is passed.
- */
+/** Reads selected JSON fields, skipping values of unexpected types. */
 final class JsonFields {
   private JsonFields() {}
 

@@ -22,11 +22,7 @@ final class OsvRecord {
     this.json = json;
   }
 
-  /**
-   * Reads the fields after the first one's name and value have begun, up to the object's end.
-   *
-   * @return whether it was an advisory
-   */
+  /** Reads the rest of an object from its first value on; returns whether it was an advisory. */
   static boolean read(JsonParser json, Findings findings) {
     OsvRecord record = new OsvRecord(json);
     record.field(json.currentName());
@@ -61,7 +57,7 @@ final class OsvRecord {
     }
   }
 
-  /** Publishers that say a word for how bad it is have it in fields of their own. */
+  /** Publishers put their severity ratings in their own fields. */
   private @Nullable String severity(@Nullable String otherwise) {
     @Nullable String[] said = {otherwise};
     JsonFields.visit(

@@ -21,11 +21,7 @@ record SignedSource(String name, String version) {
   /** Ends with that of the source: {@code 1.51~1+deb12u1+16.1-2~deb12u1}. */
   private static final Pattern BEFORE_SHIM = Pattern.compile("^.*\\+(?=[^+]+-)");
 
-  /**
-   * @param source as the installed package names it
-   * @param version of the installed package
-   * @return null if it is not signed
-   */
+  /** Takes an installed package's source name and version; returns null if it is not signed. */
   static @Nullable SignedSource of(String source, String version) {
     Matcher kernel = KERNEL.matcher(source);
     if (kernel.matches()) {

@@ -9,12 +9,7 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What advisories call an installed package.
- *
- * @param name of the source package, where advisories name those
- * @param stream of the module that it belongs to, such as {@code perl:5.32}, or null
- */
+/** A package as advisories name it, often by source, with its module stream ({@code perl:5.32}). */
 record Subject(
     Ecosystem ecosystem,
     String name,

@@ -14,10 +14,7 @@ import java.util.TreeSet;
 public final class DebianCopyright {
   private DebianCopyright() {}
 
-  /**
-   * Gives a package of which only the licence is known: the short names of all licences with "and"
-   * between them.
-   */
+  /** Emits a package that has only a licence: all short names, joined with "and". */
   public static void read(ByteSource source, PackageSink packages) throws IOException {
     Set<String> licences = new TreeSet<>();
     boolean[] isReadable = new boolean[1];

@@ -2,7 +2,7 @@ package io.intarsia.packages.files;
 
 import java.io.IOException;
 
-/** A file does not hold what its name promises, or more of it than is read. */
+/** A file is malformed or too large. */
 public final class InvalidFileException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package io.intarsia.packages.files;
 
 import java.io.IOException;
 
-/** Bytes of a file or a directory are not there, though others may find them another time. */
+/** A file's or directory's data is unavailable, perhaps only for now. */
 public final class LostFileException extends IOException {
   private static final long serialVersionUID = 1L;
 

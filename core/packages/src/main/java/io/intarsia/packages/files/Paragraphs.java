@@ -15,17 +15,12 @@ import java.util.Set;
 public final class Paragraphs {
   private Paragraphs() {}
 
-  /** Takes paragraphs: values by key, in small letters. */
   @FunctionalInterface
   public interface Visitor {
     void paragraph(Map<String, String> values) throws IOException;
   }
 
-  /**
-   * Visits the paragraphs, as far as they have any of the keys.
-   *
-   * @param keys wanted ones, in small letters
-   */
+  /** Visits the paragraphs that have any of these lower-case keys. */
   public static void read(ByteSource source, Set<String> keys, Visitor visitor) throws IOException {
     Map<String, String> values = new HashMap<>();
     Iterator<String> lines = TextFile.lines(source).iterator();

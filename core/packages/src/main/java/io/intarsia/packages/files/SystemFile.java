@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /** A file or a directory of a system. */
 public interface SystemFile {
 
-  /** What it is. */
   enum Kind {
     FILE,
     DIRECTORY,
@@ -24,16 +23,11 @@ public interface SystemFile {
   /** Whether anyone may execute it. */
   boolean isExecutable();
 
-  /** Bytes of a file. */
   long size();
 
-  /**
-   * Names what a file or a directory holds: equal names, equal bytes or entries. Null where that is
-   * not known.
-   */
+  /** A content id: equal ids mean equal bytes or entries. Null if unknown. */
   @Nullable String id();
 
-  /** Opens a file. */
   ByteSource open() throws IOException;
 
   /** What is in a directory, in order of the names' bytes. */

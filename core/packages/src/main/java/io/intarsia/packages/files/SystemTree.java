@@ -8,11 +8,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface SystemTree {
 
-  /**
-   * What a path leads to; symbolic links are followed inside the tree.
-   *
-   * @return null when nothing is there
-   */
+  /** Resolves a path, following symbolic links inside the tree; null if nothing is there. */
   @Nullable SystemFile find(String path) throws IOException;
 
   /** The regular file at a path, or null. */

@@ -13,11 +13,7 @@ public final class TextFile {
 
   private TextFile() {}
 
-  /**
-   * All of a text.
-   *
-   * @throws InvalidFileException if it is larger than 32 MiB
-   */
+  /** Reads a whole text; throws {@link InvalidFileException} above 32 MiB. */
   public static String read(ByteSource source) throws IOException {
     return new String(bytes(source, MAX_BYTES), StandardCharsets.UTF_8);
   }
@@ -28,11 +24,7 @@ public final class TextFile {
     return (text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text).lines();
   }
 
-  /**
-   * All bytes of a source.
-   *
-   * @throws InvalidFileException if there are more than {@code max}
-   */
+  /** Reads all bytes; throws {@link InvalidFileException} above {@code max}. */
   public static byte[] bytes(ByteSource source, int max) throws IOException {
     if (source.size() > max) {
       throw new InvalidFileException("it is larger than " + max + " bytes");
@@ -40,10 +32,7 @@ public final class TextFile {
     return source.read(0, (int) source.size());
   }
 
-  /**
-   * A value in one line, without blanks around it, of up to 1000 characters. Characters that would
-   * move the cursor of a terminal become {@code U+FFFD}.
-   */
+  /** A trimmed line of up to 1000 characters, with control characters replaced by U+FFFD. */
   public static String value(String text) {
     String line = text.strip().lines().findFirst().orElse("");
     return printable(line.length() > MAX_VALUE ? line.substring(0, MAX_VALUE) : line);

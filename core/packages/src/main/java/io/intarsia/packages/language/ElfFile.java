@@ -20,7 +20,6 @@ final class ElfFile {
   private final ByteBuffer header;
   private final boolean isLong;
 
-  /** Where a section lies in the file. */
   record Section(long offset, long length) {}
 
   private ElfFile(ByteSource source, ByteBuffer header) {
@@ -77,11 +76,7 @@ final class ElfFile {
         number(sections, at + (isLong ? 24 : 16)), number(sections, at + (isLong ? 32 : 20)));
   }
 
-  /**
-   * Where a place in the memory of the program lies in the file.
-   *
-   * @throws InvalidFileException if it lies nowhere
-   */
+  /** The file offset of a virtual address; throws {@link InvalidFileException} if unmapped. */
   long offset(long address) throws IOException {
     int entryBytes = isLong ? 56 : 32;
     int count = u16(header, isLong ? 56 : 44);

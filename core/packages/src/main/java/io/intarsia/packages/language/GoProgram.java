@@ -117,7 +117,7 @@ public final class GoProgram {
         .map(line -> line.split("\t", -1))
         .filter(words -> words.length > 2)
         .forEach(words -> {
-          // One by a directory of the builder has no version; the module stays what it was.
+          // A replacement by a local directory has no version, so keep the original module.
           boolean isReplacement =
               words[0].equals("=>") && !modules.isEmpty() && !words[1].matches("[./].*");
           if (isReplacement) {

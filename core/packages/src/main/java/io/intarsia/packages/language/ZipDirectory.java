@@ -26,14 +26,9 @@ final class ZipDirectory {
   private final ByteSource source;
   private final List<Entry> entries = new ArrayList<>();
 
-  /** A file in the archive. */
   record Entry(String name, int method, long packedBytes, long bytes, long header) {}
 
-  /**
-   * Reads the directory.
-   *
-   * @throws InvalidFileException if this is no archive; then it has no entries either
-   */
+  /** Reads the central directory; throws {@link InvalidFileException} if there is none. */
   ZipDirectory(ByteSource source) throws IOException {
     this.source = source;
     int tailBytes = (int) Math.min(source.size(), END_BYTES + MAX_COMMENT_BYTES);

@@ -28,9 +28,7 @@ public final class ApkOrder {
     INVALID
   }
 
-  /**
-   * @param rank place of a suffix
-   */
+  /** The rank is the position of a suffix in the order. */
   private record Part(Kind kind, String text, int rank) {}
 
   public static int compare(String a, String b) {

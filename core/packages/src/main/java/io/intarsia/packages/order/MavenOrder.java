@@ -17,9 +17,7 @@ public final class MavenOrder {
 
   private MavenOrder() {}
 
-  /**
-   * @param hyphen whether a hyphen, or what counts as one, is before it
-   */
+  /** A token, and whether a hyphen or its equivalent precedes it. */
   private record Token(boolean hyphen, String text) {
     boolean isNumber() {
       return Digits.isNumber(text);
@@ -29,7 +27,7 @@ public final class MavenOrder {
       return text.isEmpty() || (isNumber() && Digits.withoutZeros(text).isEmpty());
     }
 
-    /** What a shorter version is taken to have where another has this. */
+    /** The padding that a shorter version has in place of this token. */
     Token nothing() {
       return new Token(hyphen, isNumber() ? "0" : "");
     }
@@ -106,7 +104,7 @@ public final class MavenOrder {
     };
   }
 
-  /** What says nothing counts only with something behind it that no hyphen cuts off. */
+  /** A null token counts only if something follows it before the next hyphen. */
   private static void add(List<Token> tokens, Token token) {
     if (token.hyphen) {
       trim(tokens);

@@ -24,9 +24,7 @@ public final class PythonOrder {
   }
 
   /**
-   * @param stage of the release: {@code dev} alone, {@code a}, {@code b}, {@code rc}, then the rest
-   * @param post null before any
-   * @param dev null after all
+   * The stage orders {@code dev} alone, a, b, rc, final. A null post sorts first, a null dev last.
    */
   private record Version(
       String epoch,

@@ -23,9 +23,7 @@ public final class SemanticOrder {
     return compareIdentifiers(first.before, second.before);
   }
 
-  /**
-   * @param before identifiers that say how far before the version this is, or none
-   */
+  /** The numbers and the pre-release identifiers, if any. */
   private record Parts(List<String> numbers, List<String> before) {
     static Parts of(String version) {
       int start = 0;

@@ -73,7 +73,7 @@ final class Databases {
         }
         SystemFile log = tree.file(directory + name + "-wal");
         try (ByteSource newer = log == null || log.size() == 0 ? null : log.open()) {
-          // With a log, the bytes of the database alone do not say all.
+          // With a WAL, the database file alone does not determine the result.
           found.read(
               database,
               newer == null ? database.id() : null,

@@ -3,7 +3,7 @@ package io.intarsia.packages.reader;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what was read of contents, so that each is read once. It may forget. */
+/** A cache of what was parsed from each content. */
 public interface Facts {
 
   /** What was kept of a content, or null. */

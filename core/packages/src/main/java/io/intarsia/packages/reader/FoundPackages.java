@@ -16,10 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Collects what files say of packages. A file that cannot be read, wholly or in part, becomes a
- * note. What a content says is kept, and not read again.
- */
+/** Collects packages from files, cached by content. Unreadable files become notes. */
 final class FoundPackages {
   private static final int MAX_PACKAGES = 300_000;
   private static final int MAX_NOTES = 100;
@@ -44,11 +41,7 @@ final class FoundPackages {
     read(file, file.id(), path, format);
   }
 
-  /**
-   * Adds what a file says.
-   *
-   * @param id of the bytes that it depends on; null where it is not to be kept
-   */
+  /** Adds a file's packages, cached under {@code id} unless that is null. */
   void read(SystemFile file, @Nullable String id, String path, PackageFormat format)
       throws IOException {
     InstalledSoftware content = content(file, id, path, format);
@@ -82,7 +75,7 @@ final class FoundPackages {
     } catch (InvalidFileException | OutOfRangeException e) {
       problem = e.getMessage();
     } catch (RuntimeException e) {
-      problem = "it is damaged"; // its bytes led a reader astray
+      problem = "it is damaged"; // malformed data made a reader fail
     } catch (LostFileException e) {
       lost(path, e);
       return new InstalledSoftware(null, found, List.of());
@@ -95,16 +88,11 @@ final class FoundPackages {
     return software;
   }
 
-  /** How many packages there are so far. */
   int count() {
     return packages.size();
   }
 
-  /**
-   * Adds licences that stand in files of their own, as far as they can be read.
-   *
-   * @param first of the packages of this tree, as {@link #count} said before them
-   */
+  /** Adds the readable licence files of the packages from index {@code first} on. */
   void readDebianLicences(SystemTree tree, int first) throws IOException {
     for (int i = first; i < packages.size(); i++) {
       InstalledPackage each = packages.get(i);
@@ -131,7 +119,7 @@ final class FoundPackages {
     }
   }
 
-  /** Whether all files were there, so that another look would find nothing else. */
+  /** Whether all files were available, so that the result is final. */
   boolean isWhole() {
     return isWhole;
   }

@@ -21,12 +21,7 @@ final class Languages {
 
   private final FoundPackages found;
 
-  /**
-   * A directory on the way.
-   *
-   * @param path without a slash at its end
-   * @param names of the three last directories: its own, that around it, and that around both
-   */
+  /** A directory, its path without a trailing slash, and its last three names, innermost first. */
   private record Place(SystemFile directory, String path, int depth, String... names) {
     Place child(SystemFile child) {
       return new Place(

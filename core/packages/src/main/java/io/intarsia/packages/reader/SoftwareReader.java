@@ -16,15 +16,12 @@ public final class SoftwareReader {
   private final FoundPackages found;
   private @Nullable OperatingSystem system;
 
-  /**
-   * @param trees of the system from its root on, then of others that may be beside it
-   */
+  /** The first tree is the root file system; the others may belong to it. */
   public SoftwareReader(List<SystemTree> trees, Facts facts) {
     this.trees = List.copyOf(trees);
     this.found = new FoundPackages(facts);
   }
 
-  /** Reads something of the files. */
   @FunctionalInterface
   private interface Step {
     void read() throws IOException;
@@ -39,11 +36,7 @@ public final class SoftwareReader {
     }
   }
 
-  /**
-   * Reads which packages there are, so that {@link #read} finds most of it among the facts. It
-   * leaves out Debian's licences: their files lie all over a disk, and take twice the time of the
-   * rest.
-   */
+  /** Warms the cache for {@link #read}, except for Debian's scattered and slow licence files. */
   public void prepare(List<SystemFile> fileSystems) throws IOException {
     for (SystemTree tree : trees) {
       read(() -> new Databases(tree, found).read());
@@ -57,12 +50,7 @@ public final class SoftwareReader {
     }
   }
 
-  /**
-   * Reads all.
-   *
-   * @param fileSystems the roots of all file systems, in which programs may lie
-   * @param boot as in {@link io.intarsia.packages.OperatingSystem#boot}
-   */
+  /** Reads the software in all file systems; {@code boot} is as in {@code OperatingSystem}. */
   public InstalledSoftware read(List<SystemFile> fileSystems, @Nullable String boot)
       throws IOException {
     for (SystemTree tree : trees) {
@@ -73,7 +61,7 @@ public final class SoftwareReader {
     return new InstalledSoftware(system, found.packages(), found.notes());
   }
 
-  /** Whether all files were there, so that another look would find nothing else. */
+  /** Whether all files were available, so that the result is final. */
   public boolean isWhole() {
     return found.isWhole();
   }

@@ -15,12 +15,7 @@ public final class RpmDatabase {
 
   private RpmDatabase() {}
 
-  /**
-   * Reads all packages.
-   *
-   * @param log SQLite's {@code -wal} beside the database, which may have newer pages; or null
-   * @throws InvalidFileException if it is none, or broken
-   */
+  /** Reads all packages; {@code log} is SQLite's {@code -wal} file, if any. */
   public static void read(ByteSource database, @Nullable ByteSource log, PackageSink packages)
       throws IOException {
     byte[] magic = database.read(0, (int) Math.min(MAGIC_BYTES, database.size()));

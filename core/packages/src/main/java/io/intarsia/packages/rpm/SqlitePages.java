@@ -56,11 +56,7 @@ final class SqlitePages {
     return (database.size() + (log == null ? 0 : log.size())) / pageBytes + 1;
   }
 
-  /**
-   * A page.
-   *
-   * @param number from 1
-   */
+  /** A page, numbered from 1. */
   byte[] page(long number) throws IOException {
     Long offset = newer.get(number);
     return log == null || offset == null

@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Reads the last column of a table in an SQLite database: all that a list of packages takes,
- * without a file of the host and without a line of C. Specified in SQLite's "Database File Format".
+ * Reads the last column of an SQLite table without native code or a host file. Specified in
+ * SQLite's "Database File Format".
  */
 final class SqliteTable {
   private static final byte[] MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
@@ -29,7 +29,6 @@ final class SqliteTable {
     this.pagesLeft = pages.count();
   }
 
-  /** Takes the records of a table. */
   @FunctionalInterface
   private interface RecordVisitor {
     void record(Columns columns) throws IOException;

@@ -11,13 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/**
- * What a bill of materials tells of a version of an image.
- *
- * @param image its name
- * @param id of the version
- * @param created when the version was stored
- */
+/** The contents of the software bill of materials of a version. */
 public record Bill(
     String image,
     int version,
@@ -30,14 +24,10 @@ public record Bill(
     disks = List.copyOf(disks);
   }
 
-  /**
-   * A disk of the version.
-   *
-   * @param sha256 of its raw content, hexadecimal
-   */
+  /** A disk, with the hexadecimal SHA-256 of its raw content. */
   public record Disk(String name, String sha256) {}
 
-  /** The same for the same version, and for no other. */
+  /** A deterministic UUID of the version. */
   UUID uuid() {
     return UUID.nameUUIDFromBytes(
         (id + " " + image + "@" + version).getBytes(StandardCharsets.UTF_8));

@@ -16,7 +16,7 @@ public final class CycloneDx {
     this.json = json;
   }
 
-  /** Writes a bill, always in the same bytes, and closes the stream. */
+  /** Writes a bill reproducibly, and closes the stream. */
   public static void write(Bill bill, OutputStream out) {
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), out)) {
       new CycloneDx(json).write(bill);
@@ -50,7 +50,6 @@ public final class CycloneDx {
     json.writeEndObject();
   }
 
-  /** Begins a component. */
   private void component(String type, String name) {
     json.writeStartObject();
     json.writeStringProperty("type", type);
@@ -87,7 +86,6 @@ public final class CycloneDx {
     json.writeEndObject();
   }
 
-  /** Writes a package, which may lie at several places. */
   private void software(String url, List<InstalledPackage> places) {
     InstalledPackage first = places.getFirst();
     component("library", first.name());

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Tells licences in the words of SPDX, which programs understand, from all other texts. */
+/** Recognizes SPDX licence expressions. */
 final class LicenceExpression {
   private static final Set<String> IDS = ids();
 

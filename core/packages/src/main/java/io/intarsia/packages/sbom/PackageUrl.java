@@ -14,11 +14,7 @@ public final class PackageUrl {
 
   private PackageUrl() {}
 
-  /**
-   * The URL of a package.
-   *
-   * @param system in which it is installed, or null
-   */
+  /** The URL of a package, installed in {@code system} if that is known. */
   public static String of(InstalledPackage each, @Nullable OperatingSystem system) {
     String name = each.name();
     String version = each.version();
@@ -85,9 +81,7 @@ public final class PackageUrl {
     return id.equals("rhel") ? "redhat" : id.startsWith("opensuse") ? "opensuse" : id;
   }
 
-  /**
-   * @param path name, after its namespace if it has one
-   */
+  /** The path is the name, preceded by its namespace if it has one. */
   private static String url(String type, String path, String version) {
     StringBuilder url = new StringBuilder("pkg:" + type);
     for (String part : path.split("/", -1)) {

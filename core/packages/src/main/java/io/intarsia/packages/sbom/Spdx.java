@@ -30,7 +30,7 @@ public final class Spdx {
     this.json = json;
   }
 
-  /** Writes a bill, always in the same bytes, and closes the stream. */
+  /** Writes a bill reproducibly, and closes the stream. */
   public static void write(Bill bill, OutputStream out) {
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), out)) {
       new Spdx(json).write(bill);
@@ -95,7 +95,6 @@ public final class Spdx {
     json.writeBooleanProperty("filesAnalyzed", false);
   }
 
-  /** Writes a package, which may lie at several places. */
   private void software(String url, List<InstalledPackage> places) {
     InstalledPackage first = places.getFirst();
     begin(part("SPDXRef-" + parts.size()), first.name(), first.version(), "LIBRARY");

@@ -20,12 +20,8 @@ public final class BootMethod {
   private BootMethod() {}
 
   /**
-   * Looks at the disks of a machine.
-   *
-   * @param firstSectors 512 bytes of each
-   * @param partitionTypes as their table says, in small letters
-   * @param fileSystems where loaders for UEFI may lie
-   * @return as in {@link io.intarsia.packages.OperatingSystem#boot}
+   * Detects the boot method from each disk's first 512 bytes, the lower-case partition types and
+   * any UEFI loaders. See {@link io.intarsia.packages.OperatingSystem#boot}.
    */
   public static @Nullable String of(
       List<byte[]> firstSectors, List<String> partitionTypes, List<SystemTree> fileSystems)

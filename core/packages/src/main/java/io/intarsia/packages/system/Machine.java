@@ -8,10 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * For which machine the programs of a system are made, as one of them says. The names are Debian's,
- * whatever the system is.
- */
+/** Detects a system's architecture from one of its programs, using Debian's names. */
 final class Machine {
   private static final List<String> PROGRAMS =
       List.of(

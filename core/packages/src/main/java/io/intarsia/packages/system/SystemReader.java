@@ -15,12 +15,7 @@ public final class SystemReader {
 
   private SystemReader() {}
 
-  /**
-   * Reads it.
-   *
-   * @param boot as in {@link OperatingSystem#boot}
-   * @return null where there is none
-   */
+  /** Returns null if there is no system; {@code boot} is as in {@link OperatingSystem#boot}. */
   public static @Nullable OperatingSystem read(SystemTree tree, @Nullable String boot)
       throws IOException {
     for (String path : OS_RELEASES) {

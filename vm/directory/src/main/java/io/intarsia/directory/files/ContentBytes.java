@@ -4,11 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * A file that is a content, and zeros behind it. Nothing can be written here.
- *
- * @param content of no bytes where the file has none
- */
+/** A read-only file: a content, which may be empty, padded with zeros. */
 record ContentBytes(ByteSource content) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
@@ -30,7 +26,7 @@ record ContentBytes(ByteSource content) implements OpenBytes {
     return false;
   }
 
-  /** How much of the content counts is said elsewhere. */
+  /** The valid length of the content is recorded elsewhere. */
   @Override
   public void truncate(long before, long size) {}
 

@@ -16,18 +16,17 @@ import java.nio.file.Path;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bytes of an open file. They begin as a file of the host. Once that is stored, what is written
- * goes to an overlay on top of the stored content. Thread-safe.
- */
+/** The data of an open file: first a host file, later an overlay on stored content. Thread-safe. */
 public final class FileBytes {
-  /** As ext4 has it. */
+  /** The same limit as ext4. */
   public static final long MAX_BYTES = 1L << 44;
 
-  /** The room of an overlay, which takes a file for each TiB: files mostly stay below one. */
+  /**
+   * The default overlay capacity. An overlay needs one file per TiB, and most files are smaller.
+   */
   private static final long USUAL_ROOM = 1L << 40;
 
-  /** Files up to this size get the usual room. */
+  /** Files up to this size get the default capacity. */
   private static final long USUAL_BYTES = USUAL_ROOM / 4;
 
   private static final byte[] NO_KEY = new byte[0];
@@ -35,19 +34,16 @@ public final class FileBytes {
   private final long node;
   private final OpenFiles files;
 
-  /** Held by readers and writers; exclusively, by what changes the place of the bytes. */
+  /** Shared by readers and writers; exclusive while the data is relocated. */
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
 
   private final Written written;
   private Node.Bytes place;
 
-  /**
-   * The number that the names have for a file on the host which is not made yet, or 0. The file is
-   * empty meanwhile, and has no place.
-   */
+  /** The number reserved for a host file that does not exist yet, or 0. The file is still empty. */
   private long reserved;
 
-  /** Those of the place. Null after a failure, until the next access. */
+  /** Null after a failure, until the next access. */
   private @Nullable OpenBytes bytes;
 
   FileBytes(Node node, OpenFiles files) throws IOException {
@@ -86,7 +82,7 @@ public final class FileBytes {
     return disk;
   }
 
-  /** Takes the lock of readers and writers. */
+  /** Takes the shared lock. */
   private OpenBytes share() throws IOException {
     use.readLock().lock();
     OpenBytes open = bytes;
@@ -100,7 +96,7 @@ public final class FileBytes {
     return open;
   }
 
-  /** Takes the lock of those that change the place of the bytes. */
+  /** Takes the exclusive lock. */
   private OpenBytes lock() throws IOException {
     use.writeLock().lock();
     try {
@@ -115,7 +111,6 @@ public final class FileBytes {
     return files.open().open(place.content(), place.contentBytes());
   }
 
-  /** The node that has these bytes. */
   public long node() {
     return node;
   }
@@ -124,7 +119,7 @@ public final class FileBytes {
     return written.size();
   }
 
-  /** Whether closing it makes bytes durable, which may take long. */
+  /** Whether closing it requires a sync, which may be slow. */
   boolean hasOverlay() {
     use.readLock().lock();
     try {
@@ -134,7 +129,7 @@ public final class FileBytes {
     }
   }
 
-  /** When it was written, in nanoseconds since 1970; 0 if the names know that. */
+  /** The modification time in Unix nanoseconds; 0 if the database has it. */
   public long modified() {
     return written.modified();
   }
@@ -157,7 +152,7 @@ public final class FileBytes {
     if (offset < 0 || end > MAX_BYTES) {
       throw new Refusal(Refusal.EFBIG);
     }
-    files.host().requireRoom(from.remaining()); // what is left is for the names
+    files.host().requireRoom(from.remaining()); // the remaining space is reserved for the database
     change(open -> open.write(offset, from), end);
   }
 
@@ -167,9 +162,7 @@ public final class FileBytes {
     boolean of(OpenBytes bytes) throws IOException;
   }
 
-  /**
-   * @param end how far the file reaches at least after the change
-   */
+  /** The file is at least {@code end} bytes long after the change. */
   private void change(Change change, long end) throws IOException {
     while (!tryChange(change, end)) {
       makeWritable();
@@ -210,7 +203,7 @@ public final class FileBytes {
           Files.createDirectory(files.host().path(number));
           LayeredDisk.create(
               files.host().path(number), size() > USUAL_BYTES ? MAX_BYTES : USUAL_ROOM, NO_KEY);
-          files.host().sync(); // before the names need it
+          files.host().sync(); // before the database refers to it
         }
         DirectoryOwner.give(files.host().path(number));
         move(new Node.Bytes(number, 0, place.content(), place.contentBytes()), size(), null);
@@ -243,18 +236,14 @@ public final class FileBytes {
     }
   }
 
-  /**
-   * Has the file go on elsewhere. If that fails, it is opened again where the names say.
-   *
-   * @param made the content that it stands on then, if that is new
-   */
+  /** Relocates the data, onto {@code made} if given. On failure, reopens the recorded location. */
   private void move(Node.Bytes next, long size, @Nullable StoredContent made) throws IOException {
     closeFiles();
     place(next, size, made);
     open();
   }
 
-  /** Says durably, after the next sync of the names, where the bytes are. */
+  /** Records the location of the data; durable after the next sync of the database. */
   private void place(Node.Bytes next, long size, @Nullable StoredContent made) throws IOException {
     StoredContent unused = files.contents().place(node, size, next, made);
     place = next;
@@ -328,18 +317,14 @@ public final class FileBytes {
     files.names().sync();
   }
 
-  /** Tells the names what only this knows. */
+  /** Writes the cached attributes to the database. */
   public void flushAttributes() throws IOException {
     written.flush((size, modified) -> files.contents().written(node, size, modified));
   }
 
-  /**
-   * Has the file stand on what was written so far as on a content, which may still lie on the host.
-   *
-   * @return the number of the content; 0 for an empty file
-   */
+  /** Turns the data so far into the backing content, and returns its number (0 if empty). */
   public long freeze() throws IOException {
-    sync(); // most of it while others write
+    sync(); // most of the work, while others can still write
     lock();
     try {
       if (place.content() == 0 && size() > 0) {
@@ -385,10 +370,7 @@ public final class FileBytes {
     }
   }
 
-  /**
-   * The file as it is, on top of the content that {@link #freeze} gave; programs write on. Null if
-   * it has no such content any more.
-   */
+  /** A snapshot on top of the frozen content; null if the file no longer has that content. */
   public @Nullable Sealed seal() throws IOException {
     lock();
     try {
@@ -401,19 +383,12 @@ public final class FileBytes {
     }
   }
 
-  /**
-   * Whether the file has its bytes from a content. What was sealed on another one can be read no
-   * more.
-   */
+  /** Whether this content backs the file. Snapshots on any other are no longer readable. */
   public boolean standsOn(long content) {
     return place().content() == content;
   }
 
-  /**
-   * Has the file stand on a content that has the bytes of what was sealed.
-   *
-   * @return false if the file was emptied meanwhile
-   */
+  /** Rebases the file onto the stored snapshot; returns false if it was emptied meanwhile. */
   public boolean rebase(Sealed sealed, StoredContent stored) throws IOException {
     OpenBytes open = lock();
     try {
@@ -424,7 +399,7 @@ public final class FileBytes {
           new Node.Bytes(place.written(), sealed.stack().nextLayer(), stored.id(), stored.size()),
           size(),
           stored);
-      files.names().sync(); // before the layers go that the content has now
+      files.names().sync(); // before the committed layers are deleted
       overlay.disk().rebase(content(), sealed.stack());
       return true;
     } finally {
@@ -432,12 +407,7 @@ public final class FileBytes {
     }
   }
 
-  /**
-   * Takes the bytes of another file in place of copying them, where both stand on contents.
-   *
-   * @param offset where the range begins in both files
-   * @return false if the bytes have to be copied
-   */
+  /** Shares another file's content for a range at the same offset; false if it must be copied. */
   public boolean adopt(FileBytes other, long offset, long end) throws IOException {
     Node.Bytes given = other.shared();
     if (given == null) {
@@ -465,11 +435,7 @@ public final class FileBytes {
     }
   }
 
-  /**
-   * Begins with a content.
-   *
-   * @return false if the file is not empty
-   */
+  /** Initializes an empty file from a content; returns false if it is not empty. */
   public boolean begin(StoredContent stored) throws IOException {
     OpenBytes open = lock();
     try {
@@ -484,7 +450,7 @@ public final class FileBytes {
     }
   }
 
-  /** Where the bytes are, if other files can have them, too. */
+  /** The location of the data, if other files can share it. */
   private Node.@Nullable Bytes shared() throws IOException {
     if (size() >= Contents.MIN_STORED_BYTES) {
       freeze();

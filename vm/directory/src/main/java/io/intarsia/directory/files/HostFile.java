@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /** A file of the host that has the whole bytes of a file of the directory. Thread-safe. */
 final class HostFile implements OpenBytes {
-  /** Holes that are looked for to tell how much is data; what follows counts as data. */
+  /** Holes to look for when estimating the data size; the rest counts as data. */
   private static final int MAX_HOLES = 256;
 
   private final Path path;

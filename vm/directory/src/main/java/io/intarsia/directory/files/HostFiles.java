@@ -21,14 +21,13 @@ import org.jspecify.annotations.Nullable;
 public final class HostFiles {
   private static final int SMALL_BYTES = 64 << 10;
 
-  /** What writes leave free on the host. The names need it, also to delete files on a full disk. */
+  /** Space kept free on the host for the database, which needs it even to delete files. */
   private static final long MAX_RESERVED_BYTES = 64 << 20;
 
   private final Path directory;
   private final FileStore disk;
   private final long keptBytes;
 
-  /** Makes the directory if it is missing. */
   public HostFiles(Path directory) throws IOException {
     DirectoryOwner.createDirectories(directory);
     this.directory = directory;
@@ -66,7 +65,7 @@ public final class HostFiles {
     DirectoryBlobs.syncDirectory(directory);
   }
 
-  /** Deletes what has a number; nothing must name it any more, also after a crash. */
+  /** Deletes a host file or overlay, which must be unreferenced even after a crash. */
   public void delete(long number) throws IOException {
     try {
       Files.walkFileTree(path(number), new Deletion());
@@ -87,7 +86,6 @@ public final class HostFiles {
     }
   }
 
-  /** Room on the host, as far as files may take it. */
   public record Space(long freeBytes, long allBytes) {}
 
   public Space space() throws IOException {
@@ -98,11 +96,7 @@ public final class HostFiles {
     return Math.max(0, disk.getUsableSpace() - keptBytes);
   }
 
-  /**
-   * Asked before something is written.
-   *
-   * @throws Refusal if the disk is full
-   */
+  /** Call before writing; throws {@link Refusal} if the disk is full. */
   void requireRoom(long bytes) throws IOException {
     if (freeBytes() < bytes) {
       throw new Refusal(Refusal.ENOSPC);

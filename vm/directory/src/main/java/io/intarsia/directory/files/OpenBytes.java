@@ -4,10 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * Where the bytes of an open file are. Reads and writes may run at once; nothing runs beside
- * truncating and closing.
- */
+/** The storage of an open file. Reads and writes may overlap; truncate and close are exclusive. */
 sealed interface OpenBytes extends Closeable permits HostFile, OverlayBytes, ContentBytes {
 
   /** Fills the buffer, which ends inside the file. */
@@ -19,18 +16,10 @@ sealed interface OpenBytes extends Closeable permits HostFile, OverlayBytes, Con
   /** Makes a range inside the file read as zeros; returns false if nothing can be written here. */
   boolean zero(long offset, long length) throws IOException;
 
-  /**
-   * Cuts the file, or makes it longer by zeros.
-   *
-   * @param before its size until then
-   */
+  /** Changes the size from {@code before}, extending with zeros. */
   void truncate(long before, long size) throws IOException;
 
-  /**
-   * The next offset that is data, or a hole.
-   *
-   * @param size of the file, which is the answer if there is none
-   */
+  /** The next offset that is data (or a hole), else {@code size}. */
   long next(boolean data, long offset, long size) throws IOException;
 
   /** Returns when what was written is durable. */

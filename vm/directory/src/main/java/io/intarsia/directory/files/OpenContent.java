@@ -20,7 +20,7 @@ final class OpenContent {
     return users;
   }
 
-  /** Has all users read the same bytes elsewhere. */
+  /** Redirects all users to another copy of the same bytes. */
   void moveTo(ByteSource other) throws IOException {
     use.writeLock().lock();
     try {

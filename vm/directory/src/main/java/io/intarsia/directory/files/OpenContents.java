@@ -23,11 +23,7 @@ final class OpenContents {
     this.stored = stored;
   }
 
-  /**
-   * Opens the beginning of a content.
-   *
-   * @param size how much of it
-   */
+  /** Opens the first {@code size} bytes of a content. */
   synchronized ByteSource open(long id, long size) throws IOException {
     OpenContent content = open.get(id);
     if (content == null) {
@@ -58,7 +54,6 @@ final class OpenContents {
     }
   }
 
-  /** What one user sees of a content. */
   private final class View implements ByteSource {
     private final long id;
     private final OpenContent content;

@@ -30,7 +30,6 @@ public final class OpenFiles implements Closeable {
   private final Queue<StoredContent> unused = new ConcurrentLinkedQueue<>();
   private final Queue<Long> unusedFiles = new ConcurrentLinkedQueue<>();
 
-  /** The bytes of a file, and how many use them. */
   private static final class Shared {
     final FileBytes bytes;
     int users = 1;
@@ -40,11 +39,7 @@ public final class OpenFiles implements Closeable {
     }
   }
 
-  /**
-   * Since when something of a file waits to be stored, by {@link System#nanoTime}.
-   *
-   * @param last when the file was written last
-   */
+  /** The {@link System#nanoTime} of a file's first and last unstored writes. */
   public record Waiting(long first, long last) {}
 
   public OpenFiles(Names names, Contents contents, HostFiles host, StoredFiles stored) {
@@ -88,10 +83,7 @@ public final class OpenFiles implements Closeable {
     return known == null ? null : known.bytes;
   }
 
-  /**
-   * Ends one use. After the last one a file without names is forgotten. A file whose last bytes
-   * have to be synced is left to {@link #endUnused}, so that nobody waits for that.
-   */
+  /** Ends one use; the last deletes an unlinked file. Slow syncs are left to {@link #endUnused}. */
   public synchronized void close(FileBytes bytes) throws IOException {
     Shared shared = files.get(bytes.node());
     if (shared != null && --shared.users == 0 && !bytes.hasOverlay()) {
@@ -134,11 +126,7 @@ public final class OpenFiles implements Closeable {
     }
   }
 
-  /**
-   * Forgets a node that lost its last name, unless it is open.
-   *
-   * @param node as it was when it had the name
-   */
+  /** Deletes an unlinked node, given its state before unlinking, unless it is open. */
   public synchronized void unnamed(Node node) throws IOException {
     if ((node.links() == 1 || node.isDirectory()) && !files.containsKey(node.id())) {
       Node left = names.find(node.id());
@@ -154,7 +142,7 @@ public final class OpenFiles implements Closeable {
     waiting.remove(node.id());
   }
 
-  /** Something of a file is not stored. */
+  /** Records that a file has unstored data. */
   void changed(long node) {
     long now = System.nanoTime();
     lastChange = now;
@@ -172,14 +160,14 @@ public final class OpenFiles implements Closeable {
     return waiting.get(node);
   }
 
-  /** What was written of a file before is being stored. */
+  /** Records that the file's earlier writes are being stored. */
   public void storing(long node) {
     waiting.remove(node);
   }
 
   /**
-   * How much of a file is data, as programs count it. Small holes of stored files count as data: cp
-   * asks for a copy without reading only where it sees no holes.
+   * The allocated size to report. Small holes in stored files count as data, because cp asks for a
+   * server-side copy only if it sees no holes.
    */
   public long usedBytes(Node node, long size) throws IOException {
     FileBytes known = known(node.id());
@@ -196,32 +184,26 @@ public final class OpenFiles implements Closeable {
     return open.open(content.id(), content.size());
   }
 
-  /** Nothing names a content any more. */
+  /** Records that a content is no longer referenced. */
   public void unused(@Nullable StoredContent content) {
     if (content != null) {
       unused.add(content);
     }
   }
 
-  /** Nothing names a file of the host any more. */
+  /** Records that a host file is no longer referenced. */
   void unusedFile(long number) {
     if (number != 0) {
       unusedFiles.add(number);
     }
   }
 
-  /** Deletes something. */
   @FunctionalInterface
   public interface Deletion<T> {
     void delete(T unused) throws IOException;
   }
 
-  /**
-   * Deletes what nothing names any more, once that is durable. What fails is tried again the next
-   * time, and keeps nothing else waiting.
-   *
-   * @param library forgets contents
-   */
+  /** Deletes unreferenced data once that state is durable. Failures are retried next time. */
   public void deleteUnused(Deletion<StoredContent> library) throws IOException {
     int numbers = unusedFiles.size();
     int gone = unused.size();
@@ -254,11 +236,7 @@ public final class OpenFiles implements Closeable {
     }
   }
 
-  /**
-   * Says that a content which was on the host is in the library.
-   *
-   * @param written number of its file on the host
-   */
+  /** Records that the content in host file number {@code written} is now in the library. */
   public void stored(StoredContent content, long written) throws IOException {
     if (contents.stored(content)) {
       try {
@@ -271,7 +249,7 @@ public final class OpenFiles implements Closeable {
     }
   }
 
-  /** Puts right what a dead process left: call this before any file is opened. */
+  /** Recovers from a crash. Call this before opening any file. */
   public void recover() throws IOException {
     for (Node node : contents.unnamed()) {
       unused(contents.forget(node));
@@ -296,7 +274,7 @@ public final class OpenFiles implements Closeable {
     host.deleteAllBut(numbers);
   }
 
-  /** Tells the names what only open files know. */
+  /** Writes the cached attributes of open files to the database. */
   public void flushAttributes() throws IOException {
     List<FileBytes> all;
     synchronized (this) {

@@ -5,11 +5,7 @@ import io.intarsia.live.overlay.LayeredDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * What was written to a file that stands on a content.
- *
- * @param disk larger than the file
- */
+/** The overlay of a file that is backed by a content; the disk is larger than the file. */
 record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
@@ -27,7 +23,7 @@ record OverlayBytes(LayeredDisk disk) implements OpenBytes {
     return true;
   }
 
-  /** A file has more room once it is stored anew. */
+  /** The capacity grows the next time the file is stored. */
   private void requireRoom(long end) throws Refusal {
     if (end > disk.size()) {
       throw new Refusal(Refusal.EFBIG);

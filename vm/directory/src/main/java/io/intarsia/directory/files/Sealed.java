@@ -5,13 +5,7 @@ import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.live.overlay.LayerStack;
 import java.io.IOException;
 
-/**
- * A file as it was at one moment, to be stored while programs write on.
- *
- * @param bytes the whole file
- * @param base number of the content that it stands on
- * @param stack what the file had on top of that content
- */
+/** A snapshot of a file to be stored: the layers {@code stack} on content number {@code base}. */
 public record Sealed(ByteSource bytes, long base, LayerStack stack) implements ChangedRanges {
 
   static Sealed of(LayerStack stack, long size, long base) throws IOException {

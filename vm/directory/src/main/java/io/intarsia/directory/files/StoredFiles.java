@@ -6,8 +6,5 @@ import java.io.IOException;
 /** Opens what is in the library. */
 @FunctionalInterface
 public interface StoredFiles {
-  /**
-   * @param version of the directory's image
-   */
   ByteSource open(int version) throws IOException;
 }

@@ -3,12 +3,11 @@ package io.intarsia.directory.files;
 import io.intarsia.directory.names.Names;
 import java.io.IOException;
 
-/** The size of an open file, and when it was written: the names hear of it later. Thread-safe. */
+/** The size and modification time of an open file, not yet in the database. Thread-safe. */
 final class Written {
   private long size;
   private long modified;
 
-  /** Takes what is to be kept. */
   @FunctionalInterface
   interface Keeping {
     void keep(long size, long modified) throws IOException;
@@ -22,7 +21,7 @@ final class Written {
     return size;
   }
 
-  /** When it was written, or 0 if the names know that. */
+  /** The modification time, or 0 if the database has it. */
   synchronized long modified() {
     return modified;
   }

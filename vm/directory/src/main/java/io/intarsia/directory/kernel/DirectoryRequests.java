@@ -25,9 +25,6 @@ public final class DirectoryRequests implements Requests {
   private final FileRequests files;
   private final AttributeRequests attributes;
 
-  /**
-   * @param own extended attributes that do something
-   */
   public DirectoryRequests(Names names, OpenFiles open, HostFiles host, FileAttributes own) {
     this.names = names;
     this.tree = new Tree(names);

@@ -10,15 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Extended attributes that do something. Commands of other processes ask for that by them, since
- * only this process knows where the bytes of a file are.
- */
+/** Extended attributes through which other processes send commands to the mounting process. */
 public final class FileAttributes {
   /** Reading it stores the file; the value is the id of the version that has it. */
   public static final String STORED = "user.intarsia.stored";
 
-  /** Setting it has an empty file begin as the version that the value names. */
+  /** Setting it makes an empty file a clone of the named version. */
   public static final String CLONE = "user.intarsia.clone";
 
   /** How long an id is, for callers that ask for the length first. */
@@ -27,9 +24,7 @@ public final class FileAttributes {
   private final Storing storing;
   private final int owner;
 
-  /**
-   * @param owner the user who mounts; others but root are refused
-   */
+  /** Only {@code owner}, the mounting user, and root may use them. */
   public FileAttributes(Storing storing, int owner) {
     this.storing = storing;
     this.owner = owner;

@@ -96,9 +96,7 @@ final class NameRequests {
     files.unnamed(tree.remove(message.node(), name));
   }
 
-  /**
-   * @param start where the names begin
-   */
+  /** The names begin at offset {@code start}. */
   void rename(Message message, int how, int start) throws IOException {
     if (how != 0 && how != Tree.KEEP_TARGET && how != Tree.EXCHANGE) {
       throw new Refusal(Refusal.EINVAL);

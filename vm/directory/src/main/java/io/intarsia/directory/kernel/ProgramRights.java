@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Takes set-user-id bits and capabilities from files that are written. Asks the names only once for
- * many writes. Thread-safe.
- */
+/** Clears setuid bits and capabilities on write, with a cache to avoid queries. Thread-safe. */
 final class ProgramRights {
   private final Attributes attributes;
 
@@ -20,9 +17,7 @@ final class ProgramRights {
   }
 
   /**
-   * Called before a file is written or cut.
-   *
-   * @param bits whether it loses set-user-id and set-group-id, too: root's writes leave them
+   * Call before a write or truncation. {@code bits} also clears setuid and setgid (not for root).
    */
   void written(long node, boolean bits) throws IOException {
     // first, so that a change of the rights meanwhile is seen

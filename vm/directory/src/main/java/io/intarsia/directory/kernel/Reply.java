@@ -10,7 +10,7 @@ import io.intarsia.fuse.kernel.Structures;
 import java.io.IOException;
 import java.util.Objects;
 
-/** Puts what the protocol says of nodes. All changes come through the kernel, which may keep it. */
+/** Encodes nodes for replies. All changes come through the kernel, so it may cache them. */
 final class Reply {
   private static final long ENTRY_SECONDS = 3600;
 
@@ -33,10 +33,7 @@ final class Reply {
     Structures.putStatus(message, ATTRIBUTE_SECONDS, status(node));
   }
 
-  /**
-   * What is written to an open file counts at once. A file that is closed tells the names: so these
-   * are asked after the open files, or the kernel would get an old size.
-   */
+  /** Checks open files before the database, since a closing file moves its size there. */
   private Status status(Node found) throws IOException {
     FileBytes open = found.isFile() ? files.known(found.id()) : null;
     long written = open == null ? 0 : open.modified();

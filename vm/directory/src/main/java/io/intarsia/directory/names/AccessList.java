@@ -5,15 +5,13 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A POSIX access list as the kernel keeps it in an extended attribute: after a version, entries of
- * 8 bytes with a tag, permissions and the number of a user or group. Its bits for owner, group and
- * others are those of the file's mode.
+ * A POSIX ACL in its xattr encoding: a version, then 8-byte entries of tag, permissions and id. The
+ * owner, group and other bits mirror the file's mode.
  */
 final class AccessList {
-  /** What holds for a node beside its mode. */
   static final String ACCESS = "system.posix_acl_access";
 
-  /** What new entries of a directory get. */
+  /** The ACL that new entries of a directory inherit. */
   static final String DEFAULT = "system.posix_acl_default";
 
   private static final int HEADER_BYTES = 4;
@@ -48,7 +46,7 @@ final class AccessList {
     };
   }
 
-  /** Whether a mode says the same. */
+  /** Whether the mode alone expresses this ACL. */
   boolean isMinimal() {
     return entries.capacity() < HEADER_BYTES + 4 * ENTRY_BYTES;
   }

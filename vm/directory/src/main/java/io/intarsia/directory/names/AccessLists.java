@@ -47,11 +47,7 @@ final class AccessLists {
     }
   }
 
-  /**
-   * Has the mode of a node follow a new list.
-   *
-   * @return false if the attribute is no access list, and to be kept like others
-   */
+  /** Updates the mode from a new ACL; returns false if the attribute is not an ACL. */
   boolean set(long node, byte[] name, byte[] value) throws IOException {
     AccessList list = Arrays.equals(name, ACCESS) ? AccessList.of(value) : null;
     if (list == null) {

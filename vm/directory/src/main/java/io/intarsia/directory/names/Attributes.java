@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What is said of nodes beside their names. Thread-safe. */
+/** The attributes of nodes. Thread-safe. */
 public final class Attributes {
   /** With {@link #put}: the attribute must be new. */
   public static final int CREATE = 1;
@@ -58,12 +58,7 @@ public final class Attributes {
     });
   }
 
-  /**
-   * Takes from a file what gives rights to a program: set-user-id, set-group-id and capabilities.
-   *
-   * @param bits whether it loses the first two
-   * @return whether nothing of it is left
-   */
+  /** Clears capabilities and, with {@code bits}, setuid and setgid; true if none of them remain. */
   public boolean withdrawRights(long node, boolean bits) throws IOException {
     Node file = names.node(node);
     int mode = bits ? file.modeWithoutRights() : file.mode();
@@ -101,11 +96,7 @@ public final class Attributes {
         node);
   }
 
-  /**
-   * Sets an extended attribute.
-   *
-   * @param how {@link #CREATE}, {@link #REPLACE} or 0
-   */
+  /** Sets an extended attribute; {@code how} is {@link #CREATE}, {@link #REPLACE} or 0. */
   public void put(long node, byte[] name, byte[] value, int how) throws IOException {
     boolean isKnown = value(node, name) != null;
     if (isKnown && how == CREATE) {
@@ -125,7 +116,6 @@ public final class Attributes {
     });
   }
 
-  /** Removes an extended attribute. */
   public void remove(long node, byte[] name) throws IOException {
     names.change(() -> {
       if (sql.update("DELETE FROM attribute WHERE node = ? AND name = ?", node, name) == 0) {

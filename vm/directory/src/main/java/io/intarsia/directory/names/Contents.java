@@ -24,8 +24,8 @@ public final class Contents {
   }
 
   /**
-   * Says how long a file is, and when it was written. The first bytes of a small file need no
-   * transaction of their own: after a crash its file on the host has both, and another size.
+   * Records a file's size and modification time. A small file's first write needs no transaction:
+   * after a crash, both are recovered from its host file.
    */
   public void written(long node, long size, long modified) throws IOException {
     names.locked(() -> {
@@ -39,12 +39,7 @@ public final class Contents {
     });
   }
 
-  /**
-   * Says where the bytes of a file are from now on.
-   *
-   * @param made the content that the file stands on, if that is new
-   * @return the content that no file stands on any more, or null
-   */
+  /** Relocates a file's data, onto {@code made} if given; returns any content left unused. */
   public @Nullable StoredContent place(
       long node, long size, Node.Bytes bytes, @Nullable StoredContent made) throws IOException {
     return names.change(() -> {
@@ -65,7 +60,7 @@ public final class Contents {
     });
   }
 
-  /** Forgets a node without names; returns the content that no file stands on any more, or null. */
+  /** Deletes an unlinked node; returns any content left unused. */
   public @Nullable StoredContent forget(Node node) throws IOException {
     return names.change(() -> {
       sql.update("DELETE FROM node WHERE id = ?", node.id());
@@ -94,11 +89,7 @@ public final class Contents {
         content.dataBytes());
   }
 
-  /**
-   * Says that a content is stored. It needs its file on the host no more, once that is durable.
-   *
-   * @return false if no file stands on it any more
-   */
+  /** Records that a content is stored; returns false if no file uses it any more. */
   public boolean stored(StoredContent content) throws IOException {
     Integer changed =
         names.change(() ->
@@ -112,11 +103,7 @@ public final class Contents {
     return Objects.equals(changed, 1);
   }
 
-  /**
-   * A content by its number.
-   *
-   * @throws MissingContentException if no file stands on it any more
-   */
+  /** Throws {@link MissingContentException} if no file uses the content any more. */
   public StoredContent content(long id) throws IOException {
     List<StoredContent> found = contents("WHERE id = ?", id);
     if (found.isEmpty()) {
@@ -125,7 +112,7 @@ public final class Contents {
     return found.getFirst();
   }
 
-  /** All contents that files stand on. */
+  /** All contents in use. */
   public List<StoredContent> all() throws IOException {
     return contents("");
   }
@@ -161,13 +148,12 @@ public final class Contents {
     return nodes(LARGE);
   }
 
-  /** Takes one file after the other. */
   @FunctionalInterface
   public interface Visitor {
     void visit(Node file) throws IOException;
   }
 
-  /** Shows all files of which something lies on the host. There may be too many for a list. */
+  /** Visits all files with data on the host, of which there may be too many for a list. */
   public void written(Visitor visitor) throws IOException {
     sql.query(
         "SELECT * FROM node WHERE written <> 0",

@@ -2,7 +2,7 @@ package io.intarsia.directory.names;
 
 import java.io.IOException;
 
-/** No file stands on a content any more. */
+/** No file uses this content any more. */
 public final class MissingContentException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -13,10 +13,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The database of a directory. Each change is one transaction: after a crash it is there as a whole
- * or not at all, and durable after {@link #sync}. Thread-safe.
- */
+/** The metadata database. Changes are atomic, and durable after {@link #sync}. Thread-safe. */
 public final class Names implements Closeable {
   /** The number of the top directory. */
   public static final long TOP = 1;
@@ -74,12 +71,7 @@ public final class Names implements Closeable {
     this.nodes = new NodeRows(sql);
   }
 
-  /**
-   * Opens the database, or makes one with an empty directory.
-   *
-   * @param image that has the contents of a new directory
-   * @throws InUseException if another process has it open
-   */
+  /** Opens or creates the database; throws {@link InUseException} if another process has it. */
   public static Names open(Path file, byte[] image, int user, int group) throws IOException {
     boolean isNew = !Files.exists(file);
     DirectoryOwner.createFile(file);
@@ -114,7 +106,7 @@ public final class Names implements Closeable {
     }
   }
 
-  /** Changes something, all of it or nothing. */
+  /** Runs the work in one transaction. */
   <T> @Nullable T change(Sql.Work<T> work) throws IOException {
     return locked(() -> {
       try {
@@ -125,9 +117,7 @@ public final class Names implements Closeable {
     });
   }
 
-  /**
-   * The same for a caller that holds the lock, and gives {@link #nodes} each row that it changed.
-   */
+  /** For callers that hold the lock and pass each changed row to {@link #nodes}. */
   <T> @Nullable T changeKnown(Sql.Work<T> work) throws IOException {
     unsynced = true;
     return nodes.change(work);
@@ -151,7 +141,7 @@ public final class Names implements Closeable {
     return sql;
   }
 
-  /** A number that nothing in the directory ever had: NFS clients may still know old ones. */
+  /** An id that was never used, since NFS clients may still hold old ones. */
   public long newId() throws IOException {
     sql.lock().lock();
     try {
@@ -176,8 +166,8 @@ public final class Names implements Closeable {
         changeKnown(() -> null);
       }
       if (unsynced) {
-        // the next commit makes the journal durable, and with it all earlier ones, but only if it
-        // writes a page: SQLite leaves out rows that stay equal, and always writes this number
+        // a synchronous commit also syncs all earlier ones, but only if it writes a page; SQLite
+        // skips unchanged rows but always writes this number
         sql.update("PRAGMA synchronous = FULL");
         sql.update("PRAGMA application_id = " + APPLICATION);
         sql.update("PRAGMA synchronous = NORMAL");
@@ -200,11 +190,7 @@ public final class Names implements Closeable {
     return now.getEpochSecond() * 1_000_000_000L + now.getNano();
   }
 
-  /**
-   * A node by its number.
-   *
-   * @throws Refusal if it has gone
-   */
+  /** Throws {@link Refusal} if the node no longer exists. */
   public Node node(long id) throws IOException {
     Node node = find(id);
     if (node == null) {
@@ -213,7 +199,6 @@ public final class Names implements Closeable {
     return node;
   }
 
-  /** A node by its number, or null if it has gone. */
   public @Nullable Node find(long id) throws IOException {
     return locked(() -> nodes.find(id));
   }

@@ -3,13 +3,10 @@ package io.intarsia.directory.names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file, a directory or anything else that has names. Times are in nanoseconds since 1970.
+ * An inode. Times are Unix nanoseconds; mode and device are as in {@code stat}.
  *
- * @param mode type and permission bits, as {@code stat} has them
- * @param device of device files, as {@code stat} has it
- * @param above the directory that a directory is in
+ * @param above the parent of a directory
  * @param target of a symbolic link
- * @param bytes where the bytes of a regular file are
  */
 public record Node(
     long id,
@@ -33,23 +30,18 @@ public record Node(
   private static final int GROUP_RUNS = 010;
 
   /**
-   * Where the bytes of a file are.
+   * The location of a file's data.
    *
-   * @param written number of what lies on the host: the whole file, or an overlay if there is a
-   *     content below it; 0 for nothing
-   * @param firstLayer the first layer of the overlay that the content does not have
-   * @param content number of the content that the file stands on; 0 for none
-   * @param contentBytes how much of it counts, from its beginning; zeros follow
+   * @param written the number of its host file, or of its overlay if it has a content; 0 for none
+   * @param firstLayer the first overlay layer that the content does not include
+   * @param content the number of the backing content; 0 for none
+   * @param contentBytes the valid length of the content; zeros follow
    */
   public record Bytes(long written, int firstLayer, long content, long contentBytes) {
     public static final Bytes NONE = new Bytes(0, 0, 0, 0);
   }
 
-  /**
-   * A new one.
-   *
-   * @param written the number of its file on the host, which is made when it is written
-   */
+  /** A new node, whose host file {@code written} is created on the first write. */
   static Node of(long id, Tree.NewNode made, long above, long written) {
     long now = Names.now();
     byte[] target = made.target();
@@ -76,7 +68,7 @@ public record Node(
         bytes);
   }
 
-  /** The mode without the bits that give a program the rights of the file's owner or group. */
+  /** The mode without setuid and setgid. */
   int modeWithoutRights() {
     boolean isForGroup = (mode & GROUP_RUNS) != 0; // else the bit means something else
     return mode & ~(isForGroup ? SET_USER | SET_GROUP : SET_USER);

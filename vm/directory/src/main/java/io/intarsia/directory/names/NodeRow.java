@@ -3,13 +3,10 @@ package io.intarsia.directory.names;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Reads a row of the table of nodes. */
 final class NodeRow {
   private NodeRow() {}
 
-  /**
-   * @param first column of the row, counted from 1
-   */
+  /** Reads from column {@code first}, counted from 1. */
   static Node read(ResultSet rows, int first) throws SQLException {
     return new Node(
         rows.getLong(first),

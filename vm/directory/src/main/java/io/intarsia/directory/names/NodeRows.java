@@ -6,10 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The table of nodes, with the latest rows in memory: the kernel asks for a new file and its
- * directory many times. Callers hold the lock of the database.
- */
+/** The node table with a cache, as the kernel often repeats lookups. Needs the database lock. */
 final class NodeRows {
   private static final int MAX_KNOWN = 1024;
 
@@ -44,7 +41,7 @@ final class NodeRows {
     known.put(node.id(), node);
   }
 
-  /** Has a transaction of others write the size and times of a node. */
+  /** Defers writing a node's size and times to the next transaction. */
   void writeLater(Node node) {
     late.put(node.id(), node);
     known.remove(node.id());
@@ -54,7 +51,7 @@ final class NodeRows {
     return !late.isEmpty();
   }
 
-  /** A transaction that writes the late rows first. It leaves what is remembered as it is. */
+  /** A transaction that first writes the deferred rows, and leaves the cache unchanged. */
   <T> @Nullable T change(Sql.Work<T> work) throws IOException {
     isChanging = true;
     try {

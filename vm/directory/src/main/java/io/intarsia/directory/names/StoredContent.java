@@ -1,12 +1,12 @@
 package io.intarsia.directory.names;
 
 /**
- * Bytes that never change, on which any number of files stand.
+ * Immutable data that backs any number of files.
  *
- * @param written number of the file of the host that has them until they are stored; 0 after that
- * @param version of the directory's image that has them; 0 until they are stored
- * @param manifest id of that version; empty until then
- * @param dataBytes how many are no holes
+ * @param written the number of the host file that holds it until it is stored; 0 afterwards
+ * @param version the version of the directory's image that holds it; 0 until it is stored
+ * @param manifest the id of that version; empty until it is stored
+ * @param dataBytes its size excluding holes
  */
 public record StoredContent(
     long id, long written, int version, String manifest, long size, long dataBytes) {}

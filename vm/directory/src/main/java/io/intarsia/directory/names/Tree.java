@@ -34,11 +34,7 @@ public final class Tree {
     this.sql = names.sql();
   }
 
-  /**
-   * A name in a directory.
-   *
-   * @param position grows along a listing
-   */
+  /** A directory entry; positions increase through a listing. */
   public record Entry(long position, byte[] name, Node node) {}
 
   /** The node of a name, or null. Any node has the name {@code .} in itself. */
@@ -88,16 +84,10 @@ public final class Tree {
         after);
   }
 
-  /**
-   * What a new node is to be.
-   *
-   * @param mask permissions that it does not get, unless the directory has a list of its own
-   * @param target of a symbolic link
-   */
+  /** A node to create; the umask applies unless the directory has a default ACL. */
   public record NewNode(
       int mode, int mask, int user, int group, int device, byte @Nullable [] target) {}
 
-  /** Makes a node with a name. */
   public Node create(long directory, byte[] name, NewNode made) throws IOException {
     return Objects.requireNonNull(names.locked(() -> create(parent(directory), name, made)));
   }
@@ -166,7 +156,7 @@ public final class Tree {
         directory);
   }
 
-  /** Gives a node another name. */
+  /** Creates a hard link. */
   public Node link(long node, long directory, byte[] name) throws IOException {
     names.change(() -> {
       parent(directory);
@@ -186,11 +176,7 @@ public final class Tree {
         "UPDATE node SET links = links + ?, changed = ? WHERE id = ?", more, Names.now(), node);
   }
 
-  /**
-   * Removes a name.
-   *
-   * @return the node as it was before; it stays until {@link Contents#forget}, also without a name
-   */
+  /** Unlinks a name and returns the node's old state; it remains until {@link Contents#forget}. */
   public Node remove(long directory, byte[] name) throws IOException {
     Node removed =
         names.change(() -> {
@@ -223,10 +209,9 @@ public final class Tree {
   }
 
   /**
-   * Moves an entry. The kernel has checked that no directory comes into itself.
+   * Renames an entry and returns the replaced node, if any. The kernel has ruled out cycles.
    *
    * @param how {@link #KEEP_TARGET}, {@link #EXCHANGE} or 0
-   * @return the node that had the new name and lost it, as it was before, or null
    */
   public @Nullable Node rename(long from, byte[] name, long to, byte[] newName, int how)
       throws IOException {

@@ -17,17 +17,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What a directory has in the library: versions of one image that belongs to the directory alone. A
- * version is a content.
- */
+/** The directory's contents, each a version of one private image. */
 public final class StoredVersions implements StoredFiles {
   private final Library library;
   private final String image;
 
-  /**
-   * @param library on behalf of the owner of the image
-   */
+  /** The library acts as the owner of the image. */
   public StoredVersions(Library library, String image) {
     this.library = library;
     this.image = image;
@@ -43,11 +38,7 @@ public final class StoredVersions implements StoredFiles {
     return store(id, new ChangedDisk(bytes, null, 0, new AllChanged(bytes.size())), progress);
   }
 
-  /**
-   * Stores what a file had written on a stored content.
-   *
-   * @param base that content
-   */
+  /** Stores a file's overlay on top of the stored content {@code base}. */
   StoredContent store(long id, Sealed file, StoredContent base, Progress progress)
       throws IOException {
     if (file.bytes().size() < base.size()) {
@@ -56,7 +47,7 @@ public final class StoredVersions implements StoredFiles {
     return store(id, new ChangedDisk(file.bytes(), base.manifest(), 0, file), progress);
   }
 
-  /** Keeps the disk of any version, of which nothing is read. */
+  /** References the disk of any version, without reading it. */
   StoredContent keep(long id, ImageReference version, Progress progress) throws IOException {
     String manifest = library.show(version).summary().id();
     try (ByteSource disk = library.openDisk(manifest, 0)) {
@@ -73,7 +64,7 @@ public final class StoredVersions implements StoredFiles {
         id, 0, made.version(), made.id(), disk.disk().size(), made.dataBytes());
   }
 
-  /** Forgets a content that no file stands on, if it is there. */
+  /** Removes an unused content, if it exists. */
   void remove(StoredContent content) throws IOException {
     if (content.version() != 0) {
       try {
@@ -84,7 +75,7 @@ public final class StoredVersions implements StoredFiles {
     }
   }
 
-  /** Forgets what was stored by a process that died before it could say so. */
+  /** Removes versions that a dead process stored but did not record. */
   void removeAllBut(Set<Integer> versions) throws IOException {
     if (library.list().stream().noneMatch(known -> known.name().equals(image))) {
       return;

@@ -36,7 +36,7 @@ public final class Storing implements Closeable {
 
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Programs that write one file after the other have the processors for so long. */
+  /** How long storing yields the CPU to programs that write file after file. */
   private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** gc runs when this much of stored files was deleted or replaced, but not all the time. */
@@ -61,17 +61,10 @@ public final class Storing implements Closeable {
   private long unusedBytes;
   private long lastCollection = System.nanoTime();
 
-  /**
-   * How long written bytes may wait on the host.
-   *
-   * @param longest for a file that is written all the time; others wait some seconds
-   * @param bytes of one file, which do not wait that long
-   */
+  /** The longest time, and the most bytes, that a continuously written file stays unstored. */
   public record Limits(Duration longest, long bytes) {}
 
-  /**
-   * @param notes told of what goes wrong in the background
-   */
+  /** Background errors go to {@code notes}. */
   public Storing(
       Names names,
       Contents contents,
@@ -102,7 +95,6 @@ public final class Storing implements Closeable {
     threads.forEach(Thread::start);
   }
 
-  /** Does something again and again until this is closed. */
   private void repeat(Work work) {
     while (!closed) {
       try {
@@ -201,11 +193,7 @@ public final class Storing implements Closeable {
         || (now - waiting.first() > QUIET_NANOS && node.size() > limits.bytes());
   }
 
-  /**
-   * Stores a file as it is now, while programs may write on.
-   *
-   * @return the content that has all of it; null for an empty file
-   */
+  /** Stores a snapshot of a file and returns its content; null for an empty file. */
   public @Nullable StoredContent store(long node) throws IOException {
     FileBytes file = files.open(node); // before the lock: the file may have gone
     storing.lock();
@@ -255,7 +243,7 @@ public final class Storing implements Closeable {
     return isTaken ? made : null;
   }
 
-  /** A file that failed to take a content may stand on it all the same. */
+  /** A failed rebase may still have left the file backed by the content. */
   private void forgetUnless(boolean isTaken, FileBytes file, StoredContent made) {
     if (!isTaken && !file.standsOn(made.id())) {
       files.unused(made);
@@ -274,7 +262,7 @@ public final class Storing implements Closeable {
     }
   }
 
-  /** Has an empty file begin as a version of the library. */
+  /** Makes an empty file a clone of a version. */
   public void clone(long node, ImageReference version) throws IOException {
     FileBytes file = files.open(node);
     try {
@@ -313,7 +301,7 @@ public final class Storing implements Closeable {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Breaks off what runs; it goes on with the next mount. */
+  /** Aborts running work, which resumes at the next mount. */
   @Override
   public void close() {
     closed = true;

@@ -12,9 +12,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves a mount. Each of some threads takes a request from the device and answers it, which is
- * twice as fast as handing requests over. They are platform threads, because reading the device
- * blocks them.
+ * Serves a mount. Each thread reads a request and answers it, which is twice as fast as handing
+ * requests over. They are platform threads, because reading the device blocks.
  */
 final class Connection {
   private static final int THREADS = 16;
@@ -95,7 +94,7 @@ final class Connection {
     return e instanceof LibraryException ? Refusal.EOPNOTSUPP : Refusal.EIO;
   }
 
-  /** Says once of each file what is wrong with it: the kernel asks again and again. */
+  /** Reports each file's error only once, since the kernel retries. */
   private void report(long node, Throwable e) {
     synchronized (reported) {
       if (reported.size() >= MAX_REPORTED) {

@@ -1,17 +1,14 @@
 package io.intarsia.fuse.kernel;
 
-/** What the kernel leaves to a mount that can do it. */
+/** Tasks that the kernel can delegate to a file system. */
 public enum Duty {
-  /** It keeps POSIX access lists, and applies masks of permissions by itself. */
+  /** Stores POSIX ACLs and applies the umask. */
   ACCESS_LISTS(1 << 6 | 1 << 20),
 
-  /**
-   * It finds nodes by numbers that the kernel has forgotten, as handles of NFS need it: by the
-   * names {@code .} and {@code ..} in a node.
-   */
+  /** Resolves forgotten nodes through {@code .} and {@code ..}, as NFS export requires. */
   FORGOTTEN_NODES(1 << 4),
 
-  /** It takes set-user-id bits and capabilities from files that change. Else each write asks. */
+  /** Clears setuid bits and capabilities on change, which saves a request per write. */
   RIGHTS_OF_PROGRAMS(1 << 28);
 
   final int flags;

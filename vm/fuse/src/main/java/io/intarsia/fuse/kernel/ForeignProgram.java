@@ -5,8 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Runs a program of the user from a process that serves disks. The program has the terminal: Ctrl-C
- * is for it alone. It waits for memory like any other.
+ * Runs a user's program from a disk-serving process. The program alone receives Ctrl-C, and does
+ * not inherit the server's exemption from waiting for memory.
  */
 public final class ForeignProgram {
   private static final int SIGINT = 2;
@@ -19,10 +19,7 @@ public final class ForeignProgram {
 
   private ForeignProgram() {}
 
-  /**
-   * Runs it to its end and returns its exit status. If this thread is interrupted, the program is
-   * killed.
-   */
+  /** Returns the exit status. Interrupting this thread kills the program. */
   public static int run(ProcessBuilder builder) throws IOException, InterruptedException {
     try (Native system = new Native()) {
       MemorySegment action = Native.function("sigaction");
@@ -42,10 +39,7 @@ public final class ForeignProgram {
     }
   }
 
-  /**
-   * A handler without effect. Programs would inherit that a signal is ignored, but handlers they do
-   * not.
-   */
+  /** A no-op handler, because child processes inherit ignored signals but not handlers. */
   private static MemorySegment doingNothing(Native system) {
     MemorySegment action = system.allocate(ACTION_BYTES);
     action.set(ValueLayout.JAVA_LONG, 0, Native.function("abs").address());

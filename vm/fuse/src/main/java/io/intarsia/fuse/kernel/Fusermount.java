@@ -10,9 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Mounts for users who are not root. {@code fusermount3}, which belongs to root, does it for them,
- * and sends the open device through a socket. So it is started here and not by the JDK, whose
- * processes inherit no descriptors.
+ * Mounts without root through {@code fusermount3}, which returns the open device over a socket. It
+ * is spawned directly, because the JDK's child processes inherit no descriptors.
  */
 final class Fusermount {
   private static final String PROGRAM = "fusermount3";

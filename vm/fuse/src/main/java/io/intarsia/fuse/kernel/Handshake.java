@@ -47,7 +47,7 @@ final class Handshake {
     message.putShort(MAX_BACKGROUND);
     message.putShort(MAX_BACKGROUND * 3 / 4);
     message.putInt(Message.MAX_DATA);
-    message.putInt(1); // nanosecond of the finest time
+    message.putInt(1); // time granularity in nanoseconds
     message.putShort(Message.MAX_DATA / PAGE_BYTES);
     message.putZeros(34);
   }

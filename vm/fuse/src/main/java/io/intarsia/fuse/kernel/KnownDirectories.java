@@ -4,11 +4,10 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * The directories that the kernel knows, in 32 bytes each: it may know millions. Each has a number,
- * by which the nodes in it are named. Thread-safe.
+ * Numbers the directories that the kernel knows, in 32 bytes each. Thread-safe.
  *
- * <p>A node is named to the kernel by {@code number of its directory << 28 | position + 1}; so the
- * top, which has position 0 in directory 0, is node 1, as the protocol wants it.
+ * <p>A node id is {@code directory number << 28 | position + 1}, so the root (position 0 in
+ * directory 0) is node 1, as the protocol requires.
  */
 final class KnownDirectories {
   static final long TOP = 1;
@@ -19,7 +18,7 @@ final class KnownDirectories {
   /** Nodes by number; of a free number, the next free one. */
   private long[] nodes = new long[256];
 
-  /** By number, how often the kernel was told of it; {@link #FREE} for a free number. */
+  /** Lookup counts by number; {@link #FREE} for a free number. */
   private long[] lookups = new long[256];
 
   /** Numbers by the hash of their nodes, 0 where there is none. */
@@ -45,7 +44,7 @@ final class KnownDirectories {
     return (int) (node & ((1 << POSITION_BITS) - 1)) - 1;
   }
 
-  /** Remembers that the kernel is told of a directory. */
+  /** Increments a directory's lookup count. */
   synchronized void learn(long node) {
     int slot = slot(node);
     if (slots[slot] != 0) {
@@ -101,11 +100,7 @@ final class KnownDirectories {
     return nodes[number];
   }
 
-  /**
-   * Takes back how often the kernel was told of a node.
-   *
-   * @param forgotten told the number of a directory before another one can get it
-   */
+  /** Decrements a lookup count, calling {@code forgotten} before a number can be reused. */
   synchronized void forget(long node, long count, IntConsumer forgotten) {
     int slot = slot(node);
     int number = slots[slot];

@@ -4,11 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 
-/**
- * A request of the kernel and the reply to it, in memory that serves one request after the other.
- * Offsets in a request are from the end of its header; a reply is written from its header on. Used
- * by one thread.
- */
+/** A reusable buffer for a request and its reply. Offsets exclude the header. Not thread-safe. */
 public final class Message {
   /** The most bytes that are read or written at once. */
   public static final int MAX_DATA = 1 << 20;
@@ -44,17 +40,14 @@ public final class Message {
     return Operation.of(request.get(INT, 4));
   }
 
-  /** The node that the request is about. */
   public long node() {
     return request.get(LONG, 16);
   }
 
-  /** The user id of the caller. */
   public int user() {
     return request.get(INT, 24);
   }
 
-  /** The group id of the caller. */
   public int group() {
     return request.get(INT, 28);
   }
@@ -77,7 +70,7 @@ public final class Message {
     return request.asSlice(start, stop - start).toArray(ValueLayout.JAVA_BYTE);
   }
 
-  /** Room for bytes on their way, which the next request uses again. */
+  /** A scratch array, reused by the next request. */
   public byte[] room(int length) {
     if (data.length < length) {
       data = new byte[Math.min(MAX_DATA, Math.max(length, 2 * data.length))];
@@ -85,7 +78,6 @@ public final class Message {
     return data;
   }
 
-  /** Bytes of the request. */
   public byte[] getBytes(int offset, int length) {
     byte[] room = room(length);
     MemorySegment.copy(
@@ -93,12 +85,12 @@ public final class Message {
     return room;
   }
 
-  /** Bytes of the request where they are; good until the next one. */
+  /** A view of the request, valid until the next one. */
   public ByteBuffer bytes(int offset, int length) {
     return request.asSlice(REQUEST_HEADER + (long) offset, length).asByteBuffer();
   }
 
-  /** Room for bytes of the reply. What is written there counts after {@link #put}. */
+  /** A view for writing the reply, to be confirmed with {@link #put}. */
   public ByteBuffer replyBytes(int length) {
     return reply.asSlice(end, length).asByteBuffer();
   }

@@ -10,10 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * A directory tree that this process shows at a directory of the host. The process must never use
- * anything below it, or it could wait for itself.
- */
+/** A FUSE mount. This process must never access it, or it could deadlock. */
 public final class Mount implements AutoCloseable {
   /** More than {@code struct statfs} has. */
   private static final int STATFS_BYTES = 256;
@@ -31,17 +28,16 @@ public final class Mount implements AutoCloseable {
   }
 
   /**
-   * How a mount is to be.
+   * Mount options.
    *
-   * @param source what lists of mounts show before the directory; without commas
-   * @param forOthers whether other users may enter, as the modes of files allow; else only the one
-   *     who mounts, and everything
-   * @param checksModes whether the modes of files hold for the one who mounts, too
+   * @param source the name in mount tables; without commas
+   * @param forOthers whether other users get access, subject to file modes
+   * @param checksModes whether file modes also apply to the mounting user
    */
   public record Options(
       String source, Set<MountFlag> flags, boolean forOthers, boolean checksModes) {
 
-    /** Of files whose owners the host does not know: they get no rights there. */
+    /** For files whose owners are foreign to the host, and so must grant no privileges. */
     public Options(String source, boolean isReadOnly, boolean forOthers) {
       this(
           source,
@@ -53,18 +49,13 @@ public final class Mount implements AutoCloseable {
     }
   }
 
-  /**
-   * Mounts a tree: by itself as root, else through {@code fusermount3}. It can be used when this
-   * returns.
-   *
-   * @param directory absolute, without symbolic links
-   */
+  /** Mounts at an absolute, link-free path: directly as root, else through {@code fusermount3}. */
   public static Mount of(Path directory, Node top, Options options, Problems problems)
       throws IOException {
     return of(directory, new TreeRequests(top, options.checksModes()), options, problems);
   }
 
-  /** The same of a tree that programs change; {@code requests} is closed with the mount. */
+  /** Mounts a writable tree, and takes ownership of {@code requests}. */
   public static Mount of(Path directory, Requests requests, Options options, Problems problems)
       throws IOException {
     if (MountTable.has(directory)) {
@@ -127,10 +118,7 @@ public final class Mount implements AutoCloseable {
     connection.awaitEnd(FOR_EVER);
   }
 
-  /**
-   * Unmounts it, unless somebody did. Programs that have files open get a moment to end; what they
-   * wrote is made durable in any case.
-   */
+  /** Unmounts, giving programs with open files a moment to finish. Writes are always synced. */
   @Override
   public void close() throws IOException {
     try {
@@ -145,12 +133,7 @@ public final class Mount implements AutoCloseable {
     }
   }
 
-  /**
-   * Unmounts a directory.
-   *
-   * @param directory absolute, without symbolic links
-   * @throws IOException if a file in it is in use
-   */
+  /** Unmounts an absolute, link-free path; fails if it is busy. */
   public static void unmount(Path directory) throws IOException {
     if (!MountTable.has(directory)) {
       throw new LibraryException("nothing is mounted by 'intarsia mount' at " + directory);
@@ -158,15 +141,11 @@ public final class Mount implements AutoCloseable {
     unmount(directory, false);
   }
 
-  /**
-   * Unmounts what a process left that was killed, so that the directory can be used again.
-   *
-   * @param directory absolute, without symbolic links
-   */
+  /** Unmounts the stale mount of a killed process from an absolute, link-free path. */
   public static void unmountDead(Path directory) throws IOException {
     boolean isDead;
     try (Native system = new Native()) {
-      // the one question about a directory that the kernel never answers by itself
+      // statfs is the only query that the kernel never answers from its cache
       long path = system.text(directory.toString());
       long room = system.allocate(STATFS_BYTES).address();
       isDead = system.call(Native.function("statfs"), path, room) == -Native.ENOTCONN;
@@ -176,9 +155,7 @@ public final class Mount implements AutoCloseable {
     }
   }
 
-  /**
-   * @param inUse whether to do it also while files of it are open: these stay usable
-   */
+  /** With {@code inUse}, unmounts lazily; open files remain usable. */
   private static void unmount(Path directory, boolean inUse) throws IOException {
     try (Native system = new Native()) {
       if (system.call(Native.function("geteuid")) == 0) {

@@ -1,6 +1,6 @@
 package io.intarsia.fuse.kernel;
 
-/** What the kernel keeps from a mount, by the names that {@code mount -o} has for it. */
+/** Mount restrictions, named as in {@code mount -o}. */
 public enum MountFlag {
   READ_ONLY("ro", 1),
   NO_SETUID("nosuid", 2),
@@ -15,7 +15,6 @@ public enum MountFlag {
     this.bit = bit;
   }
 
-  /** The word of {@code mount -o}. */
   public String option() {
     return option;
   }

@@ -9,10 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds who keeps a mount that was unmounted here. Containers copy the mounts of the host when they
- * start, and a file system goes with its last mount.
- */
+/** Finds who still holds an unmounted file system, such as a container that copied the mount. */
 public final class MountHolder {
   private static final Path PROCESSES = Path.of("/proc");
   private static final String TABLE = "mountinfo";
@@ -20,11 +17,7 @@ public final class MountHolder {
 
   private MountHolder() {}
 
-  /**
-   * A process that has something mounted which this process has not, or null.
-   *
-   * @param source what lists of mounts call it
-   */
+  /** A process that still has {@code source} mounted when this one does not, or null. */
   public static @Nullable String find(String source) throws IOException {
     Set<String> here = devices(PROCESSES.resolve("self"), source);
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {

@@ -6,9 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * What the kernel says of mounts. To ask their directories could make a process wait for itself.
- */
+/** Reads the kernel's mount table, since accessing our own mounts could deadlock. */
 final class MountTable {
   private static final Path TABLE = Path.of("/proc/self/mountinfo");
   private static final int DEVICE = 2;

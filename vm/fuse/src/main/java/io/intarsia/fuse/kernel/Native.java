@@ -11,11 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.NoSuchElementException;
 
 /**
- * Calls of the C library. All go through one method handle that takes six integers, because making
- * a handle costs tens of milliseconds; on x86-64 and AArch64 Linux, narrower and fewer arguments
- * are passed in the same registers.
- *
- * <p>Results are not negative, or the negated error number. Used by one thread.
+ * C library calls. All share one handle of six integers, because creating a handle takes tens of
+ * milliseconds; on x86-64 and AArch64 Linux, narrower or fewer arguments use the same registers.
+ * Results are non-negative, or the negated error number. Not thread-safe.
  */
 final class Native implements AutoCloseable {
   static final int ENODEV = 19;
@@ -93,7 +91,7 @@ final class Native implements AutoCloseable {
     }
   }
 
-  /** Calls a function whose failure is one of this program. */
+  /** Calls a function, and throws if it fails. */
   int require(String what, MemorySegment function, long... arguments) throws IOException {
     int result = (int) call(function, arguments);
     if (result < 0) {

@@ -13,10 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 
-/**
- * Finds what the kernel means by the number of a node. Only the numbers of directories are kept;
- * the directories themselves are looked up again when they were not used for long. Thread-safe.
- */
+/** Resolves node ids. Idle directories are evicted and looked up again by number. Thread-safe. */
 final class Nodes {
   private static final int DIRECTORIES = 4096;
 
@@ -69,7 +66,7 @@ final class Nodes {
     return found;
   }
 
-  /** Names an entry to the kernel, which will say when it forgets it. */
+  /** Assigns an entry its node id, which is valid until the kernel forgets it. */
   long learn(long directory, Directory.Entry entry, FileType type) throws Refusal {
     long node = KnownDirectories.node(number(directory), entry.position());
     if (type == FileType.DIRECTORY) {

@@ -27,7 +27,7 @@ final class OpenFiles {
     return file;
   }
 
-  /** The same for a change. */
+  /** The handle's disk, for writing. */
   WritableDisk disk(long handle) throws Refusal {
     if (get(handle) instanceof WritableDisk disk) {
       return disk;

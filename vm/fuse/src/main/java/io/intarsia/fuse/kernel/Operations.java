@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers requests of the kernel about files. Each method puts the reply. Thread-safe. */
 final class Operations {
-  /** What never changes is asked for once. */
+  /** The cache timeout for immutable data. */
   private static final long FOREVER_SECONDS = 365 * 24 * 3600L;
 
   private static final long CHANGING_SECONDS = 1;
@@ -101,9 +101,7 @@ final class Operations {
     return node.isWritable() ? DIRECT_BLOCK_BYTES : 0;
   }
 
-  /**
-   * After a program has truncated a live disk, the kernel has to hear that it is as long as ever.
-   */
+  /** After a truncation, the kernel must learn that a live disk has kept its size. */
   private static long attributeSeconds(Node node) {
     if (node.isWritable()) {
       return 0;

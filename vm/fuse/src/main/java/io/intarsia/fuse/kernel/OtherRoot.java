@@ -11,12 +11,7 @@ public final class OtherRoot {
 
   private OtherRoot() {}
 
-  /**
-   * Opens a file for a moment to read it.
-   *
-   * @param root of the process that does it
-   * @param file absolute, as that process sees it
-   */
+  /** Briefly opens an absolute path for reading, as a process chrooted to {@code root} would. */
   public static void touch(Path root, Path file) throws IOException {
     Thread thread =
         Thread.ofPlatform()

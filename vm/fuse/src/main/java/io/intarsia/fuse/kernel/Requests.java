@@ -8,17 +8,13 @@ import java.util.Set;
 public interface Requests extends Closeable {
 
   /**
-   * Puts the reply into the message.
-   *
-   * @return false if the request has none
-   * @throws io.intarsia.fuse.node.Refusal to answer with an error number
+   * Writes the reply, or returns false if there is none. A {@code Refusal} replies with an errno.
    */
   boolean answer(Message message) throws IOException;
 
   /** What it does in place of the kernel. */
   Set<Duty> duties();
 
-  /** The path of a node below the mount point, for messages. */
   String path(long node);
 
   /** Called after the last request. */

@@ -16,10 +16,8 @@ public final class ServerProcess {
   private ServerProcess() {}
 
   /**
-   * Says that this thread serves disks, so that the kernel never has it wait for memory that only
-   * these disks can free. Processes that the thread starts inherit it.
-   *
-   * @return false if that was said before, or this user may not say it
+   * Marks this thread and its child processes as I/O flushers, so that they never wait for memory
+   * that only they can free. Returns false if already set or not permitted.
    */
   public static boolean servesDisks() {
     try (Native system = new Native()) {
@@ -28,10 +26,7 @@ public final class ServerProcess {
     }
   }
 
-  /**
-   * Has all threads of this process serve disks, also those that the JVM began before the program.
-   * For that the process starts its program once more; then this returns.
-   */
+  /** Marks all threads, including the JVM's own, by re-executing the process once. */
   public static void becomeServer() throws IOException {
     if (servesDisks()) {
       startAgain();
@@ -74,8 +69,7 @@ public final class ServerProcess {
   }
 
   /**
-   * Leaves the terminal, and the caller's input and output. Messages still go to standard error if
-   * that is a file; a pipe would keep whoever reads it waiting.
+   * Detaches from the terminal. Standard error is kept only if it is a file, as a pipe would block.
    */
   public static void detach() throws IOException {
     try (Native system = new Native()) {

@@ -1,12 +1,7 @@
 package io.intarsia.fuse.kernel;
 
 /**
- * What {@code stat} says of a node.
- *
- * @param mode type and permission bits
- * @param device of device files, as {@code stat} has it
- * @param usedBytes that it takes
- * @param blockBytes that programs should read or write at once; 0 for what is usual
+ * A node's {@code stat} data; {@code blockBytes} is the preferred I/O size, or 0 for the default.
  */
 public record Status(
     long id,

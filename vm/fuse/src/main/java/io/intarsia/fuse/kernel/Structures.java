@@ -12,13 +12,7 @@ public final class Structures {
 
   private Structures() {}
 
-  /**
-   * {@code struct fuse_entry_out}.
-   *
-   * @param node by which the kernel asks for it from now on
-   * @param nameSeconds that the kernel may keep the name
-   * @param statusSeconds that the kernel may keep the rest
-   */
+  /** Writes a {@code struct fuse_entry_out} with the cache timeouts of the name and attributes. */
   public static void putEntry(
       Message message, long node, long nameSeconds, long statusSeconds, Status status) {
     message.putLong(node);
@@ -29,7 +23,7 @@ public final class Structures {
     putStatus(message, status);
   }
 
-  /** Has the kernel remember for a time that there is no such name. */
+  /** Writes a negative entry, which the kernel caches for this long. */
   static void putNoEntry(Message message, long seconds) {
     message.putZeros(2 * Long.BYTES);
     message.putLong(seconds);
@@ -63,11 +57,7 @@ public final class Structures {
     message.putInt(0);
   }
 
-  /**
-   * The first names of a listing, which have the offsets 0 and 1.
-   *
-   * @param above id of the directory above
-   */
+  /** Writes {@code .} and {@code ..} (directory {@code above}), at offsets 0 and 1. */
   public static void putDots(Message message, long directory, long above) {
     for (long dots = message.getLong(8); dots < 2; dots++) {
       if (message.operation() == Operation.READDIRPLUS) {
@@ -86,11 +76,7 @@ public final class Structures {
         <= Math.min(message.getInt(16), Message.MAX_DATA);
   }
 
-  /**
-   * {@code struct fuse_dirent}.
-   *
-   * @param next the offset behind it
-   */
+  /** Writes a {@code struct fuse_dirent}; {@code next} is the offset after it. */
   public static void putName(Message message, long id, long next, byte[] name, int mode) {
     message.putLong(id);
     message.putLong(next);
@@ -113,11 +99,7 @@ public final class Structures {
     }
   }
 
-  /**
-   * {@code struct fuse_kstatfs}.
-   *
-   * @param files that there may be; 0 has {@code df} leave the mount out
-   */
+  /** Writes a {@code struct fuse_kstatfs}; with 0 files, {@code df} omits the mount. */
   public static void putSpace(Message message, long allBytes, long freeBytes, long files) {
     message.putLong(allBytes / BLOCK_BYTES);
     message.putLong(freeBytes / BLOCK_BYTES);

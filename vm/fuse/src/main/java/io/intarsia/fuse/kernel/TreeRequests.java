@@ -12,9 +12,7 @@ final class TreeRequests implements Requests {
   private final Operations operations;
   private final boolean checksModes;
 
-  /**
-   * @param checksModes whether modes hold, and so access lists do
-   */
+  /** With {@code checksModes}, file modes and ACLs are enforced. */
   TreeRequests(Node top, boolean checksModes) {
     this.checksModes = checksModes;
     this.nodes = new Nodes(top);

@@ -13,15 +13,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom the kernel lets read what no guest's modes guard: whole disks, and images of other people.
- * Modes say it of the owner and of everybody, a POSIX access list of single users and groups.
+ * Who may read whole disks and other users' images, expressed as modes and a POSIX ACL.
  *
- * @param owner number of the user
- * @param group number that files show; the group has no rights by it
+ * @param group the gid to show; it grants no permissions
  * @param everybody whether all users may read
  * @param folders whether all users may enter directories
- * @param users numbers of further users who may read
- * @param groups numbers of groups whose members may read
+ * @param users additional uids that may read
+ * @param groups gids whose members may read
  */
 record Access(
     long owner,
@@ -47,11 +45,8 @@ record Access(
   }
 
   /**
-   * The same with what rights say. Files can only be given away by root; who mounts without that
-   * stays their owner.
+   * Applies an image's owner (only as root) and access list, ignoring names unknown on this host.
    *
-   * @param name of the owner
-   * @param subjects as in access lists; those that this host does not know may not read here
    * @param isOpen whether all users may enter directories
    */
   Access of(String name, Set<String> subjects, boolean isOpen) {
@@ -82,11 +77,7 @@ record Access(
     return !isForAll(type) && !(users.isEmpty() && groups.isEmpty());
   }
 
-  /**
-   * Permission bits.
-   *
-   * @param rights of each user and group that has any, 0 to 7
-   */
+  /** The mode that grants {@code rights} (0 to 7) to each permitted user and group. */
   int mode(FileType type, int rights) {
     boolean isForAll = isForAll(type);
     return rights << 6

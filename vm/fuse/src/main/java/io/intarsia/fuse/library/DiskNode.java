@@ -9,25 +9,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A disk as a file.
- *
- * @param flush commits the live image whose disk this is; null for stored disks
- */
+/** A disk as a file; {@code flush} commits a live image, and is null for stored disks. */
 record DiskNode(Place place, long size, @Nullable Flush flush, Opening opening) implements Node {
   private static final byte[] FLUSH = "user.intarsia.flush".getBytes(StandardCharsets.US_ASCII);
   private static final int MAX_VERSION_BYTES = 250;
 
-  /** Opens a disk. */
   @FunctionalInterface
   interface Opening {
     ByteSource open() throws IOException;
   }
 
-  /** Makes a version of what was written to a live image. */
   @FunctionalInterface
   interface Flush {
-    /** Returns it as {@code NAME@V}. */
+    /** Commits the live image and returns the version as {@code NAME@V}. */
     String run() throws IOException;
   }
 

@@ -7,15 +7,10 @@ import io.intarsia.fuse.node.Node;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory that no disk has.
- *
- * @param opening called each time when the kernel needs what is in it
- */
+/** A synthetic directory, listed anew each time the kernel needs it. */
 record FolderNode(Place place, Opening opening) implements Node {
   private static final int RIGHTS = 5;
 
-  /** Finds out what is in a directory. */
   @FunctionalInterface
   interface Opening {
     Directory open() throws IOException;

@@ -43,9 +43,7 @@ public final class LibraryFolder {
   /** What the library says of who may read something. */
   private record Rights(String owner, Set<String> subjects) {}
 
-  /**
-   * @param uid who mounts, and owns what has no other owner
-   */
+  /** The mounting user, {@code uid}, owns whatever has no other owner. */
   public LibraryFolder(Library library, OpenTrees trees, long uid, long gid) throws IOException {
     this.library = library;
     this.trees = trees;
@@ -62,18 +60,13 @@ public final class LibraryFolder {
         _ -> top.access().get().of(owner, subjects, administrators.contains(owner)));
   }
 
-  /** Makes a version of what was written to a live image. */
   @FunctionalInterface
   public interface Flush {
-    /** Returns the version as {@code NAME@V}. */
+    /** Commits the live image and returns the version as {@code NAME@V}. */
     String run(String live) throws IOException;
   }
 
-  /**
-   * Everything: {@code images/NAME/VERSION} and {@code live/NAME.raw}.
-   *
-   * @param flush is run when {@code user.intarsia.flush} of a live image is read
-   */
+  /** The whole library. Reading a live image's {@code user.intarsia.flush} runs {@code flush}. */
   public Node all(LiveImages liveImages, Flush flush) {
     Directory images = new ChangingDirectory(this::images);
     Place live = top.child("live");
@@ -84,11 +77,7 @@ public final class LibraryFolder {
     return folder(top, nodes);
   }
 
-  /**
-   * One file system.
-   *
-   * @param partition null for the root file system
-   */
+  /** One file system; a null partition means the root file system. */
   public Node files(ImageReference image, @Nullable String partition) throws IOException {
     return root(trees.version(image).tree(partition), top);
   }
@@ -165,10 +154,7 @@ public final class LibraryFolder {
   }
 
   /**
-   * The trees of a version by their names; those with slashes in directories, so that paths read as
-   * in commands.
-   *
-   * @param around directory in which these lie, with a slash at its end, or ""
+   * A version's trees, nested at the slashes in their names; {@code around} is "" or ends in one.
    */
   private static Node trees(Place place, StoredVersion version, List<String> names, String around)
       throws IOException {

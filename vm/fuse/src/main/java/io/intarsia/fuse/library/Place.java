@@ -8,39 +8,30 @@ import java.time.Instant;
 import java.util.function.Supplier;
 
 /**
- * Where something is in the mount that no disk has, and what it shares with what is around it.
+ * The context of a synthetic node.
  *
- * @param number of its path
- * @param access whom all that is not in a stored tree is for; it may change
- * @param time of the last change, in seconds since 1970-01-01T00:00:00Z
+ * @param number identifies its path
+ * @param access the current permissions of everything outside stored trees
+ * @param time the modification time in Unix seconds
  */
 record Place(long number, Supplier<Access> access, long time) {
 
-  /** A name in this directory. */
   Place child(String name) {
     byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
     return new Place(PathNumber.child(number, bytes), access, time);
   }
 
-  /** The same for others. */
+  /** A copy with different permissions. */
   Place with(Supplier<Access> others) {
     return new Place(number, others, time);
   }
 
-  /**
-   * The same with another time.
-   *
-   * @param created RFC 3339
-   */
+  /** A copy with a different time, given in RFC 3339. */
   Place at(String created) {
     return new Place(number, access, Instant.parse(created).getEpochSecond());
   }
 
-  /**
-   * What {@code stat} says.
-   *
-   * @param rights of each user and group that has any, 0 to 7
-   */
+  /** The attributes that grant {@code rights} (0 to 7) to each permitted user and group. */
   Attributes attributes(FileType type, int rights, long size) {
     Access now = access.get();
     return new Attributes(

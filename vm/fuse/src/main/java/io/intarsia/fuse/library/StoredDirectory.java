@@ -8,11 +8,7 @@ import io.intarsia.library.tree.TreeEntry;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory in the file tree of a version.
- *
- * @param place as of {@link StoredNode}
- */
+/** A directory in the file tree of a version; see {@link StoredNode} for {@code place}. */
 record StoredDirectory(FileTree tree, TreeDirectory directory, long place) implements Directory {
   /** The kernel takes a whole listing for damaged when one name in it is longer. */
   private static final int MAX_NAME_BYTES = 1024;

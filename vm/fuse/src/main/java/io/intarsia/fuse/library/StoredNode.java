@@ -15,11 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Something in the file tree of a version.
- *
- * @param place number of the tree in the mount, which tells its inodes from those of other trees
- */
+/** An entry in a version's file tree; {@code place} keeps its inodes apart from other trees'. */
 record StoredNode(FileTree tree, TreeEntry entry, long place) implements Node {
   /** Not listed, so that programs that copy all attributes leave it behind. */
   private static final byte[] CONTENT = "user.intarsia.content".getBytes(StandardCharsets.US_ASCII);

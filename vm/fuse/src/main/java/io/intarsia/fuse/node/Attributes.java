@@ -2,13 +2,7 @@ package io.intarsia.fuse.node;
 
 import io.intarsia.formats.filesystem.FileType;
 
-/**
- * What {@code stat} says.
- *
- * @param mode permission bits, 0 to 07777
- * @param size in bytes
- * @param mtimeSeconds since 1970-01-01T00:00:00Z
- */
+/** A node's {@code stat} data. The mode is 0 to 07777; times are Unix seconds. */
 public record Attributes(
     long inode,
     FileType type,

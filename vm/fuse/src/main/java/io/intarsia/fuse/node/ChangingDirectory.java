@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Entries that come and go. They are asked for again when half a second has passed since the last
- * time. What stays keeps its position; what has gone never comes back under the same one.
- */
+/** A directory that is relisted after half a second. Positions are stable and never reused. */
 public final class ChangingDirectory implements Directory {
   private static final long FRESH_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -22,18 +19,13 @@ public final class ChangingDirectory implements Directory {
   private Map<String, Entry> names = Map.of();
   private long asked = System.nanoTime() - FRESH_NANOS;
 
-  /** Knows what there is. */
   @FunctionalInterface
   public interface Source {
-    /** Nodes that are there: each by its name, and by what tells it from an earlier one. */
+    /** The current entries, keyed by name and identity. */
     Map<Thing, Maker> list() throws IOException;
   }
 
-  /**
-   * What an entry is.
-   *
-   * @param identity differs when another thing has the same name
-   */
+  /** An entry's key; the identity distinguishes successive entries of the same name. */
   public record Thing(String name, Object identity) {}
 
   /** Makes the node of an entry when the entry appears. */

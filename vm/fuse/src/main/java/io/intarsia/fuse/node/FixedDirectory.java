@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class FixedDirectory implements Directory {
   private final List<Entry> entries = new ArrayList<>();
 
-  /**
-   * @param nodes by name, in the order of their positions
-   */
   public FixedDirectory(Map<String, Node> nodes) {
     nodes.forEach((name, node) ->
         entries.add(new Entry(entries.size(), name.getBytes(StandardCharsets.UTF_8), node)));

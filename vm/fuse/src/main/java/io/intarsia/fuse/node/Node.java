@@ -16,7 +16,6 @@ public interface Node {
     return true;
   }
 
-  /** What is in a directory. */
   default Directory directory() throws IOException {
     throw new Refusal(Refusal.ENOTDIR);
   }
@@ -31,7 +30,6 @@ public interface Node {
     throw new Refusal(Refusal.EINVAL);
   }
 
-  /** What a symbolic link says. */
   default byte[] target() throws IOException {
     throw new Refusal(Refusal.EINVAL);
   }
@@ -51,10 +49,7 @@ public interface Node {
     return null;
   }
 
-  /**
-   * The most bytes that the value of an extended attribute can have, of one that does something
-   * when it is read. Callers who only ask for the length get this. 0 for other attributes.
-   */
+  /** The maximum length of an attribute whose read has side effects, for size probes; else 0. */
   default int mostBytesOf(byte[] xattr) {
     return 0;
   }

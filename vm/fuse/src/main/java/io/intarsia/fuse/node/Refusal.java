@@ -2,7 +2,7 @@ package io.intarsia.fuse.node;
 
 import java.io.IOException;
 
-/** An answer to the kernel that is no failure: there is no such file, or it cannot be written. */
+/** An expected error reply to the kernel, such as ENOENT or EROFS. */
 public final class Refusal extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -27,9 +27,7 @@ public final class Refusal extends IOException {
 
   private final int error;
 
-  /**
-   * @param error number of the operating system
-   */
+  /** Takes an errno value. */
   public Refusal(int error) {
     super("error " + error);
     this.error = error;
@@ -39,7 +37,7 @@ public final class Refusal extends IOException {
     return error;
   }
 
-  /** Without a trace, which costs more than the answer. */
+  /** Omits the stack trace, which would cost more than the reply. */
   @Override
   public synchronized Throwable fillInStackTrace() {
     return this;
