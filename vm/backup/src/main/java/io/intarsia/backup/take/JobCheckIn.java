@@ -57,6 +57,7 @@ record JobCheckIn(
     CheckInResult version =
         library.checkIn(
             new GivenMachine(disks, machine.files(), base), request(image, consistency), progress);
+    version.notes().forEach(progress::note);
     List<BackupResult.Disk> read = new ArrayList<>();
     for (VmDisk disk : vm.disks()) {
       RemoteDisk bytes = served.get(read.size());
