@@ -6,10 +6,7 @@ import java.io.IOException;
 public final class MalformedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * @param where description of the source that was read
-   * @param what the structure and what is wrong with it, for people
-   */
+  /** Takes the description of the source, and what is wrong with which structure. */
   public MalformedException(String where, String what) {
     super(where + ": " + what);
   }

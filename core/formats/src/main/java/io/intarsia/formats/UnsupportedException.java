@@ -9,10 +9,7 @@ import java.io.IOException;
 public class UnsupportedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * @param where description of the source that was read
-   * @param feature the feature by its name in the specification, or its bit number
-   */
+  /** Takes the description of the source, and the feature's name or bit number. */
   public UnsupportedException(String where, String feature) {
     super(where + ": " + feature);
   }

@@ -25,9 +25,7 @@ final class DeflateBlocks {
   private byte[] source = {};
   private int count;
 
-  /**
-   * @param capacity symbols with which a block is full
-   */
+  /** A block is full at {@code capacity} symbols. */
   DeflateBlocks(int capacity) {
     this.capacity = capacity;
     this.lengths = new int[capacity];
@@ -56,11 +54,7 @@ final class DeflateBlocks {
     return count == capacity;
   }
 
-  /**
-   * Adds a match; returns whether the block is full now.
-   *
-   * @param length less the shortest, 3
-   */
+  /** Adds a match, whose length is biased by -3; returns whether the block is now full. */
   boolean match(int distance, int length) {
     literalTree.count(LENGTHS_FROM + DeflateCodes.ofLength(length));
     distanceTree.count(DeflateCodes.ofDistance(distance - 1));
@@ -69,11 +63,7 @@ final class DeflateBlocks {
     return count == capacity;
   }
 
-  /**
-   * Writes the block.
-   *
-   * @param isThere whether zlib still has the bytes, so that they can be stored as they are
-   */
+  /** Writes the block; {@code isThere} means zlib still has the bytes for a stored block. */
   void flush(int start, int length, boolean isThere, boolean isLast) {
     literalTree.build();
     distanceTree.build();
@@ -136,7 +126,6 @@ final class DeflateBlocks {
     literals.write(out, END_BLOCK);
   }
 
-  /** Takes the run-length codes of a tree's code lengths. */
   @FunctionalInterface
   private interface LengthVisitor {
     void code(int code, int extra, int extraBits);

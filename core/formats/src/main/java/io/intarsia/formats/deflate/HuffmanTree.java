@@ -2,10 +2,7 @@ package io.intarsia.formats.deflate;
 
 import java.util.Arrays;
 
-/**
- * A Huffman code of counted symbols. Of several that are equally short this is zlib's, which its
- * heap and the depths of trees decide.
- */
+/** A Huffman code that breaks ties exactly as zlib does, by heap order and tree depth. */
 final class HuffmanTree {
   static final Codes STATIC_LITERALS = staticLiterals();
   static final Codes STATIC_DISTANCES = Codes.of(filled(new int[30], 0, 30, 5), 29);

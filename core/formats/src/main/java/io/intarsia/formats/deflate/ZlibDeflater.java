@@ -2,10 +2,7 @@ package io.intarsia.formats.deflate;
 
 import java.util.Arrays;
 
-/**
- * Compresses one block of bytes at a time, as zlib's deflate does at its default level when it gets
- * all of them in one call. For one thread at a time.
- */
+/** Compresses a buffer exactly like one zlib deflate call at the default level. Not thread-safe. */
 public final class ZlibDeflater {
   private static final int MIN_MATCH = 3;
   private static final int MAX_MATCH = 258;
@@ -35,10 +32,7 @@ public final class ZlibDeflater {
 
   private int size;
 
-  /**
-   * Where zlib's window begins now. It moves on by its half, and forgets what lies before. Position
-   * 0 in it stands for none.
-   */
+  /** The start of zlib's window, which slides by half its size. Position 0 in it means none. */
   private int windowStart;
 
   /** How far the window is filled. */
@@ -46,12 +40,7 @@ public final class ZlibDeflater {
 
   private int matchStart;
 
-  /**
-   * Takes zlib's own parameters.
-   *
-   * @param windowBits 9 to 15
-   * @param memoryLevel 1 to 9
-   */
+  /** Takes zlib's parameters: window bits from 9 to 15, and a memory level from 1 to 9. */
   public ZlibDeflater(int windowBits, int memoryLevel) {
     int hashBits = memoryLevel + 7;
     this.windowSize = 1 << windowBits;
@@ -63,12 +52,7 @@ public final class ZlibDeflater {
     this.blocks = new DeflateBlocks((1 << (memoryLevel + 6)) - 1);
   }
 
-  /**
-   * Compresses to raw deflate.
-   *
-   * @param target gets as many bytes as there is room for
-   * @return the length of all, also where the target is shorter
-   */
+  /** Writes as much raw deflate as fits in the target, and returns the full length. */
   public int deflate(byte[] source, int offset, int length, byte[] target) {
     if (bytes.length < length + MAX_MATCH + 1) {
       bytes = new byte[length + MAX_MATCH + 1];

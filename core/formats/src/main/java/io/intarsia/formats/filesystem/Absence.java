@@ -1,9 +1,6 @@
 package io.intarsia.formats.filesystem;
 
-/**
- * Why a file system cannot give a file's bytes although its structures are sound. The order is part
- * of stored formats: append only.
- */
+/** Why a file's data is unavailable in an intact file system. The order is stored: append only. */
 public enum Absence {
   ENCRYPTED("encrypted", "data is encrypted"),
   DEDUPLICATED("deduplicated", "data is in the deduplication store of Windows"),

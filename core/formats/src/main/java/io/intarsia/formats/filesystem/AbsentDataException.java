@@ -8,10 +8,7 @@ public final class AbsentDataException extends UnsupportedException {
 
   private final Absence absence;
 
-  /**
-   * @param where description of the source that was read
-   * @param file the file, as messages name it: {@code inode 12}
-   */
+  /** Takes the description of the source, and the file's name for messages: {@code inode 12}. */
   public AbsentDataException(String where, String file, Absence absence) {
     super(where, file + " cannot be read: its " + absence.reason());
     this.absence = absence;

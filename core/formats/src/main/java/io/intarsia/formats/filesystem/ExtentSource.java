@@ -26,19 +26,15 @@ public final class ExtentSource implements ByteSource {
     this.size = size;
   }
 
-  /** Hands a file's pieces to a visitor, as {@link FileSystem#extents} does. */
   @FunctionalInterface
   public interface Pieces {
     void visit(FileSystem.ExtentVisitor visitor) throws IOException;
   }
 
   /**
-   * Makes a file's bytes of its pieces.
+   * Builds a file from extents, none of them {@link Extent.Kind#ELSEWHERE}. The disk stays open.
    *
-   * @param disk what the pieces' places refer to; stays open
-   * @param size of the file in bytes
-   * @param pieces none of them {@link Extent.Kind#ELSEWHERE}
-   * @throws UnsupportedException when there are more than four million pieces
+   * @throws UnsupportedException if there are more than four million extents
    */
   public static ExtentSource of(ByteSource disk, String description, long size, Pieces pieces)
       throws IOException {
@@ -125,7 +121,6 @@ public final class ExtentSource implements ByteSource {
     return ends[piece];
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

@@ -28,13 +28,10 @@ public interface FileSystem {
   /** Allocation unit in bytes. */
   int blockSize();
 
-  /**
-   * What people should know of it although it reads: a journal that was replayed, or could not be;
-   * one sentence each. What only reading finds (wrong checksums) is told once it was read.
-   */
+  /** Warnings for the user, such as a replayed journal. Some appear only after reading. */
   List<String> notes();
 
-  /** Whether it extends past the end of its source. Every reader says so in the same words. */
+  /** Whether it extends past the end of its source. */
   default boolean isTruncated() {
     return notes().stream().anyMatch(note -> note.contains("is larger than its source"));
   }
@@ -42,10 +39,7 @@ public interface FileSystem {
   /** The root directory. */
   Inode root() throws IOException;
 
-  /**
-   * The path of the directory that a mount without options shows as its root, when that is another
-   * one; else null.
-   */
+  /** The path that a default mount shows as its root; null if that is the root directory. */
   default byte @Nullable [] defaultRoot() throws IOException {
     return null;
   }
@@ -53,26 +47,15 @@ public interface FileSystem {
   /** The inode of that number, as an entry of a directory names it. */
   Inode inode(long number) throws IOException;
 
-  /**
-   * Calls the visitor for each entry but {@code .} and {@code ..}, in the order of the disk. A name
-   * may come twice on a damaged disk.
-   */
+  /** Visits all entries but {@code .} and {@code ..} in disk order; damage can cause duplicates. */
   void list(Inode directory, EntryVisitor visitor) throws IOException;
 
   /**
-   * The pieces of a regular file, see {@link Extent}.
-   *
-   * @throws AbsentDataException when the file system does not hold the file's bytes, or holds them
-   *     encrypted
+   * The {@link Extent}s of a regular file; throws {@link AbsentDataException} if it has no data.
    */
   void extents(Inode file, ExtentVisitor visitor) throws IOException;
 
-  /**
-   * A regular file's bytes, however they are kept; holes and unwritten extents are zeros, and its
-   * hole map says so.
-   *
-   * @throws AbsentDataException as {@link #extents}
-   */
+  /** Opens a regular file, with its holes; throws {@link AbsentDataException} if it has no data. */
   ByteSource open(Inode file) throws IOException;
 
   /** A symbolic link's target; empty when it is encrypted. */
@@ -82,44 +65,35 @@ public interface FileSystem {
   List<Xattr> xattrs(Inode inode) throws IOException;
 
   /**
-   * Calls the visitor for each range that no structure and no file uses, in ascending order, so
-   * that these bytes could be dropped.
+   * Visits the unused ranges, which could be dropped, in ascending order.
    *
-   * @throws io.intarsia.formats.MalformedException when the allocation map is not sound (checksums,
-   *     counts): then nothing may be dropped
+   * @throws io.intarsia.formats.MalformedException if the allocation map is inconsistent, in which
+   *     case nothing may be dropped
    */
   void freeSpace(RangeVisitor visitor) throws IOException;
 
   /**
-   * Finds out what differs from an earlier state, for less than it takes to list all files.
+   * Finds changes more cheaply than listing all files; returns null if that is not possible.
    *
-   * @param earlier the same file system as it was, opened by the same reader
-   * @param changed ranges of the source outside of which the two have the same bytes
-   * @return null when this cannot be told
+   * @param earlier an earlier state of this file system, opened by the same reader
+   * @param changed the only ranges of the source in which the two may differ
    */
   default @Nullable FileSystemChanges changesSince(FileSystem earlier, RangeList changed)
       throws IOException {
     return null;
   }
 
-  /** Takes an entry of a directory. */
   @FunctionalInterface
   interface EntryVisitor {
-    /**
-     * @param name without a zero byte or a slash, 1 to 255 bytes or more where the format allows;
-     *     the visitor may keep it
-     * @param inodeNumber see {@link Inode#number()}
-     */
+    /** The name is non-empty, has no zero byte or slash, and may be retained by the visitor. */
     void entry(byte[] name, long inodeNumber) throws IOException;
   }
 
-  /** Takes a piece of a file. */
   @FunctionalInterface
   interface ExtentVisitor {
     void extent(Extent extent) throws IOException;
   }
 
-  /** Takes a range of the source. */
   @FunctionalInterface
   interface RangeVisitor {
     void range(long offset, long length) throws IOException;

@@ -7,15 +7,11 @@ import java.io.IOException;
 public interface FileSystemReader {
 
   /**
-   * Name and number of this reader, recorded with what it read: {@code ext4/1}. The number grows
-   * when it reads more or reads differently.
+   * The reader's name and revision, such as {@code ext4/1}. Increment it when the output changes.
    */
   String version();
 
-  /**
-   * Whether the source bears this family's signature. Reads a few sectors at most; a source that is
-   * too short is simply not it.
-   */
+  /** Whether the source has this family's signature. Reads at most a few sectors. */
   boolean recognises(ByteSource source) throws IOException;
 
   /**

@@ -18,8 +18,8 @@ import java.util.Optional;
 /** All file systems that are read. */
 public final class FileSystems {
   /**
-   * btrfs and ReiserFS come last: their superblocks lie so far in that making another file system
-   * may leave an old one behind, while making one of them clears what comes before.
+   * btrfs and ReiserFS come last: their superblocks are so far in that a stale one may survive
+   * reformatting, whereas creating them clears the earlier signatures.
    */
   private static final List<FileSystemReader> READERS =
       List.of(
@@ -36,10 +36,7 @@ public final class FileSystems {
 
   private FileSystems() {}
 
-  /**
-   * The reader whose signature the source bears; empty for everything else, which {@link
-   * io.intarsia.formats.filesystem.signature.Signatures} may know by name.
-   */
+  /** The reader whose signature the source has. {@code Signatures} can name other types. */
   public static Optional<FileSystemReader> recognise(ByteSource source) throws IOException {
     for (FileSystemReader reader : READERS) {
       if (reader.recognises(source)) {

@@ -6,10 +6,7 @@ import java.io.ByteArrayOutputStream;
 public final class Utf16 {
   private Utf16() {}
 
-  /**
-   * Code units {@code [from, to)} in UTF-8. A surrogate without its other half takes three bytes of
-   * its own, as any other unit would, so that different names stay different.
-   */
+  /** Converts units {@code [from, to)} to WTF-8, so that lone surrogates stay distinct. */
   public static byte[] toUtf8(char[] units, int from, int to) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(2 * (to - from));
     int i = from;

@@ -1,7 +1,4 @@
-/**
- * File systems as the rest of Intarsia sees them: inodes, directories, extents, free space. Read
- * only.
- */
+/** Read-only access to file systems: inodes, directories, extents and free space. */
 @NullMarked
 package io.intarsia.formats.filesystem;
 

@@ -14,10 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens exactly the files of a list, and those in the folders of the list. A name that an image
- * stores is taken relative to the directory of that image, without QEMU's {@code file:}. Where
- * nothing is there, or nothing that was allowed, a file of the same name beside the image counts,
- * and where nothing is there, also one in an allowed folder: images are moved together.
+ * Opens only the allowed files, and files in allowed directories. A stored name is relative to its
+ * image, without QEMU's {@code file:}. Since images are often moved together, a missing or
+ * disallowed file is also sought beside the image, and a missing one in the allowed directories.
  */
 public final class AllowedBackingFiles implements BackingFiles {
   /** QEMU opens {@code file:base.qcow2} as {@code base.qcow2}. */
@@ -37,10 +36,7 @@ public final class AllowedBackingFiles implements BackingFiles {
     this.chain.add(image);
   }
 
-  /**
-   * @param image the image that may ask
-   * @param allowed the files that it, and the files below it, may be given, and folders of such
-   */
+  /** The {@code allowed} files and directories apply to the image and its whole backing chain. */
   public static AllowedBackingFiles of(Path image, List<Path> allowed) {
     return new AllowedBackingFiles(image, List.copyOf(allowed), List.of());
   }

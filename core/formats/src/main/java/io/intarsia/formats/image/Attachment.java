@@ -2,15 +2,8 @@ package io.intarsia.formats.image;
 
 import java.util.Arrays;
 
-/**
- * A small file that came with a disk image and says what the disk does not, such as the descriptor
- * of an appliance.
- *
- * @param name its name in the container, without a directory
- * @param bytes its content, at most {@link #MAX_BYTES}
- */
+/** A file of up to {@link #MAX_BYTES} that accompanies an image, such as an OVF descriptor. */
 public record Attachment(String name, byte[] bytes) {
-  /** Largest size of an attachment. */
   public static final int MAX_BYTES = 1 << 20;
 
   @Override

@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens the files that an image names: its backing file and its external data file. An image is
- * never trusted with that: only what the caller allowed by name is opened.
- */
+/** Opens an image's backing and data files, but only those that the caller has allowed. */
 @FunctionalInterface
 public interface BackingFiles {
 
@@ -21,26 +18,15 @@ public interface BackingFiles {
    */
   Backing open(String name) throws IOException;
 
-  /**
-   * The disk below the image, where the caller has it: then the file that the image names for it is
-   * not asked for. Null where it is.
-   */
+  /** The backing disk, if the caller supplies it instead of the named file; otherwise null. */
   default @Nullable ByteSource below() {
     return null;
   }
 
-  /**
-   * Says which files will be opened, so that all that are not allowed can be named at once. May be
-   * left out.
-   */
+  /** Optionally announces the files to be opened, so that one error can list them all. */
   default void expect(List<String> names) {}
 
-  /**
-   * An opened file.
-   *
-   * @param source closed by whoever asked for it
-   * @param files opens what that file names in turn
-   */
+  /** An opened file, which the caller closes, and the opener for the files that it names. */
   record Backing(ByteSource source, BackingFiles files) {}
 
   /** Allows nothing. */

@@ -12,11 +12,7 @@ public final class BackingNotAllowedException extends IOException {
 
   private final String name;
 
-  /**
-   * @param image description of the image that asks
-   * @param name the name as the image stores it
-   * @param file where that name leads to, seen from the caller
-   */
+  /** The image stores {@code name}, which resolves to {@code file} for the caller. */
   public BackingNotAllowedException(String image, String name, String file) {
     super(
         image
@@ -27,12 +23,7 @@ public final class BackingNotAllowedException extends IOException {
     this.name = name;
   }
 
-  /**
-   * @param image description of the image that asks first
-   * @param name the first name as that image stores it
-   * @param found all files that must be allowed
-   * @param missing names of files that are not there
-   */
+  /** Takes the first stored name, all files that must be allowed, and those that are missing. */
   public BackingNotAllowedException(
       String image, String name, List<String> found, List<String> missing) {
     super(
@@ -64,7 +55,6 @@ public final class BackingNotAllowedException extends IOException {
         + String.join(" --allow-backing ", files.stream().map(ShellQuoting::of).toList());
   }
 
-  /** The name as the image stores it. */
   public String name() {
     return name;
   }

@@ -7,11 +7,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface BackingOpener {
 
-  /**
-   * Opens it; the image then owns the file, which stays open when this fails.
-   *
-   * @param format as the image above states it, or null to recognise it by content
-   */
+  /** Takes ownership of the file on success. A null format is detected from the content. */
   DiskImage open(BackingFiles.Backing backing, @Nullable String format) throws IOException;
 
   /** Like {@link #open}, but closes the file on failure. */

@@ -82,7 +82,7 @@ public final class ContainerSignatures {
     return VMDK_DESCRIPTOR.matcher(DescriptorText.beginning(head)).find();
   }
 
-  /** What nobody should take for a disk, though no reader for it exists. */
+  /** Names known non-disk formats for which there is no reader. */
   private static String withoutReader(long magic, long longMagic) {
     if (magic == QED_MAGIC) {
       return "qed";

@@ -20,10 +20,7 @@ public final class DescriptorText {
 
   private DescriptorText() {}
 
-  /**
-   * The text in these bytes, by a byte-order mark, by where zeros stand, by the encoding that it
-   * states, or else as UTF-8 or windows-1252.
-   */
+  /** Decodes by byte order mark, zero bytes or declared encoding, else UTF-8 or windows-1252. */
   public static String decode(byte[] bytes) {
     int first = bytes.length < 2 ? 0 : (bytes[0] & 0xFF) << 8 | (bytes[1] & 0xFF);
     boolean marked = first == 0xFFFE || first == 0xFEFF;

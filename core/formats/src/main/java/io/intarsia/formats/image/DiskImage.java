@@ -11,24 +11,15 @@ public interface DiskImage extends AutoCloseable {
   /** The container format as {@code --format} names it: {@code raw}, {@code qcow2}. */
   String format();
 
-  /**
-   * The disk that the guest sees, of its virtual size, with its holes; the first of {@link
-   * #disks()}. Not to be closed by the caller.
-   */
+  /** The first of {@link #disks()}, as the guest sees it. The caller must not close it. */
   ByteSource disk();
 
-  /**
-   * All disks of the image, in the order in which the machine has them; for most formats the one.
-   * Not to be closed by the caller.
-   */
+  /** All disks in the machine's order, usually one. The caller must not close them. */
   default List<ByteSource> disks() {
     return List.of(disk());
   }
 
-  /**
-   * Size of the sectors that the guest of each of the {@link #disks} sees, as the container states
-   * it; 0 where it states none.
-   */
+  /** The logical sector size of each disk; 0 if the container does not state it. */
   default List<Integer> sectorBytes() {
     return Collections.nCopies(disks().size(), 0);
   }
@@ -49,12 +40,7 @@ public interface DiskImage extends AutoCloseable {
     return List.of();
   }
 
-  /**
-   * Visits what is known of where the first disk stands in the image's own file; nothing for
-   * formats that do not say.
-   *
-   * @throws io.intarsia.formats.MalformedException when the map of the disk is wrong
-   */
+  /** Visits where the first disk is stored in the image's own file, if the format tells. */
   default void visitRuns(FileRuns runs) throws IOException {}
 
   @Override

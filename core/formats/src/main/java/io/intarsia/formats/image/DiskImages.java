@@ -45,7 +45,6 @@ public final class DiskImages {
   /** Each file in another file may take room of its own. */
   private static final int MAX_NESTED = 8;
 
-  /** What such a file counts of the depth. */
   private static final int PACKED_DEPTH = MAX_DEPTH / MAX_NESTED;
 
   private static final int MAX_LEFT_OUT = 10;

@@ -5,20 +5,12 @@ import java.io.IOException;
 /** Takes the parts of a disk that stand in its image's file, each once, in any order. */
 public interface FileRuns {
 
-  /**
-   * Bytes of the disk as they are.
-   *
-   * @param disk where they begin on the disk
-   * @param place where they begin in the file
-   */
+  /** An uncompressed run at offset {@code disk} of the disk and {@code place} of the file. */
   void plain(long disk, long place, long length) throws IOException;
 
   /**
-   * A block of the disk as raw deflate.
-   *
-   * @param length bytes of the block; past the end of the disk it goes on with zeros
-   * @param most bytes that it may take in the file
-   * @param windowBits that the usual writer gives zlib, and with them {@code memoryLevel}
+   * A raw deflate block of {@code length} bytes, zero-padded past the end of the disk, that takes
+   * up to {@code most} bytes in the file. The zlib parameters are those of the usual writer.
    */
   void deflated(long disk, int length, long place, int most, int windowBits, int memoryLevel)
       throws IOException;

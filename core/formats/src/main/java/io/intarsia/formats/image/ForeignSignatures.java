@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Names files that nobody should take for a disk, though no reader for them exists. */
+/** Identifies known non-disk files for which there is no reader. */
 enum ForeignSignatures {
   VMA("VMA\0", "a Proxmox VE backup (VMA); extract its disks with 'vma extract'"),
   SEVEN_ZIP("7z\u00BC\u00AF'\u001C", "a 7z archive; " + Archives.UNPACK_IT),
@@ -57,11 +57,7 @@ enum ForeignSignatures {
     this.what = what;
   }
 
-  /**
-   * Lets a file pass that may be a disk.
-   *
-   * @throws UnsupportedException for what is known to be none; it says how to go on
-   */
+  /** Throws {@link UnsupportedException}, with advice, if the file is known not to be a disk. */
   static void refuse(ByteSource file) throws IOException {
     String where = file.description();
     String head = text(file, 0);

@@ -1,11 +1,6 @@
 package io.intarsia.formats.image;
 
-/**
- * How images are opened.
- *
- * @param unpacking takes what is compressed
- * @param checksManifests whether the files of an appliance must have the digests of its manifest
- */
+/** How to unpack compressed images, and whether to verify an appliance's manifest. */
 public record ImageOptions(Unpacking unpacking, boolean checksManifests) {
   /** Nothing is unpacked, all is checked. */
   public static final ImageOptions PLAIN = new ImageOptions(Unpacking.none(), true);

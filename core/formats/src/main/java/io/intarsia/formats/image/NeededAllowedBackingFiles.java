@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the chain of files that an image names, also those that were not allowed, to list them
- * all for people. Only regular files are opened, and nothing of them is kept.
+ * Follows an image's whole backing chain, even disallowed files, to list them in an error. Only
+ * regular files are opened, and no data is kept.
  */
 public final class NeededAllowedBackingFiles implements BackingFiles {
   private final AllowedBackingFiles files;
@@ -25,17 +25,12 @@ public final class NeededAllowedBackingFiles implements BackingFiles {
     this.missing = missing;
   }
 
-  /** Opens the image for which files are needed. */
   @FunctionalInterface
   public interface Opening {
     DiskImage open(BackingFiles files) throws IOException;
   }
 
-  /**
-   * What to say where a file was refused.
-   *
-   * @param refused what was said of the first one
-   */
+  /** Extends the error about the first refused file to all of them. */
   public static BackingNotAllowedException all(
       AllowedBackingFiles files, BackingNotAllowedException refused, Opening opening) {
     NeededAllowedBackingFiles needed =
@@ -43,7 +38,7 @@ public final class NeededAllowedBackingFiles implements BackingFiles {
     try (DiskImage image = opening.open(needed)) {
       image.format();
     } catch (IOException | RuntimeException e) {
-      // What is known by then is said.
+      // Report the files found so far.
     }
     boolean more = needed.found.size() + needed.missing.size() > 1 || !needed.missing.isEmpty();
     return more

@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An image that was in a compressed file or in an archive.
- *
- * @param packed the file around it
- * @param around what else that file holds, one phrase each
+ * An image from the archive or compressed file {@code packed}, whose other contents are {@code
+ * around}.
  */
 record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) implements DiskImage {
 

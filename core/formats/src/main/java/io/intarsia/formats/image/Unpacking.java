@@ -5,20 +5,11 @@ import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/**
- * Puts what can only be read from its first byte to its last where it can be read at any place,
- * such as a compressed disk.
- */
+/** Makes a sequential stream, such as a compressed disk, randomly accessible. */
 @FunctionalInterface
 public interface Unpacking {
 
-  /**
-   * Reads a stream to its end.
-   *
-   * @param in stays open
-   * @param description of what comes out
-   * @return closed by the caller, and gone then
-   */
+  /** Reads a stream to its end, leaving it open. Closing the result deletes the data. */
   ByteSource unpack(InputStream in, String description) throws IOException;
 
   /** Refuses, for callers that have no room. */

@@ -42,12 +42,7 @@ record GptHeader(
         && LittleEndian.i64(disk.read(block * sectorSize, Long.BYTES), 0) == SIGNATURE;
   }
 
-  /**
-   * Reads the header at a block inside the disk.
-   *
-   * @param where begins the message of the error
-   * @throws MalformedException when it is none, or is damaged
-   */
+  /** Reads and validates the header at a block; {@code where} prefixes error messages. */
   static GptHeader read(ByteSource disk, String where, long block, int sectorSize)
       throws IOException {
     byte[] header = disk.read(block * sectorSize, sectorSize);

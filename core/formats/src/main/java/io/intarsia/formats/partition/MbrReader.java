@@ -28,11 +28,7 @@ final class MbrReader {
     this.list = new PartitionList(disk.size());
   }
 
-  /**
-   * Reads the partitions of a disk.
-   *
-   * @param sectorSize in bytes, which no MBR says
-   */
+  /** Reads the partitions. The sector size, in bytes, is not recorded in an MBR. */
   static PartitionTable read(ByteSource disk, Mbr mbr, int sectorSize) throws IOException {
     MbrReader reader = new MbrReader(disk, sectorSize);
     for (int slot = 0; slot < mbr.entries().length; slot++) {

@@ -25,10 +25,7 @@ final class PartitionList {
     problems.add(sentence);
   }
 
-  /**
-   * Adds an entry; offset and length in bytes, not negative, their sum may exceed the disk but not
-   * a long.
-   */
+  /** Adds an entry. Offset and length are non-negative bytes; their sum must fit in a long. */
   void add(
       int number,
       long offset,
@@ -51,9 +48,7 @@ final class PartitionList {
     }
   }
 
-  /**
-   * @param sectorBytes size of the sectors that the table counts in, 0 when it is not known
-   */
+  /** The table's sector size is 0 if unknown. */
   PartitionTable toTable(String scheme, int sectorBytes) {
     partitions.sort(
         Comparator.comparingLong(Partition::offset).thenComparingInt(Partition::number));

@@ -19,12 +19,7 @@ public final class PartitionTables {
 
   private PartitionTables() {}
 
-  /**
-   * Reads a table; a few sectors for most disks.
-   *
-   * @throws IOException only when the disk cannot be read; a damaged table is reported in {@link
-   *     PartitionTable#problems()}
-   */
+  /** Throws only on I/O errors; damage is reported in {@link PartitionTable#problems()}. */
   public static PartitionTable read(ByteSource disk) throws IOException {
     if (disk.size() < Mbr.SECTOR) {
       return whole(disk);
@@ -39,7 +34,7 @@ public final class PartitionTables {
     return mbr(disk, mbr);
   }
 
-  /** An MBR does not say how large its sectors are: what stands on the partitions does. */
+  /** Infers the sector size, which an MBR does not record, from the partitions' contents. */
   private static PartitionTable mbr(ByteSource disk, Mbr mbr) throws IOException {
     PartitionTable table = MbrReader.read(disk, mbr, Mbr.SECTOR);
     if (!holdsSomethingKnown(disk, table)) {

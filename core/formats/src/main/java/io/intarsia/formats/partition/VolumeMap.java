@@ -37,23 +37,13 @@ public final class VolumeMap {
   /** Bytes in one piece, and where they lie. */
   record Run(long place, long length) {}
 
-  /** Takes the places of a range, in order of the volume. */
   @FunctionalInterface
   public interface PlaceVisitor {
-    /**
-     * A run of bytes.
-     *
-     * @param from first byte in the volume
-     * @param place first byte in the address space
-     */
+    /** A run at offset {@code from} in the volume and {@code place} in the address space. */
     void place(long from, long place, long length) throws IOException;
   }
 
-  /**
-   * Makes a map.
-   *
-   * @param segments ascending, each beginning where the one before ends, the first at 0
-   */
+  /** The segments must be contiguous, starting at 0. */
   public VolumeMap(List<Segment> segments) {
     this.segments = List.copyOf(segments);
     long end = 0;
@@ -77,7 +67,6 @@ public final class VolumeMap {
     return segments;
   }
 
-  /** Bytes of the volume. */
   public long size() {
     return size;
   }
@@ -87,11 +76,7 @@ public final class VolumeMap {
     return segments.size() == 1 && segments.getFirst().areas().size() == 1;
   }
 
-  /**
-   * Visits the places of {@code [offset, offset + length)}.
-   *
-   * @throws IllegalArgumentException when the range does not lie inside the volume
-   */
+  /** Visits the locations of a range, which must be inside the volume. */
   public void visit(long offset, long length, PlaceVisitor visitor) throws IOException {
     if (!Ranges.fits(offset, length, size)) {
       throw new IllegalArgumentException("a range outside the volume");
@@ -106,11 +91,7 @@ public final class VolumeMap {
     }
   }
 
-  /**
-   * The bytes that begin at an offset and lie in one piece.
-   *
-   * @param offset less than the volume's size
-   */
+  /** The contiguous run at an offset inside the volume. */
   Run runAt(long offset) {
     Segment segment = segments.get(segmentAt(offset));
     long within = offset - segment.start();

@@ -10,10 +10,7 @@ public final class VolumeSource implements ByteSource {
   private final String description;
   private final VolumeMap map;
 
-  /**
-   * @param space what the map's places lie in; stays open when this is closed
-   * @param name of the volume, appended to the description
-   */
+  /** Does not own {@code space}; {@code name} is appended to its description. */
   private VolumeSource(ByteSource space, String name, VolumeMap map) {
     this.space = space;
     this.description = space.description() + " > " + name;
@@ -21,11 +18,7 @@ public final class VolumeSource implements ByteSource {
   }
 
   /**
-   * Opens a volume.
-   *
-   * @param space what the map's places lie in; stays open when the volume is closed
-   * @param name of the volume, appended to the description
-   * @throws io.intarsia.bytes.OutOfRangeException when the map leaves the space
+   * Opens a volume, whose map must lie within {@code space}. Closing it leaves {@code space} open.
    */
   public static ByteSource open(ByteSource space, String name, VolumeMap map) throws IOException {
     for (VolumeMap.Segment segment : map.segments()) {

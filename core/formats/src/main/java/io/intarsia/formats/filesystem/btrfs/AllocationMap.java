@@ -9,8 +9,8 @@ import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
 /**
- * What the trees of extents, of block groups and of the device say is used. They are believed only
- * when they agree with each other, with the chunks, and with the superblock's count.
+ * The used space, trusted only if the extent, block group and device trees, the chunks and the
+ * superblock all agree.
  */
 final class AllocationMap {
   private final Volume volume;
@@ -23,7 +23,7 @@ final class AllocationMap {
     this.chunks = volume.chunks();
   }
 
-  /** Visits free ranges of the device in bytes, after all was found sound. */
+  /** Verifies the map, then visits the device's free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     requireSound();
     TreeRoot extents = tree(EXTENT_TREE);
@@ -78,7 +78,6 @@ final class AllocationMap {
     return LittleEndian.i64(cursor.bytes(), cursor.dataAt() + BG_USED);
   }
 
-  /** Takes a free range of logical addresses. */
   @FunctionalInterface
   private interface GapVisitor {
     void gap(long from, long to) throws IOException;

@@ -1,6 +1,6 @@
 package io.intarsia.formats.filesystem.btrfs;
 
-/** Offsets, numbers and limits of btrfs on disk. Offsets are in bytes from a structure's start. */
+/** The on-disk constants of btrfs. Offsets are in bytes from the start of a structure. */
 final class BtrfsLayout {
   // Superblock: struct btrfs_super_block
   static final int SUPERBLOCK_OFFSET = 0x10000;

@@ -8,10 +8,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 
-/**
- * Reads btrfs on one device; {@link io.intarsia.formats.filesystem.btrfs} says how much of it.
- * Stateless.
- */
+/** Reads single-device btrfs; see the package documentation. Stateless. */
 public final class BtrfsReader implements FileSystemReader {
 
   @Override
@@ -25,11 +22,7 @@ public final class BtrfsReader implements FileSystemReader {
         && LittleEndian.i64(source.read(SUPERBLOCK_OFFSET + S_MAGIC, Long.BYTES), 0) == MAGIC;
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>A superblock that is damaged is replaced by the newest of its mirrors.
-   */
+  /** Falls back to the newest mirror if the superblock is damaged. */
   @Override
   public FileSystem open(ByteSource source) throws IOException {
     return BtrfsFileSystem.open(source);

@@ -10,10 +10,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/**
- * The checksum that begins every structure: csum_type of the superblock. It covers all that follows
- * its 32 bytes.
- */
+/** The checksum types. A checksum takes a structure's first 32 bytes and covers the rest. */
 enum Checksums {
   CRC32C {
     @Override
@@ -38,7 +35,7 @@ enum Checksums {
       return Arrays.equals(digest.digest(), 0, CSUM_SIZE, b, 0, CSUM_SIZE);
     }
   },
-  /** Nothing that is here computes it. */
+  /** Not implemented by any available library. */
   BLAKE2B {
     @Override
     boolean matches(byte[] b) {

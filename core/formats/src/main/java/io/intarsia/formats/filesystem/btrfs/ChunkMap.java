@@ -9,10 +9,7 @@ import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import java.util.Arrays;
 
-/**
- * Where logical addresses lie on the device: chunks in ascending order. Filled by one thread, then
- * read by any.
- */
+/** Maps logical addresses to the device. Filled by one thread, then read by any. */
 final class ChunkMap {
   /** At 40 bytes each, 10 MiB; chunks of file systems of that size have a gigabyte. */
   private static final int MAX_CHUNKS = 1 << 18;
@@ -153,7 +150,6 @@ final class ChunkMap {
     return chunk;
   }
 
-  /** Takes a piece of a logical range by the place of its first copy. */
   @FunctionalInterface
   interface PieceVisitor {
     void piece(long address, long place, long length) throws IOException;

@@ -17,10 +17,7 @@ final class CompressedExtents {
     this.volume = volume;
   }
 
-  /**
-   * The bytes of an extent that is compressed or inline. Those that are inline and plain begin at
-   * {@link FileExtent#inlineAt}.
-   */
+  /** The bytes of a compressed or inline extent; plain inline data starts at {@code inlineAt}. */
   byte[] bytes(FileExtent extent) throws IOException {
     CompressedExtent stored = extent.stored();
     byte[] inline = extent.inline();

@@ -6,9 +6,8 @@ import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 
 /**
- * A place among the items of a tree. Each block must begin with the key by which its parent names
- * it, and end before the parent's next key: so no way through a damaged tree is endless. For one
- * thread.
+ * A position in a tree. Each block's keys must lie within its parent's bounds, so a damaged tree
+ * cannot cause an endless walk. Not thread-safe.
  */
 final class Cursor {
   private final TreeBlocks blocks;
@@ -30,10 +29,7 @@ final class Cursor {
     return found ? next() : path[0].count() > 0;
   }
 
-  /**
-   * Goes to the last item that is not after the key; false when there is none, the place being the
-   * first item then.
-   */
+  /** Moves to the last item not after the key; if there is none, to the first, returning false. */
   boolean seekBack(Key key) throws IOException {
     path[root.level()] = blocks.get(root.block(), root.level(), root.generation());
     for (int level = root.level(); level > 0; level--) {

@@ -5,10 +5,7 @@ import com.github.luben.zstd.ZstdException;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/**
- * The compressions by their numbers. Each fills the target from its start, and says whether it
- * could.
- */
+/** Decompressors, which fill the target from its start and return whether they succeeded. */
 final class Decoders {
   static final int ZLIB = 1;
   static final int LZO = 2;

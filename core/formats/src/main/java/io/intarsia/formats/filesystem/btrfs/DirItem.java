@@ -6,12 +6,7 @@ import io.intarsia.bytes.LittleEndian;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What directories and extended attributes consist of.
- *
- * @param location the key that an entry of a directory names
- * @param size of all of it in bytes
- */
+/** A directory entry or extended attribute, with its target key and total size in bytes. */
 record DirItem(Key location, byte[] name, byte[] data, int size) {
 
   /** Reads the one that begins at {@code at}; null when it does not fit in {@code room} bytes. */

@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bytes of a file or link. Nothing is read before it is asked for, and nothing kept, so that it
- * costs little to open one for each piece.
- */
+/** The data of a file or link. Lazy and stateless, so opening it is cheap. */
 final class FileContent implements ByteSource {
   private final Volume volume;
   private final Subvolumes subvolumes;
@@ -108,7 +105,6 @@ final class FileContent implements ByteSource {
     return extent;
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

@@ -33,7 +33,6 @@ record FileExtent(
     int inlineAt,
     int inlineLength) {
 
-  /** How bytes are kept. */
   enum State {
     HOLE,
     /** Reserved but not written: zeros. */

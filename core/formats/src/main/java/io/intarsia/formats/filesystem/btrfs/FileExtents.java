@@ -32,11 +32,7 @@ final class FileExtents {
     end = 0;
   }
 
-  /**
-   * The next extent that has bytes; null when there is none.
-   *
-   * @throws MalformedException when it is wrong, or begins before the last one ended
-   */
+  /** The next non-empty extent, or null. Invalid or overlapping extents are malformed. */
   @Nullable FileExtent next() throws IOException {
     while (more && cursor.isAt(objectId, EXTENT_DATA)) {
       FileExtent extent = FileExtent.parse(volume, cursor);

@@ -5,10 +5,7 @@ import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
-/**
- * Joins free ranges that follow one another, and leaves out what Linux reserves: the start of the
- * device and the places of superblocks.
- */
+/** Coalesces free ranges, excluding the device's start and superblocks, which Linux reserves. */
 final class FreeRanges {
   private final long deviceBytes;
   private final RangeVisitor visitor;

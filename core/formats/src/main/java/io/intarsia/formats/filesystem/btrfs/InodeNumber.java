@@ -3,11 +3,8 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.FIRST_FREE;
 
 /**
- * One number for what it takes two to name: subvolume in bits 47 to 62, objectid in bits 0 to 45.
- * Bit 46 says that the objectid is not an inode's but the id of a subvolume that does not stand
- * here, so that an empty directory is seen in its place.
- *
- * @param subvolume as {@link Subvolumes} numbers it
+ * An inode number: the {@link Subvolumes} index in bits 47 to 62, the objectid in bits 0 to 45. Bit
+ * 46 marks the empty placeholder directory of a subvolume that is not linked here.
  */
 record InodeNumber(int subvolume, boolean placeholder, long objectId) {
   private static final int SUBVOLUME_SHIFT = 47;

@@ -22,10 +22,7 @@ final class Inodes {
   private final Volume volume;
   private final Subvolumes subvolumes;
 
-  /**
-   * The directories where placeholders were seen, which give them their owners; those of
-   * placeholders past the bound are the roots of their subvolumes.
-   */
+  /** Each placeholder's parent, which supplies its owner; past the limit, the subvolume root. */
   private final Map<Long, Long> placeholders = new ConcurrentHashMap<>();
 
   Inodes(Volume volume, Subvolumes subvolumes) {
@@ -47,7 +44,7 @@ final class Inodes {
     return name.placeholder() ? placeholder(number, name) : stored(number, name);
   }
 
-  /** As Linux shows it, except for its time: there it is the time of looking. */
+  /** As in Linux, except that Linux uses the time of the lookup. */
   private Inode placeholder(long number, InodeNumber name) throws IOException {
     long directory =
         placeholders.getOrDefault(number, subvolumes.root(name.subvolume()).directory());

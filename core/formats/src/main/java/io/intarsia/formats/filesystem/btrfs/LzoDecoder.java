@@ -35,7 +35,7 @@ final class LzoDecoder {
       try {
         done += decompressor.decompress(source, at, (int) length, target, done, room);
       } catch (RuntimeException e) {
-        // The library has more than one for what is damaged.
+        // The library throws various exceptions for damaged data.
         return false;
       }
       at += (int) length;

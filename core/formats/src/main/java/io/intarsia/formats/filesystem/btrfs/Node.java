@@ -6,11 +6,7 @@ import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.LittleEndian;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A tree block whose contents were checked: keys ascend, and the data of items lie inside it.
- *
- * @param bytes all of it; not to be changed
- */
+/** A validated tree block (ascending keys, items in bounds). The bytes must not be modified. */
 record Node(byte[] bytes) {
 
   /** What is wrong inside the block, or null when all is well. */

@@ -10,10 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The subvolumes and snapshots in ascending order of their ids; the top level, number 0, comes
- * first. Those that were deleted are not among them, though their trees may still be there.
- */
+/** The undeleted subvolumes and snapshots in id order, starting with the top level as number 0. */
 final class Subvolumes {
   /** At 100 bytes each, 6 MiB. */
   private static final int MAX_SUBVOLUMES = 1 << 16;
@@ -84,10 +81,7 @@ final class Subvolumes {
     return volume.cursor(root(subvolume));
   }
 
-  /**
-   * Whether the subvolume {@code child} stands in the directory under that name. A snapshot also
-   * has the entries that its original had for subvolumes, which stand there only.
-   */
+  /** Whether {@code child} is linked here, as opposed to a stale entry inherited by a snapshot. */
   boolean standsIn(int parent, long directory, byte[] name, long child) throws IOException {
     Key wanted = new Key(ids[parent], ROOT_REF, child);
     Cursor cursor = volume.cursor(volume.superblock().root());

@@ -44,13 +44,7 @@ record Superblock(
     byte[] metadataUuid,
     byte[] systemChunks) {
 
-  /**
-   * The first superblock, or the newest valid mirror of it when that one is newer or the first is
-   * damaged.
-   *
-   * @throws MalformedException when none is valid
-   * @throws UnsupportedException when the file system has features that are not known
-   */
+  /** Reads the newest valid superblock or mirror; rejects unknown features. */
   static Superblock read(ByteSource source) throws IOException {
     Superblock best = null;
     IOException damage = null;

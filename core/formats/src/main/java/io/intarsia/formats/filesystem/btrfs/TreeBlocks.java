@@ -27,11 +27,7 @@ final class TreeBlocks {
     this.cache = new PageCache(MAX_CACHE_BYTES / superblock.nodeSize());
   }
 
-  /**
-   * The block at an address.
-   *
-   * @throws MalformedException when no copy of it is what its parent says
-   */
+  /** The block at an address; malformed if no copy matches what its parent expects. */
   Node get(long address, int level, long generation) throws IOException {
     byte[] bytes = cache.get(address);
     if (bytes == null) {

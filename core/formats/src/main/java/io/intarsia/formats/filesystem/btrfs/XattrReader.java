@@ -11,7 +11,7 @@ import java.util.List;
  * The extended attributes of an inode. Their names are whole; those of equal hash share an item.
  */
 final class XattrReader {
-  /** Of one inode together; what Linux takes is far below. */
+  /** The total for one inode; far more than Linux allows. */
   private static final int MAX_TOTAL_BYTES = 16 << 20;
 
   private XattrReader() {}

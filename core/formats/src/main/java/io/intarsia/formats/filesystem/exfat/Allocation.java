@@ -7,13 +7,7 @@ import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 
-/**
- * Where a stream of bytes lies.
- *
- * @param first its first cluster; meaningless when it is empty
- * @param length in bytes
- * @param contiguous whether its clusters are neighbours and the FAT says nothing of them
- */
+/** A stream's first cluster, byte length, and whether it is contiguous without a FAT chain. */
 record Allocation(long first, long length, boolean contiguous) {
   /** Of the bitmap and of the up-case table, which always have a chain. */
   static Allocation ofSystemEntry(byte[] entry, int at) {

@@ -12,15 +12,12 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * What a boot region says, checked for sense.
+ * The validated fields of a boot region.
  *
- * @param volumeBytes length of the volume
- * @param fatOffset where the active FAT begins
- * @param heapOffset where cluster 2 begins
- * @param clusters number of clusters; the highest number is one more
- * @param rootCluster where the root directory begins
- * @param flags of the volume
- * @param backup whether it is the backup region, the main one being damaged
+ * @param fatOffset the start of the active FAT
+ * @param heapOffset the start of cluster 2
+ * @param clusters the cluster count; the highest number is one more
+ * @param backup whether this is the backup region, because the main one is damaged
  */
 record BootRegion(
     long volumeBytes,
@@ -40,11 +37,7 @@ record BootRegion(
     return Arrays.equals(sector, FILE_SYSTEM_NAME, MUST_BE_ZERO, NAME, 0, NAME.length);
   }
 
-  /**
-   * Reads the main boot region, or the backup when that is damaged and the backup is not.
-   *
-   * @throws MalformedException when neither is sound
-   */
+  /** Reads the main boot region, or the backup if that is damaged. */
   static BootRegion read(ByteSource source) throws IOException {
     MalformedException damage = null;
     for (int shift = MIN_SECTOR_SHIFT - 1; shift <= MAX_SECTOR_SHIFT; shift++) {

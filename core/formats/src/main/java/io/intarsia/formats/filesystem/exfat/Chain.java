@@ -1,18 +1,14 @@
 package io.intarsia.formats.filesystem.exfat;
 
-import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 
-/**
- * The clusters of an allocation, one after the other: neighbours when it has no chain in the FAT. A
- * circle is an error.
- */
+/** Iterates over an allocation's clusters, contiguous or chained. A cycle is an error. */
 final class Chain {
   private final Volume volume;
   private final boolean contiguous;
   private long cluster;
 
-  /** A cluster met before, moved up ever more rarely (Brent): a circle comes back to it. */
+  /** The checkpoint of Brent's cycle detection. */
   private long mark;
 
   private long steps;
@@ -32,11 +28,7 @@ final class Chain {
     return cluster;
   }
 
-  /**
-   * Goes on to the next cluster; false at the end of the chain, which neighbours have none of.
-   *
-   * @throws MalformedException for links that lead nowhere or back
-   */
+  /** Advances; false at the end of a chain (never if contiguous). Bad links are malformed. */
   boolean advance() throws IOException {
     volume.step();
     int link = contiguous ? (int) (cluster + 1) : volume.link(cluster);

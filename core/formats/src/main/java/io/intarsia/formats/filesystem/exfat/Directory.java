@@ -11,12 +11,11 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Directories, and files by their numbers. A number is the place of the file entry on the disk in
- * units of entries, times two, plus one when the clusters of its directory are neighbours: a set of
- * entries may go on in the next cluster.
+ * Directories and files by number: twice the file entry's disk position in entries, plus one if its
+ * directory is contiguous, since an entry set may continue in the next cluster.
  */
 final class Directory {
-  /** The root directory has no entry; none can stand here, inside of the boot sector. */
+  /** The root has no entry; this position, inside the boot sector, cannot clash. */
   static final long ROOT_NUMBER = 1;
 
   private final Volume volume;

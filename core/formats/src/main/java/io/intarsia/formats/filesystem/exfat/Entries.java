@@ -14,10 +14,7 @@ final class Entries {
   /** Bytes of the directory from the place on; a root's are not known. */
   private long left;
 
-  /**
-   * @param first the cluster in which the place is
-   * @param at the place in the cluster
-   */
+  /** Starts at offset {@code at} in cluster {@code first}. */
   Entries(Volume volume, long first, boolean contiguous, int at, long left) throws IOException {
     this.volume = volume;
     this.chain = new Chain(volume, first, contiguous);

@@ -9,9 +9,7 @@ import io.intarsia.formats.filesystem.Utf16;
 import io.intarsia.formats.filesystem.fat.DosTime;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The directory entries of one file: file, stream extension, names. It was checked that they are.
- */
+/** The validated directory entries of one file: file, stream extension and names. */
 final class EntrySet {
   private static final int MODE = 0755;
   private static final int WRITE_BITS = 0222;
@@ -25,7 +23,7 @@ final class EntrySet {
     this.bytes = bytes;
   }
 
-  /** The set that the bytes are; null when they are none, or damaged. */
+  /** Returns null if the bytes are not a valid entry set. */
   static @Nullable EntrySet parse(byte[] bytes) {
     boolean good =
         (bytes[ENTRY_BYTES] & 0xFF) == TYPE_STREAM

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An exFAT file system. */
 final class ExfatFileSystem implements FileSystem {
   private final Volume volume;
   private final AllocationBitmap bitmap;

@@ -21,12 +21,7 @@ public final class ExfatReader implements FileSystemReader {
         && BootRegion.isNamed(source.read(0, BOOT_SECTOR_BYTES));
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>When the main boot region is damaged, its backup is used, and {@link FileSystem#notes} says
-   * so.
-   */
+  /** Falls back to the backup boot region, with a note, if the main one is damaged. */
   @Override
   public FileSystem open(ByteSource source) throws IOException {
     return ExfatFileSystem.open(source);

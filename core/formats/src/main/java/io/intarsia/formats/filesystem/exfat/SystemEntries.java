@@ -8,12 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the root directory says of the volume.
- *
- * @param bitmap the active allocation bitmap; null when there is none
- * @param damage why free space cannot be known, or null
- */
+/** The label, the active allocation bitmap, and why free space is unknown; each may be null. */
 record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nullable String damage) {
   /** 65536 characters, not compressed. */
   private static final int MAX_UPCASE_BYTES = 1 << 17;

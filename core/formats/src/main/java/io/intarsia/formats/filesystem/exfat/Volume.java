@@ -30,7 +30,7 @@ final class Volume {
     return boot;
   }
 
-  /** The bytes under all numbers, for file contents. */
+  /** The underlying source, for file contents. */
   ByteSource source() {
     return source;
   }
@@ -56,7 +56,6 @@ final class Volume {
     return LittleEndian.i32(bytes, 0);
   }
 
-  /** Reads metadata. */
   void read(long offset, byte[] target, int length) throws IOException {
     if (!Ranges.fits(offset, length, source.size())) {
       throw malformed("the file system is cut short");

@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 import java.util.List;
 
-/** The block bitmaps of all groups, believed only when everything about them is right. */
+/** The block bitmaps of all groups, trusted only if fully consistent. */
 final class AllocationMap {
   private final Volume volume;
   private final Superblock superblock;
@@ -21,7 +21,7 @@ final class AllocationMap {
     this.ratio = superblock.clusterRatio();
   }
 
-  /** Visits free ranges in bytes, after all bitmaps were found sound. */
+  /** Verifies all bitmaps, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     requireSound();
     List<MetadataBlocks.Range> metadata = volume.metadata().ranges();

@@ -3,9 +3,8 @@ package io.intarsia.formats.filesystem.ext4;
 import java.io.IOException;
 
 /**
- * The blocks that the map of one inode may name, as Linux checks it ({@code
- * fs/ext4/block_validity.c}): those of the file system past its first one that are not taken by its
- * own structures. The journal is one of these, and its own map is held against the size alone.
+ * The blocks that an inode may map, as in Linux's {@code fs/ext4/block_validity.c}: all after the
+ * first except metadata. The journal's own map is checked only against the size.
  */
 final class AllowedBlocks {
   private final Volume volume;

@@ -51,9 +51,7 @@ final class BlockMap {
     }
   }
 
-  /**
-   * @param level 0 when the pointer names a block of data, else how many levels of pointers follow
-   */
+  /** The level is the depth of indirection; 0 is a data block. */
   private void map(long pointer, int level) throws IOException {
     if (pointer == 0) {
       logical += span(level);

@@ -15,9 +15,7 @@ final class ChangedBlocks {
   private long group = -1;
   private byte[] bitmap = {};
 
-  /**
-   * @param explained bytes of changed inodes; grows by those of the file system's own structures
-   */
+  /** Adds the file system's metadata to {@code explained}, the ranges of the changed inodes. */
   ChangedBlocks(Volume volume, RangeList changed, RangeGathering explained) {
     this.volume = volume;
     this.changed = changed;

@@ -11,9 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the inodes that changed, or whose blocks did. Where all changed blocks belong to the file
- * system itself, to an inode that changed or to nothing, only those blocks of the tables are read
- * that changed; else all of the tables. For one thread.
+ * Finds changed inodes. If every changed block belongs to metadata, a changed inode or nothing,
+ * only the changed table blocks are read; otherwise all are. Not thread-safe.
  */
 final class ChangedInodes {
   private final Volume now;
@@ -29,10 +28,7 @@ final class ChangedInodes {
   private final InodeStates states;
   private boolean differs;
 
-  /**
-   * @param changed ranges of bytes that may differ
-   * @param states takes what is found
-   */
+  /** Examines the {@code changed} byte ranges and records the result in {@code states}. */
   ChangedInodes(Volume now, Volume before, RangeList changed, InodeStates states) {
     this.now = now;
     this.before = before;

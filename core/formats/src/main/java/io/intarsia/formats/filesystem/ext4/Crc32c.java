@@ -2,10 +2,7 @@ package io.intarsia.formats.filesystem.ext4;
 
 import java.util.zip.CRC32C;
 
-/**
- * CRC-32C as the kernel's {@code crc32c(seed, ...)} computes it: begun at any seed and not inverted
- * at the end. One value, one thread.
- */
+/** The kernel's {@code crc32c(seed, ...)}: any seed, no final inversion. Not thread-safe. */
 final class Crc32c {
   private static final int POLYNOMIAL = 0x82F63B78;
 

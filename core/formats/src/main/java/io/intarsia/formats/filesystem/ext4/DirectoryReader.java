@@ -10,10 +10,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of a directory. Hashed directories are read block by block as well: what their index
- * holds looks like entries that are not in use.
- */
+/** Lists a directory. Hashed ones are read linearly: index blocks look like unused entries. */
 final class DirectoryReader {
   private static final int ALIGNMENT = 4;
   static final int LARGE_BLOCK = 65536;

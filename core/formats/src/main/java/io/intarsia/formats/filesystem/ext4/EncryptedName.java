@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * What stands for a name in an encrypted directory: the ciphertext in base64url, and of a long one
- * its beginning with the SHA-256 of the rest, so that every machine can have the name.
+ * The name shown for an encrypted entry: its ciphertext in base64url. A long one is truncated and
+ * ends in the SHA-256 of the rest, so that it is a valid file name everywhere.
  */
 final class EncryptedName {
   /** With a digest behind them, 242 characters; names have at most 255. */

@@ -8,7 +8,6 @@ import io.intarsia.formats.filesystem.FileSystemChanges;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What changed in a file system since an earlier state. */
 final class Ext4Changes implements FileSystemChanges {
   /** Features that say nothing of how names, attributes and blocks are kept. */
   private static final int OTHER_INCOMPAT = INCOMPAT_RECOVER;
@@ -22,12 +21,7 @@ final class Ext4Changes implements FileSystemChanges {
     this.states = states;
   }
 
-  /**
-   * Compares.
-   *
-   * @param changed ranges of bytes that may differ, with those that a journal replaced
-   * @return null when that is not possible
-   */
+  /** Compares the {@code changed} ranges, including replayed blocks; null if that is impossible. */
   static @Nullable Ext4Changes find(Volume now, Volume before, RangeList changed)
       throws IOException {
     if (!isComparable(now.superblock(), before.superblock())

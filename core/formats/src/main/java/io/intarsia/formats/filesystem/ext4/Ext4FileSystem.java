@@ -46,7 +46,7 @@ final class Ext4FileSystem implements FileSystem {
     return new Ext4FileSystem(volume, replay, List.copyOf(notes));
   }
 
-  /** Linux goes on with the superblock that it began with, too. */
+  /** Linux also keeps using the superblock that it read first. */
   private static Superblock replayedSuperblock(
       ByteSource overlay, Volume stored, List<String> notes) throws IOException {
     try {

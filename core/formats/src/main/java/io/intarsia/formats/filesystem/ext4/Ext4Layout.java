@@ -1,9 +1,6 @@
 package io.intarsia.formats.filesystem.ext4;
 
-/**
- * Constants of the format: byte offsets by the names that the specification gives to the fields,
- * flags and limits. All integers are little-endian.
- */
+/** The on-disk constants, named as in the specification. All integers are little-endian. */
 final class Ext4Layout {
   private Ext4Layout() {}
 
@@ -161,10 +158,7 @@ final class Ext4Layout {
   static final int DE_NAME_LEN = 6;
   static final int DE_NAME = 8;
 
-  /**
-   * Checksum of a block of entries (struct ext4_dir_entry_tail): an entry without inode and name,
-   * of type 0xDE.
-   */
+  /** A directory block's checksum (struct ext4_dir_entry_tail): a nameless entry of type 0xDE. */
   static final int DIRECTORY_TAIL_SIZE = 12;
 
   static final int DIRECTORY_TAIL_MARK = 0xDE000000 | DIRECTORY_TAIL_SIZE;

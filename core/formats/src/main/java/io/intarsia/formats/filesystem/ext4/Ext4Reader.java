@@ -8,10 +8,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 
-/**
- * Reads ext2, ext3 and ext4; {@link io.intarsia.formats.filesystem.ext4} says how much of them.
- * Stateless.
- */
+/** Reads ext2, ext3 and ext4; see the package documentation. Stateless. */
 public final class Ext4Reader implements FileSystemReader {
 
   @Override
@@ -30,12 +27,7 @@ public final class Ext4Reader implements FileSystemReader {
         && LittleEndian.u32(superblock, S_BLOCKS_COUNT_LO) != 0;
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>A journal that needs recovery is replayed in memory; when that cannot be done, the file
-   * system is read as it stands and {@link FileSystem#notes} says so.
-   */
+  /** Replays the journal in memory if needed. If that fails, reads without it and adds a note. */
   @Override
   public FileSystem open(ByteSource source) throws IOException {
     return Ext4FileSystem.open(source);

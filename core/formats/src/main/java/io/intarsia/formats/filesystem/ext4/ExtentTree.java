@@ -6,10 +6,9 @@ import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 
 /**
- * The extent tree of an inode, held against what Linux refuses ({@code __ext4_ext_check} in {@code
- * fs/ext4/extents.c}): all entries of each node that leads to bytes of the file, those past its end
- * too. Every entry must also lie between its neighbours and no node below the root may be empty, so
- * that no node can be visited twice.
+ * An inode's extent tree, validated like Linux's {@code __ext4_ext_check}, including entries past
+ * the end of the file. Entries must be ordered and non-root nodes non-empty, so no node is visited
+ * twice.
  */
 final class ExtentTree {
   /** The end of an extent must fit in 32 bits, too. */

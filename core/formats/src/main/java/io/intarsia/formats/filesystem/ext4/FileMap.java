@@ -10,11 +10,8 @@ final class FileMap {
   private FileMap() {}
 
   /**
-   * Visits the runs that lie before the inode's size, as long as possible each. Inline data has
-   * none.
-   *
-   * @throws io.intarsia.formats.MalformedException when Linux would refuse the map, or it names
-   *     more blocks than there are
+   * Visits the merged runs below the inode's size; inline data has none. A map that Linux would
+   * reject, or that has more blocks than the file system, is malformed.
    */
   static void visit(Volume volume, RawInode inode, RunVisitor visitor) throws IOException {
     FileSize.require(volume, inode);

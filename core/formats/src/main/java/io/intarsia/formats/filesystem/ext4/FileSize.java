@@ -4,10 +4,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import java.io.IOException;
 
-/**
- * How large a file may say it is. Linux refuses the inode of one that is larger ({@code
- * ext4_get_maxbytes}), whether or not its bytes are holes.
- */
+/** The maximum file size, beyond which Linux rejects an inode ({@code ext4_get_maxbytes}). */
 final class FileSize {
   private static final int SECTOR = 512;
   private static final long MAX_32 = (1L << 32) - 1;

@@ -4,12 +4,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.LittleEndian;
 
-/**
- * What a group's descriptor says; block numbers are not checked yet.
- *
- * @param freeClusters bg_free_blocks_count, which counts clusters
- * @param bitmapChecksum bg_block_bitmap_csum; its upper half is zero in 32-byte descriptors
- */
+/** A group descriptor with unchecked block numbers; 32-byte ones have a 16-bit bitmap checksum. */
 record GroupDescriptor(
     long blockBitmap,
     long inodeBitmap,

@@ -38,10 +38,7 @@ final class InlineData {
         pieces -> pieces.extent(new Extent(0, stored.length, Extent.Kind.PLAIN, 0)));
   }
 
-  /**
-   * The value of system.data, which may be empty. Without that attribute, or with the flag of
-   * extents, Linux does not take what i_block holds for data.
-   */
+  /** The value of system.data. Linux ignores i_block if it is absent or the extents flag is set. */
   static byte[] continuation(Volume volume, RawInode inode) throws IOException {
     byte[] value = new XattrReader(volume, inode).inlineData();
     if (value == null || inode.has(FLAG_EXTENTS)) {

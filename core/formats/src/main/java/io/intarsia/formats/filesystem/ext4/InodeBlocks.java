@@ -5,10 +5,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 
-/**
- * The blocks of inodes, as they stand there: quickly, and without what a careful reader checks.
- * What is unusual is said to be so. For one thread.
- */
+/** A fast, unvalidated scan of inodes' blocks that reports unusual cases. Not thread-safe. */
 final class InodeBlocks {
   static final int MODE_SHIFT = 12;
   static final int DIRECTORY_MODE = 4;
@@ -18,17 +15,12 @@ final class InodeBlocks {
   private final Volume volume;
   private final boolean wide;
 
-  /** Extent blocks that are still read: a hostile file system could name one again and again. */
+  /** The remaining budget of extent blocks, since a malicious image could repeat one. */
   private long nodesLeft;
 
-  /** Takes blocks. */
   @FunctionalInterface
   interface Visitor {
-    /**
-     * A run of blocks.
-     *
-     * @param isData whether they hold the bytes of the file or directory
-     */
+    /** A run of blocks; {@code isData} is false for metadata blocks. */
     void blocks(long first, int count, boolean isData) throws IOException;
   }
 
@@ -38,11 +30,7 @@ final class InodeBlocks {
     this.nodesLeft = volume.superblock().blocksCount();
   }
 
-  /**
-   * Visits the blocks of the inode at a place of its table.
-   *
-   * @return whether these are all
-   */
+  /** Visits an inode's blocks; returns whether the list is complete. */
   boolean visit(byte[] b, int at, Visitor visitor) throws IOException {
     long aclHigh = wide ? (long) LittleEndian.u16(b, at + I_FILE_ACL_HIGH) << 32 : 0;
     long acl = aclHigh | LittleEndian.u32(b, at + I_FILE_ACL_LO);

@@ -1,18 +1,12 @@
 package io.intarsia.formats.filesystem.ext4;
 
-/**
- * Numbers of inodes that something was done for, so that it is done about once: a bit each. Where
- * two threads add numbers at the same time, one may be lost, and is then new once more.
- */
+/** A bit set of inode numbers. Racing additions may be lost, which only repeats some work. */
 final class InodeSet {
   /** 2 MiB of bits; numbers past them are always new. */
   private static final int MAX_BITS = 1 << 24;
 
   private final long[] bits;
 
-  /**
-   * @param count of the file system's inodes
-   */
   InodeSet(long count) {
     this.bits = new long[(int) (Math.min(count, MAX_BITS) / Long.SIZE + 1)];
   }

@@ -14,15 +14,9 @@ final class InodeTables {
   private final Superblock superblock;
   private final byte[] buffer = new byte[STEP_BYTES];
 
-  /** Takes an inode that may be in use. */
   @FunctionalInterface
   interface Visitor {
-    /**
-     * An inode.
-     *
-     * @param table bytes that have it
-     * @param at its first byte there
-     */
+    /** An inode that starts at offset {@code at} of {@code table}. */
     void inode(long number, byte[] table, int at) throws IOException;
   }
 

@@ -5,7 +5,7 @@ import static io.intarsia.formats.filesystem.ext4.JournalLayout.*;
 import io.intarsia.bytes.BigEndian;
 import java.util.Arrays;
 
-/** The checksums of versions 2 and 3; without them everything is right. */
+/** The checksums of versions 2 and 3; without them, every check passes. */
 final class JournalChecksums {
   private final JournalSuperblock superblock;
 

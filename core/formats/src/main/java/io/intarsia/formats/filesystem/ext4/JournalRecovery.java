@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * end, collect revocations, replay.
  */
 final class JournalRecovery {
-  /** Of replaced blocks and of revocations, each; Linux makes no log that needs as many. */
+  /** The limit on replaced blocks and on revocations, more than any Linux log needs. */
   private static final int MAX_ENTRIES = 1 << 20;
 
   private final ByteSource journal;
@@ -28,9 +28,7 @@ final class JournalRecovery {
   private final SortedMap<Long, Overlay.Replacement> replaced = new TreeMap<>();
 
   /**
-   * @param fileSystemBlocks no replayed block may lie at or beyond it
-   * @throws io.intarsia.formats.MalformedException when Linux would not replay it either
-   * @throws UnsupportedException when it holds too many blocks
+   * Rejects logs that Linux would not replay, are too large, or exceed {@code fileSystemBlocks}.
    */
   JournalRecovery(ByteSource journal, JournalSuperblock superblock, long fileSystemBlocks)
       throws IOException {
@@ -43,7 +41,6 @@ final class JournalRecovery {
     pass(this::replay);
   }
 
-  /** Number of transactions replayed. */
   long transactions() {
     return Integer.toUnsignedLong(end - superblock.sequence());
   }
@@ -62,7 +59,6 @@ final class JournalRecovery {
     return new JournalLog(journal, superblock);
   }
 
-  /** Takes a descriptor or revocation block. */
   private interface BlockVisitor {
     void block(JournalLog log, byte[] block, int sequence) throws IOException;
   }

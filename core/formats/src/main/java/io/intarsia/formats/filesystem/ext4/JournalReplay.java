@@ -14,17 +14,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file system as it is once its journal has been replayed, in memory.
+ * The result of replaying the journal in memory.
  *
- * @param overlay the replayed blocks, or null when none are
- * @param notes what is to be known about it
- * @param doubt why blocks that are free here may be in use once others have recovered it; null when
- *     they are not
+ * @param overlay the replayed blocks, or null if there are none
+ * @param doubt why free blocks might be in use after a real recovery; otherwise null
  */
 record JournalReplay(@Nullable Overlay overlay, List<String> notes, @Nullable String doubt) {
   private static final JournalReplay NOTHING = new JournalReplay(null, List.of(), null);
 
-  /** Which blocks of fast commits count, old ones among them, is not decided by all in one way. */
+  /** Implementations disagree on which fast commit blocks are valid. */
   private static final String FAST_COMMITS =
       "the journal needs recovery and may hold fast commits, of which Linux and e2fsck can make"
           + " different states";

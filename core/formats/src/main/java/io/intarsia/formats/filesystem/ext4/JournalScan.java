@@ -25,11 +25,7 @@ final class JournalScan {
     this.sequence = superblock.sequence();
   }
 
-  /**
-   * The number after that of the last transaction to be replayed.
-   *
-   * @throws io.intarsia.formats.MalformedException when a committed transaction is damaged
-   */
+  /** The sequence number after the last transaction to replay; a damaged one is malformed. */
   int end() throws IOException {
     while (!log.atEnd()) {
       byte[] block = log.next();

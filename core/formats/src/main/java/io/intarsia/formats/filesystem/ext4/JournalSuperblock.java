@@ -27,10 +27,7 @@ record JournalSuperblock(
     int incompat,
     int seed) {
 
-  /**
-   * @param journal the journal's blocks
-   * @param blockSize of the file system, which must be the journal's
-   */
+  /** The journal must have the file system's block size. */
   static JournalSuperblock read(ByteSource journal, int blockSize) throws IOException {
     String where = journal.description();
     check(where, journal.size() >= SUPERBLOCK_SIZE, "size");

@@ -14,10 +14,7 @@ final class MetadataBlocks {
   private final List<Range> ranges;
   private final @Nullable IOException problem;
 
-  /**
-   * @param ranges ascending; they do not overlap or touch
-   * @param problem why some may be missing, or null
-   */
+  /** The ranges are ascending and disjoint; {@code problem} says why some may be missing. */
   MetadataBlocks(List<Range> ranges, @Nullable IOException problem) {
     this.ranges = ranges;
     this.problem = problem;
@@ -28,13 +25,7 @@ final class MetadataBlocks {
     return ranges;
   }
 
-  /**
-   * Throws when some may be missing.
-   *
-   * @throws io.intarsia.formats.MalformedException for metadata outside the file system or its
-   *     source
-   * @throws io.intarsia.formats.UnsupportedException for a journal that cannot be read
-   */
+  /** Throws if some may be missing: metadata is out of range, or the journal is unreadable. */
   void requireAll() throws IOException {
     if (problem != null) {
       throw problem;

@@ -5,10 +5,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 import io.intarsia.bytes.LittleEndian;
 import java.util.zip.CRC32C;
 
-/**
- * The checksums that metadata carries with the feature metadata_csum, as Linux compares them. All
- * methods say whether what was read is right; without the feature everything is.
- */
+/** Verifies metadata_csum checksums as Linux does. Without the feature, every check passes. */
 final class MetadataChecksums {
   /** What comes before the inode in what its checksum is computed of. */
   private static final int INODE_SEED_SIZE = 12;
@@ -26,10 +23,8 @@ final class MetadataChecksums {
   }
 
   /**
-   * Of an inode. In one piece, since there is one for each file. Linux leaves those of file systems
-   * that were made on other systems as they are when it changes an inode.
-   *
-   * @param extraSize i_extra_isize
+   * Checks an inode in one pass, for speed. Linux does not update the checksums of inodes on file
+   * systems created by other systems.
    */
   boolean inodeIsRight(long number, byte[] inode, int extraSize) {
     if (!inodesToo) {
@@ -77,11 +72,7 @@ final class MetadataChecksums {
             && of(inode).update(node, 0, tail).value() == LittleEndian.i32(node, tail));
   }
 
-  /**
-   * Of a block of a directory.
-   *
-   * @param first whether it is the first one, in which a hashed directory has its root
-   */
+  /** Checks a directory block; the first holds the root of a hashed directory. */
   boolean directoryIsRight(RawInode directory, byte[] block, boolean first) {
     if (!enabled) {
       return true;

@@ -98,7 +98,7 @@ final class MetadataScan {
     }
   }
 
-  /** Makes no exception but the first: hostile file systems have reasons for millions. */
+  /** Creates only the first exception, since a malicious image could cause millions. */
   private void note(String what) {
     if (problem == null) {
       problem = volume.malformed(what);

@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the directories that have the names of changed inodes, and those around them. An inode says
- * how many names it has, and these are mostly near: the search ends with the last of them. For one
- * thread.
+ * Finds the directories that contain changed inodes, and their ancestors. It searches nearby groups
+ * first, and stops once all links are found. Not thread-safe.
  */
 final class NameSearch {
   private final Volume volume;
@@ -25,9 +24,7 @@ final class NameSearch {
   private final Set<Long> read = new HashSet<>();
   private final ArrayDeque<Long> found = new ArrayDeque<>();
 
-  /**
-   * @param links changed inodes that are in use, with their counts of names
-   */
+  /** Takes the link counts of the changed inodes that are in use. */
   NameSearch(Volume volume, InodeStates states, Map<Long, Integer> links) {
     this.volume = volume;
     this.states = states;

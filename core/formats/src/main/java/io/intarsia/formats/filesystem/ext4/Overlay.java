@@ -11,12 +11,7 @@ import java.util.SortedMap;
 /** A file system's bytes with some blocks taken from its journal. */
 final class Overlay extends OverlaySource {
 
-  /**
-   * Where a block's new bytes are.
-   *
-   * @param journalBlock block of the journal
-   * @param escaped whether its first four bytes were the journal's magic and are zeros in the log
-   */
+  /** A block's copy in the journal; {@code escaped} means its leading magic was zeroed there. */
   record Replacement(long journalBlock, boolean escaped) {}
 
   private final ByteSource journal;

@@ -56,7 +56,7 @@ record RawInode(
     return (flags & flag) != 0;
   }
 
-  /** What the rest of the library sees of it; {@code type} must be known and the size sensible. */
+  /** Converts a validated inode to the common form. */
   Inode toInode(FileType known) {
     boolean sized =
         known == FileType.FILE || known == FileType.DIRECTORY || known == FileType.SYMLINK;

@@ -41,7 +41,7 @@ final class RunMerger implements RunVisitor {
     written = isWritten;
   }
 
-  /** No file has more blocks than the file system, or what reads it could take for ever. */
+  /** Limits a file to the file system's block count, which bounds the time to read it. */
   private void check(long block, long length, boolean isWritten) throws IOException {
     boolean exists =
         isWritten

@@ -53,12 +53,7 @@ record Superblock(
     int creator,
     boolean checksumIsRight) {
 
-  /**
-   * Reads and checks the first superblock.
-   *
-   * @throws MalformedException when it is not one, or damaged
-   * @throws UnsupportedException when the file system has features that are not known
-   */
+  /** Reads and validates the primary superblock, rejecting unknown features. */
   static Superblock read(ByteSource source) throws IOException {
     if (source.size() < SUPERBLOCK_OFFSET + SUPERBLOCK_SIZE) {
       throw new MalformedException(source.description(), "too short for an ext superblock");

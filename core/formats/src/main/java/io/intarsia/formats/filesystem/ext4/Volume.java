@@ -21,18 +21,15 @@ final class Volume {
   private final MetadataChecksums checksums;
   private final WrongChecksums wrongChecksums = new WrongChecksums();
 
-  /**
-   * Where the inode tables of the first groups begin, 0 where that was not read yet; two threads
-   * may read the same at worst.
-   */
+  /** The cached inode table locations of the first groups, or 0. Races are harmless. */
   private final long[] inodeTables;
 
-  /** Who checks an image in reads each inode and each directory several times. */
+  /** A check-in reads each inode and directory several times. */
   private final InodeSet comparedInodes;
 
   private final InodeSet comparedDirectories;
 
-  /** Made when a map is read first; two threads may make the same at worst. */
+  /** Created lazily; races are harmless. */
   private volatile @Nullable MetadataBlocks metadata;
 
   /** Callers ask several things of one inode in a row. */
@@ -62,7 +59,7 @@ final class Volume {
     return checksums;
   }
 
-  /** Whether the checksums of a directory's blocks are still to be compared; once it is so. */
+  /** Returns true only the first time, so that a directory's checksums are verified once. */
   boolean startsComparing(RawInode directory) {
     return comparedDirectories.add(directory.number());
   }
@@ -79,7 +76,7 @@ final class Volume {
     }
   }
 
-  /** The bytes under all numbers, for file contents. */
+  /** The underlying source, for file contents. */
   ByteSource source() {
     return source;
   }

@@ -8,15 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What was read although its checksum is wrong, each structure counted once however often and by
- * how many threads it is read, so that the count depends on the disk alone.
- */
+/** Counts each structure with a wrong checksum once, so the count depends only on the disk. */
 final class WrongChecksums {
   /** Of each kind; past it the count says no more than that. */
   private static final int MAX_COUNTED = 1 << 16;
 
-  /** A kind of structure, with its names for people. */
   enum Kind {
     SUPERBLOCK("superblock", "superblocks"),
     GROUP("group descriptor", "group descriptors"),

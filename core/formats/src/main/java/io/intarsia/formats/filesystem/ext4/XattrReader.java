@@ -19,7 +19,7 @@ final class XattrReader {
   private static final int SYSTEM_INDEX = 7;
   private static final byte[] INLINE_DATA = {'d', 'a', 't', 'a'};
 
-  /** Of one inode together; what Linux takes is far below. */
+  /** The total for one inode; far more than Linux allows. */
   private static final int MAX_TOTAL_VALUES = 16 << 20;
 
   private final Volume volume;

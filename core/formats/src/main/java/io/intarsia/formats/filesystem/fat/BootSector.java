@@ -46,11 +46,7 @@ record BootSector(
     @Nullable String serial,
     byte[] label) {
 
-  /**
-   * Reads and checks the first sector.
-   *
-   * @throws MalformedException when it is not one, or makes no sense
-   */
+  /** Reads and validates the first sector. */
   static BootSector read(ByteSource source) throws IOException {
     String where = source.description();
     if (source.size() < BOOT_SECTOR_BYTES) {

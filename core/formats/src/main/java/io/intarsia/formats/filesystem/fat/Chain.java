@@ -1,6 +1,5 @@
 package io.intarsia.formats.filesystem.fat;
 
-import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 
 /** The clusters of a file or directory, one after the other; a circle is an error. */
@@ -8,7 +7,7 @@ final class Chain {
   private final Volume volume;
   private int cluster;
 
-  /** A cluster met before, moved up ever more rarely (Brent): a circle comes back to it. */
+  /** The checkpoint of Brent's cycle detection. */
   private int mark;
 
   private long steps;
@@ -27,11 +26,7 @@ final class Chain {
     return cluster;
   }
 
-  /**
-   * Goes on to the next cluster; false when there is none.
-   *
-   * @throws MalformedException for links that lead nowhere or back
-   */
+  /** Advances; false at the end of the chain. Invalid links and cycles are malformed. */
   boolean advance() throws IOException {
     volume.step();
     int next = volume.links().after(cluster);

@@ -3,9 +3,8 @@ package io.intarsia.formats.filesystem.fat;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many links of chains may be followed on one volume, exFAT's included: many times what all
- * sound chains together have, so that files which share one long chain cost no more than that. Safe
- * for use by several threads at once.
+ * Limits the chain links followed on a FAT or exFAT volume to a multiple of its cluster count,
+ * which bounds the cost of cross-linked files. Thread-safe.
  */
 public final class ChainBudget {
   private static final long TIMES = 256;
@@ -13,11 +12,7 @@ public final class ChainBudget {
 
   private final AtomicLong left;
 
-  /**
-   * Creates one.
-   *
-   * @param clusters of the volume
-   */
+  /** Takes the cluster count of the volume. */
   public ChainBudget(long clusters) {
     this.left = new AtomicLong(clusters * TIMES + BASE);
   }

@@ -1,11 +1,8 @@
 package io.intarsia.formats.filesystem.fat;
 
 /**
- * Which directory each cluster of directories belongs to, as far as they were listed; exFAT and ISO
- * 9660 use it too. Where many directories had the same clusters, listing them all would take a time
- * that the size of the disk does not bound. Safe for use by several threads at once.
- *
- * <p>An open hash table of at most 24 MiB.
+ * Maps clusters to the directories that own them, so that cross-linked directories cannot make
+ * listing unbounded. Also used for exFAT and ISO 9660. At most 24 MiB. Thread-safe.
  */
 public final class DirectoryClusters {
   private static final int FIRST_SLOTS = 1 << 10;
@@ -18,16 +15,9 @@ public final class DirectoryClusters {
   private long[] directories = new long[FIRST_SLOTS];
   private int count;
 
-  /** Creates an empty one. */
   public DirectoryClusters() {}
 
-  /**
-   * Gives a cluster to a directory.
-   *
-   * @param cluster an unsigned number, not 0
-   * @return whether it has the cluster: false when another directory has it, or when a million
-   *     others are known
-   */
+  /** Claims an unsigned, non-zero cluster; false if it is taken or a million are known. */
   public synchronized boolean claim(int cluster, long directory) {
     int slot = slot(cluster);
     if (clusters[slot] == cluster) {

@@ -6,13 +6,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 
-/**
- * The 32 bytes of an entry of a directory.
- *
- * @param at where in the bytes it begins
- * @param width bits of a FAT entry: what is the upper half of the cluster number in FAT32 is
- *     something else in the others
- */
+/** A 32-byte directory entry at {@code at}. Only FAT32 ({@code width}) has a high cluster half. */
 record DirectoryEntry(byte[] bytes, int at, int width) {
   private static final int MODE = 0755;
   private static final int WRITE_BITS = 0222;
@@ -88,7 +82,6 @@ record DirectoryEntry(byte[] bytes, int at, int width) {
         0);
   }
 
-  /** The root directory, which has no entry and no time. */
   static Inode root(long number) {
     return new Inode(number, FileType.DIRECTORY, MODE, 0, 0, 0, 0, 0, 1, 0, 0);
   }

@@ -11,11 +11,10 @@ public final class DosTime {
   private DosTime() {}
 
   /**
-   * Seconds since 1970-01-01T00:00:00 by the clock that wrote them. What is no date or time is
-   * taken as far as it goes, as Linux does: a date of zero is 1980-01-01.
+   * Seconds since 1970 in the writer's time zone. Lenient like Linux: date 0 is 1980-01-01.
    *
    * @param date years since 1980, month, day: 7, 4 and 5 bits
-   * @param time hour, minute, half of the second: 5, 6 and 5 bits
+   * @param time hour, minute, seconds / 2: 5, 6 and 5 bits
    */
   public static long seconds(int date, int time) {
     int month = Math.clamp((date >> 5) & 0xF, 1, MONTHS);

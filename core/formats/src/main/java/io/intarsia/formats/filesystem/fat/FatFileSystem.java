@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A FAT12, FAT16 or FAT32 file system. */
 final class FatFileSystem implements FileSystem {
   private static final String NO_NAME = "NO NAME";
 
@@ -52,7 +51,7 @@ final class FatFileSystem implements FileSystem {
     try {
       reader.root();
     } catch (MalformedException ignored) {
-      // Whoever lists the root is told.
+      // Listing the root reports this error.
     }
     if (reader.label() != null) {
       return reader.label();

@@ -13,10 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * Reads FAT12, FAT16 and FAT32; {@link io.intarsia.formats.filesystem.fat} says how much of them.
- * Stateless.
- */
+/** Reads FAT12, FAT16 and FAT32; see the package documentation. Stateless. */
 public final class FatReader implements FileSystemReader {
   private static final int SIGNATURE = 0xAA55;
   private static final byte[] BITLOCKER = "-FVE-FS-".getBytes(StandardCharsets.US_ASCII);
@@ -33,11 +30,8 @@ public final class FatReader implements FileSystemReader {
   }
 
   /**
-   * {@inheritDoc}
-   *
-   * <p>FAT has no magic. It is a parameter block of which every field makes sense, in a sector that
-   * either begins with a jump and ends in the signature of a boot sector, or holds the name of the
-   * type.
+   * FAT has no magic, so this looks for a plausible parameter block in a sector that has either a
+   * jump and a boot signature, or the name of the type.
    */
   @Override
   public boolean recognises(ByteSource source) throws IOException {

@@ -5,10 +5,7 @@ import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which cluster follows which. Where the FAT that counts says what cannot be, its copy is asked:
- * one of them may be damaged.
- */
+/** Follows cluster chains, falling back to the second FAT for invalid links. */
 final class Links {
   /** No cluster follows. */
   static final int END = -1;
@@ -53,11 +50,7 @@ final class Links {
     return value >= lastValue(width) - 7;
   }
 
-  /**
-   * The cluster after one that exists, or {@link #END}.
-   *
-   * @throws MalformedException when no copy of the FAT says something that makes sense
-   */
+  /** The next cluster, or {@link #END}; malformed if no copy of the FAT has a valid link. */
   int after(int cluster) throws IOException {
     int value = table.value(cluster);
     if (boot.isCluster(value)) {

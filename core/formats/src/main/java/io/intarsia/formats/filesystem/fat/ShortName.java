@@ -22,10 +22,7 @@ final class ShortName {
 
   private ShortName() {}
 
-  /**
-   * The name in UTF-8, in lower case where Windows NT noted so; null when it is none: blank, or
-   * with a slash or zero in it.
-   */
+  /** The UTF-8 name, lower-cased by the NT flags; null if blank or with a slash or zero byte. */
   static byte @Nullable [] decode(DirectoryEntry entry) {
     byte[] bytes = entry.bytes();
     int flags = bytes[entry.at() + DIR_CASE];

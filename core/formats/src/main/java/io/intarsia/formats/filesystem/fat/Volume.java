@@ -10,7 +10,7 @@ import java.io.IOException;
 
 /** Clusters, links and directory entries of a volume by their numbers. */
 final class Volume {
-  /** The root directory has no entry; none can stand here, inside of the boot sector. */
+  /** The root has no entry; this position, inside the boot sector, cannot clash. */
   static final long ROOT_NUMBER = 1;
 
   private static final int MAX_CACHE_BYTES = 8 << 20;
@@ -49,7 +49,7 @@ final class Volume {
     return directoryClusters;
   }
 
-  /** The bytes under all numbers, for file contents. */
+  /** The underlying source, for file contents. */
   ByteSource source() {
     return source;
   }
@@ -76,7 +76,6 @@ final class Volume {
     return entry;
   }
 
-  /** Reads metadata. */
   void read(long offset, byte[] target, int length) throws IOException {
     if (!Ranges.fits(offset, length, source.size())) {
       throw malformed("the file system is cut short");

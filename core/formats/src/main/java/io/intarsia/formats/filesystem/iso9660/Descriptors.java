@@ -8,12 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The descriptors of the last session.
- *
- * @param primary names the tree of ISO 9660, with or without Rock Ridge
- * @param joliet names the tree of long names; null without
- */
+/** The last session's primary descriptor, and its Joliet descriptor if there is one. */
 record Descriptors(VolumeDescriptor primary, @Nullable VolumeDescriptor joliet) {
   /** Blocks that sessions on rewritable media are aligned to. */
   private static final int SESSION_ALIGNMENT = 32;
@@ -37,8 +32,8 @@ record Descriptors(VolumeDescriptor primary, @Nullable VolumeDescriptor joliet) 
   }
 
   /**
-   * Where a later session begins, which holds the whole tree anew; the given one when there is
-   * none. A volume that was merely appended does not count: its root would lie before itself.
+   * The start of the next session, else the given one. A volume that was merely appended does not
+   * count, since its root would precede it.
    */
   private static long nextSession(ByteSource source, long session) throws IOException {
     VolumeDescriptor primary = VolumeDescriptor.read(source, session + FIRST_DESCRIPTOR);

@@ -6,11 +6,7 @@ import io.intarsia.bytes.LittleEndian;
 import java.util.Arrays;
 
 /**
- * A record of a directory, by ECMA-119 section 9.1.
- *
- * @param position where on the disk it begins
- * @param bytes the block that holds it
- * @param at where in the block it begins
+ * A directory record (ECMA-119, 9.1) at disk offset {@code position}, and {@code at} in its block.
  */
 record DirectoryRecord(long position, byte[] bytes, int at) {
   int length() {
@@ -54,12 +50,10 @@ record DirectoryRecord(long position, byte[] bytes, int at) {
     return at + DR_NAME;
   }
 
-  /** Whether it names the directory itself. */
   boolean isSelf() {
     return nameLength() == 1 && bytes[nameStart()] == 0;
   }
 
-  /** Whether it names the directory above. */
   boolean isParent() {
     return nameLength() == 1 && bytes[nameStart()] == 1;
   }

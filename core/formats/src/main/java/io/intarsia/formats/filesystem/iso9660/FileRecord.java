@@ -15,10 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file or directory by its number: the place of its first record on the disk in bytes, of a
- * directory that of its record of itself.
- */
+/** A file by number: the byte offset of its first record, or of a directory's {@code .} record. */
 final class FileRecord {
   private static final int DEFAULT_MODE = 0555;
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An ISO 9660 file system. */
 final class IsoFileSystem implements FileSystem {
   private final Volume volume;
   private final @Nullable String uuid;

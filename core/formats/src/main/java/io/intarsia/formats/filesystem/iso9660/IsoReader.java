@@ -10,9 +10,7 @@ import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 import java.util.ArrayList;
 
-/**
- * Reads ISO 9660; {@link io.intarsia.formats.filesystem.iso9660} says how much of it. Stateless.
- */
+/** Reads ISO 9660; see the package documentation. Stateless. */
 public final class IsoReader implements FileSystemReader {
 
   @Override
@@ -20,12 +18,7 @@ public final class IsoReader implements FileSystemReader {
     return "iso9660/1";
   }
 
-  /**
-   * {@inheritDoc}
-   *
-   * <p>What stands in the first 32 KiB does not matter: on hybrid disks that is a boot sector with
-   * a partition table.
-   */
+  /** Ignores the first 32 KiB, which on hybrid disks hold a boot sector and partition table. */
   @Override
   public boolean recognises(ByteSource source) throws IOException {
     return VolumeDescriptor.read(source, FIRST_DESCRIPTOR) != null;

@@ -10,8 +10,7 @@ final class IsoTime {
   private IsoTime() {}
 
   /**
-   * Seven bytes: year since 1900, month, day, hour, minute, second, offset from Greenwich in
-   * quarters of an hour. What is no date is taken as far as it goes.
+   * Leniently parses year since 1900, month, day, hour, minute, second and zone (in 15 minutes).
    */
   static long ofShort(byte[] bytes, int at) {
     return seconds(

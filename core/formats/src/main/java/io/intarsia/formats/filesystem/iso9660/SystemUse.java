@@ -24,9 +24,7 @@ final class SystemUse {
   private int nextOffset;
   private int nextLength;
 
-  /**
-   * @param skip bytes before the first entry, as the root's SP says
-   */
+  /** Skips {@code skip} bytes before the first entry, as the root's SP specifies. */
   SystemUse(Volume volume, DirectoryRecord record, int skip) {
     this.volume = volume;
     this.bytes = record.bytes();

@@ -79,10 +79,7 @@ record VolumeDescriptor(byte[] bytes) {
     return text.isEmpty() ? null : text;
   }
 
-  /**
-   * As blkid makes one of the time of modification, else of creation, to the hundredth; null
-   * without both.
-   */
+  /** The modification or else creation time, formatted as by blkid; null without either. */
   @Nullable String uuid() {
     for (int at : new int[] {VD_MODIFIED, VD_CREATED}) {
       String digits = new String(bytes, at, LONG_TIME_BYTES - 1, StandardCharsets.ISO_8859_1);

@@ -18,7 +18,7 @@ record Zisofs(int headerBytes, int blockShift, long size) {
   private static final int MAX_SHIFT = 17;
   private static final int MIN_HEADER = 16;
 
-  /** A method that is not known is an error only for who wants the bytes. */
+  /** An unknown method is an error only when the data is read. */
   static Zisofs parse(Volume volume, byte[] b, int at) throws IOException {
     if (b[at + SU_DATA] != 'p' || b[at + SU_DATA + 1] != 'z') {
       throw new UnsupportedException(

@@ -27,11 +27,7 @@ final class ZisofsSource implements ByteSource {
     this.form = form;
   }
 
-  /**
-   * Checks the header.
-   *
-   * @param stored the compressed bytes
-   */
+  /** Opens the compressed bytes and checks their header. */
   static ZisofsSource open(ByteSource stored, Zisofs form) throws IOException {
     ZisofsSource source = new ZisofsSource(stored, form);
     long blocks = Math.ceilDiv(form.size(), form.blockBytes());
@@ -112,7 +108,6 @@ final class ZisofsSource implements ByteSource {
     return new MalformedException(stored.description(), "zisofs: " + what);
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

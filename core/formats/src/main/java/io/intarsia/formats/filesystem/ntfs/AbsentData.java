@@ -6,9 +6,8 @@ import io.intarsia.formats.filesystem.Absence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells files whose bytes the volume does not hold. What moves them away (deduplication, clouds,
- * archives) marks the file by a reparse point or an attribute and leaves holes where the bytes
- * were; a file that it brought back keeps the mark and has no holes.
+ * Detects files whose data was moved away (deduplication, cloud, archive): they have a reparse
+ * point or attribute, and holes. A recalled file keeps the mark but has no holes.
  */
 final class AbsentData {
   /** Cloud filters have sixteen tags that differ in these bits. */
@@ -16,12 +15,7 @@ final class AbsentData {
 
   private AbsentData() {}
 
-  /**
-   * Why a file's bytes cannot be read, or null when they can.
-   *
-   * @param flags the DOS attributes
-   * @param tag of the file's reparse point, 0 for none or one that makes no sense
-   */
+  /** Why a file is unreadable, or null, given its DOS attributes and reparse tag (0 if invalid). */
   static @Nullable Absence of(int flags, int tag, Stream data) {
     if (data.size() == 0) {
       return null;

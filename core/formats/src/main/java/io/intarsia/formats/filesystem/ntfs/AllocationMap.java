@@ -6,10 +6,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
-/**
- * The free clusters, believed only when every record of $MFT is sound and every cluster that any
- * attribute of any record has is in use, once.
- */
+/** The free clusters, trusted only if $MFT is intact and each mapped cluster is allocated once. */
 final class AllocationMap {
   private final Mft mft;
   private final Volume volume;

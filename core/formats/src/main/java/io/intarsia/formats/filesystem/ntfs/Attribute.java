@@ -6,20 +6,11 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import java.util.Arrays;
 
-/**
- * An attribute, or a piece of one, in a record of the master file table.
- *
- * @param record the record's bytes, in which the attribute lies whole
- * @param at where it begins in them
- */
+/** An attribute, or a piece of one, at offset {@code at} in the bytes of an MFT record. */
 record Attribute(byte[] record, int at, int length) {
   static final byte[] NO_NAME = {};
 
-  /**
-   * Checks what all other methods rely on.
-   *
-   * @param end of the record's used bytes
-   */
+  /** Validates what the other methods rely on; {@code end} is the record's used length. */
   static Attribute parse(byte[] record, int at, int end, Volume volume) throws MalformedException {
     long length = end - at < RESIDENT_HEADER_SIZE ? -1 : LittleEndian.u32(record, at + 4);
     if (length < RESIDENT_HEADER_SIZE || length > end - at) {

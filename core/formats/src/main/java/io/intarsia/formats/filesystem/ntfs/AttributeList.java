@@ -11,9 +11,7 @@ import java.util.List;
 /** The value of $ATTRIBUTE_LIST: in which records the attributes of a file are. */
 final class AttributeList {
 
-  /**
-   * @param reference of the record that holds it
-   */
+  /** An entry, with the reference of the record that holds the attribute. */
   record Entry(int type, boolean named, long lowestVcn, long reference) {
     long record() {
       return reference & REFERENCE_MASK;

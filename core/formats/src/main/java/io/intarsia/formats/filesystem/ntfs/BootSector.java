@@ -32,7 +32,7 @@ record BootSector(
     long place) {
   private static final byte[] OEM_ID = "NTFS    ".getBytes(StandardCharsets.US_ASCII);
 
-  /** Bytes above this say by which power of two they are negative. */
+  /** Values above this are negative, and encode a power of two. */
   private static final int LARGEST_COUNT = 128;
 
   /** Whether the sector calls itself one of NTFS. */

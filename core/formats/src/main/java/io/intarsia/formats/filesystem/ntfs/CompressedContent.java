@@ -27,9 +27,7 @@ final class CompressedContent implements ByteSource {
   private final long initialized;
   private final PageCache units = new PageCache(CACHED_UNITS);
 
-  /**
-   * @param raw the clusters as they are on disk, all of them
-   */
+  /** The {@code raw} source holds all clusters as they are on disk. */
   CompressedContent(
       RunContent raw, Runs runs, int clusterSize, int unitClusters, long size, long initialized) {
     this.raw = raw;
@@ -118,7 +116,6 @@ final class CompressedContent implements ByteSource {
     return UnitMap.allocated(runs, offset / unitBytes * unitClusters, unitClusters) == 0;
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

@@ -18,11 +18,8 @@ final class DirectoryIndex {
   private final int blockSize;
   private final @Nullable ByteSource blocks;
 
-  /** Takes an entry that names a file. */
   interface Visitor {
-    /**
-     * @param key $FILE_NAME begins at {@code at} and lies in the array
-     */
+    /** The $FILE_NAME lies within {@code key}, starting at {@code at}. */
     void entry(long reference, byte[] key, int at) throws IOException;
   }
 
@@ -52,10 +49,7 @@ final class DirectoryIndex {
             : stream.open(volume, volume.pages(), "index of record " + directory.number());
   }
 
-  /**
-   * Visits all entries, in the order of the blocks. Blocks that are damaged are left out, and the
-   * damage is thrown at the end.
-   */
+  /** Visits all entries in block order, skipping damaged blocks and throwing at the end. */
   void list(Visitor visitor) throws IOException {
     MalformedException damage = null;
     try {
@@ -167,11 +161,7 @@ final class DirectoryIndex {
   /** A name that was found, as it is spelled in the directory. */
   record Found(long record, byte[] name) {}
 
-  /**
-   * Looks a name up, whatever its case.
-   *
-   * @param name UTF-16LE
-   */
+  /** Looks up a UTF-16LE name, ignoring case. */
   @Nullable Found find(byte[] name, UpCase upCase) throws IOException {
     byte[] node = root;
     int header = ROOT_HEADER;

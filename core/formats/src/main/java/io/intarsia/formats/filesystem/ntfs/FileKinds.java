@@ -33,9 +33,7 @@ final class FileKinds {
     }
 
     /**
-     * The bytes of a regular file, or null when it has none.
-     *
-     * @throws AbsentDataException when the volume does not hold them
+     * A regular file's data, or null if it has none; throws {@link AbsentDataException} if absent.
      */
     @Nullable Stream data() throws IOException {
       Stream data = record.stream(TYPE_DATA, Attribute.NO_NAME);

@@ -12,12 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file: its base record and those that its attribute list refers to.
- *
- * @param number of the base record
- * @param attributes of all records; pieces of one attribute stand in ascending order
- */
+/** A file: its base record number, and the attributes of all its records with pieces in order. */
 record FileRecord(Volume volume, long number, boolean isDirectory, List<Attribute> attributes) {
 
   /** Reads a file that a directory may name. */

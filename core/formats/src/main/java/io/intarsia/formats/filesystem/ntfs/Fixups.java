@@ -12,12 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Fixups {
   private Fixups() {}
 
-  /**
-   * Puts the bytes of a record back into place.
-   *
-   * @param magic which the record must bear
-   * @return what is wrong with the record, which then is not to be used; null when nothing is
-   */
+  /** Checks the magic and undoes the fixups; returns what is wrong, or null if it is usable. */
   static @Nullable String apply(byte[] record, int magic) {
     if (LittleEndian.i32(record, RECORD_MAGIC) != magic) {
       return "no magic";

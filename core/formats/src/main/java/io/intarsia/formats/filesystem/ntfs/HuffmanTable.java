@@ -17,11 +17,7 @@ final class HuffmanTable {
     this.maxBits = maxBits;
   }
 
-  /**
-   * @param lengths of the symbols' codes in bits, 0 for those that do not occur
-   * @param maxBits longest length that may occur
-   * @return null when there are more codes than bits allow
-   */
+  /** Builds a table from code lengths (0 if unused); returns null if they are oversubscribed. */
   static @Nullable HuffmanTable of(byte[] lengths, int from, int count, int maxBits) {
     int size = 1 << maxBits;
     short[] symbols = new short[size];

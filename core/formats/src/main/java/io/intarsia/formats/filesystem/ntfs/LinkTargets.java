@@ -11,10 +11,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Targets of junctions and symbolic links as paths that slashes part, as ntfs-3g gives them when
- * the volume is mounted at {@code /}: names are spelled as the directories spell them, and what
- * lies on another drive is looked for in {@code /.NTFS-3G/X:}. A target that is not there keeps the
- * name that it was given.
+ * Translates link targets as ntfs-3g does for a volume mounted at {@code /}. Names take the case
+ * that their directories use, other drives map to {@code /.NTFS-3G/X:}, and missing targets keep
+ * their spelling.
  */
 final class LinkTargets {
   private static final byte[] FULL = Names.utf16("\\??\\");
@@ -91,11 +90,7 @@ final class LinkTargets {
     return drives != null && drives.isDirectory() && child(drives, name) != null;
   }
 
-  /**
-   * Replaces the names of a path by what the directories call them, as far as they are found.
-   *
-   * @return whether all were found, or a link on the way
-   */
+  /** Corrects the case of a path's names; returns whether all, or a link, were found. */
   private boolean spell(FileRecord start, byte[] path) throws IOException {
     FileRecord at = start;
     int from = 0;
@@ -136,7 +131,7 @@ final class LinkTargets {
       System.arraycopy(found.name(), 0, name, 0, name.length);
       return FileRecord.read(mft, found.record());
     } catch (MalformedException e) {
-      // A link says where it leads although what is there is damaged.
+      // The link's target is still reported, even if it is damaged.
       return null;
     }
   }

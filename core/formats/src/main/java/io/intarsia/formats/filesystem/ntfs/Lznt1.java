@@ -16,12 +16,7 @@ final class Lznt1 {
 
   private Lznt1() {}
 
-  /**
-   * Decompresses all blocks.
-   *
-   * @param target takes what the blocks hold, each 4 KiB; what none fills stays as it is
-   * @return what is wrong, or null
-   */
+  /** Decompresses blocks of 4 KiB, leaving gaps untouched; returns what is wrong, or null. */
   static @Nullable String decompress(byte[] source, int sourceLength, byte[] target) {
     int in = 0;
     int out = 0;

@@ -29,9 +29,7 @@ final class NamedStreams {
   private final Set<String> tooLong = new HashSet<>();
   private @Nullable String firstTooLong;
 
-  /**
-   * @param hidden name of a stream that is not listed, in UTF-16LE; or empty
-   */
+  /** Omits the stream named {@code hidden}, in UTF-16LE, unless that is empty. */
   List<Xattr> list(FileRecord file, byte[] hidden) throws IOException {
     List<Xattr> streams = new ArrayList<>(0);
     int total = 0;

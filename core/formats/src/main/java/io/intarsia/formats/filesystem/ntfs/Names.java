@@ -3,18 +3,11 @@ package io.intarsia.formats.filesystem.ntfs;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.Utf16;
 
-/**
- * Names in UTF-16LE as bytes in UTF-8. Half of a surrogate pair becomes the three bytes that its
- * number has in UTF-8's scheme (WTF-8), so that different names stay different, and as ntfs-3g
- * does.
- */
+/** Converts UTF-16LE names to WTF-8 as ntfs-3g does, so that lone surrogates stay distinct. */
 final class Names {
   private Names() {}
 
-  /**
-   * @param from offset of the first unit
-   * @param units number of 16-bit units, all inside {@code bytes}
-   */
+  /** Converts {@code units} 16-bit units at offset {@code from}, which must be in bounds. */
   static byte[] utf8(byte[] bytes, int from, int units) {
     char[] chars = new char[units];
     for (int i = 0; i < units; i++) {

@@ -9,7 +9,7 @@ import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
 
-/** Reads NTFS; {@link io.intarsia.formats.filesystem.ntfs} says how much of it. Stateless. */
+/** Reads NTFS; see the package documentation. Stateless. */
 public final class NtfsReader implements FileSystemReader {
 
   @Override
@@ -18,10 +18,8 @@ public final class NtfsReader implements FileSystemReader {
   }
 
   /**
-   * {@inheritDoc}
-   *
-   * <p>A copy of the boot sector in the last sector counts where nothing else is known and where
-   * the master file table is in its place: file systems made later leave it there.
+   * Accepts the backup boot sector only if nothing else is recognized and the MFT is in place,
+   * because it survives reformatting.
    */
   @Override
   public boolean recognises(ByteSource source) throws IOException {

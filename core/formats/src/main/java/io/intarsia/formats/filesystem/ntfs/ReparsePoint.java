@@ -7,12 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * $REPARSE_POINT: says that a file or directory stands for something else.
- *
- * @param tag what it stands for
- * @param data without the header
- */
+/** A $REPARSE_POINT: its tag, and its data without the header. */
 record ReparsePoint(int tag, byte[] data) {
   private static final int VENDOR_ID_SIZE = 16;
   private static final int SUBSTITUTE = 0;

@@ -15,10 +15,7 @@ final class RunContent implements ByteSource {
   private final long size;
   private final long initialized;
 
-  /**
-   * @param runs cover {@code size}
-   * @param initialized bytes from which on zeros are read
-   */
+  /** The runs must cover {@code size}; bytes from {@code initialized} on read as zeros. */
   RunContent(
       ByteSource disk, String name, Runs runs, int clusterSize, long size, long initialized) {
     this.disk = disk;
@@ -90,7 +87,6 @@ final class RunContent implements ByteSource {
     return Math.max(Math.min(offset, size), Math.min(at, initialized));
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

@@ -83,7 +83,7 @@ final class Runs {
     }
     if (place != SPARSE) {
       allocated += length;
-      // No attribute has more clusters than the volume, or what reads it could take for ever.
+      // Limits an attribute to the volume's cluster count, which bounds the time to read it.
       if (!volume.holds(place, length) || !volume.holds(0, allocated)) {
         throw volume.malformed("clusters " + place + "+" + length + " outside the volume");
       }

@@ -9,15 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Devices, pipes, sockets and links as Interix (in the data of a system file) and WSL (in a reparse
- * point) keep them.
- *
- * @param mode permission bits
- * @param target of a link, else empty
- */
+/** A device, pipe, socket or link of Interix (in a system file) or WSL (in a reparse point). */
 record SpecialFile(FileType type, int mode, int major, int minor, byte[] target) {
-  /** What all files have for whom nobody mapped users. */
+  /** The mode of all files when there is no user mapping. */
   static final int MODE = 0777;
 
   /** What ntfs-3g shows for devices, pipes and sockets of WSL. */

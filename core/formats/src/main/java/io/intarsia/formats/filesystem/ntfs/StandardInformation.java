@@ -5,12 +5,7 @@ import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 
-/**
- * $STANDARD_INFORMATION.
- *
- * @param modified time of the last change of the data: 100 ns since 1601
- * @param flags the DOS attributes
- */
+/** $STANDARD_INFORMATION: the modification time in 100 ns since 1601, and the DOS attributes. */
 record StandardInformation(long modified, int flags) {
 
   static StandardInformation of(FileRecord file) throws IOException {

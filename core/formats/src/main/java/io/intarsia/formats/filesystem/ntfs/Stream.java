@@ -27,9 +27,7 @@ record Stream(
     int unitClusters,
     boolean encrypted) {
 
-  /**
-   * @param pieces of one attribute, at least one, ascending
-   */
+  /** Takes the pieces of one attribute: at least one, in ascending order. */
   static Stream ofPieces(Volume volume, List<Attribute> pieces) throws IOException {
     Attribute first = pieces.getFirst();
     Runs runs = new Runs(volume);
@@ -80,12 +78,7 @@ record Stream(
     return 1 << power;
   }
 
-  /**
-   * The bytes.
-   *
-   * @param name for messages
-   * @param disk the volume's bytes, cached or not
-   */
+  /** Opens the value on {@code disk}, which may be cached; {@code name} is for messages. */
   ByteSource open(Volume volume, ByteSource disk, String name) {
     if (resident != null) {
       return new MemorySource(disk.description() + " > " + name, resident);

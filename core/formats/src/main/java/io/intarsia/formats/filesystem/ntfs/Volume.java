@@ -6,7 +6,6 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 
-/** The clusters of a volume. */
 final class Volume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 

@@ -12,13 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the volume says of itself.
- *
- * @param label null when it has none
- * @param unsettled why what is on disk may not be all, one sentence each: then the allocation map
- *     is not to be trusted
- */
+/** The label, if any, and reasons not to trust the allocation map, such as a dirty log. */
 record VolumeState(@Nullable String label, List<String> unsettled) {
   private static final byte[] HIBERNATION_FILE = Names.utf16("hiberfil.sys");
   private static final int HIBERNATION_HEADER = 4096;

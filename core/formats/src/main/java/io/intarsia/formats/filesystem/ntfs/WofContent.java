@@ -37,10 +37,7 @@ final class WofContent implements ByteSource {
     this.tableSize = (Math.ceilDiv(size, chunkSize) - 1) * entrySize;
   }
 
-  /**
-   * @param packed the stream of chunks
-   * @param size of the file, positive
-   */
+  /** Takes the stream of chunks and the file's size, which must be positive. */
   static WofContent open(ReparsePoint point, ByteSource packed, long size) throws IOException {
     byte[] data = point.data();
     boolean known = data.length >= DATA_SIZE && LittleEndian.i32(data, PROVIDER) == FILE_PROVIDER;
@@ -121,7 +118,6 @@ final class WofContent implements ByteSource {
     return entrySize == Long.BYTES ? LittleEndian.i64(bytes, 0) : LittleEndian.u32(bytes, 0);
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

@@ -7,7 +7,7 @@ import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 import java.util.BitSet;
 
-/** The bitmaps of used blocks. They have no checksums, so they are compared with all else. */
+/** The block bitmaps. They have no checksums, so they are cross-checked with everything else. */
 final class AllocationMap implements Tree.Visitor {
   private static final int CACHE_BYTES = 16 << 20;
 
@@ -28,7 +28,7 @@ final class AllocationMap implements Tree.Visitor {
     this.bitmaps = new RecentlyUsed<>(CACHE_BYTES / volume.blockSize());
   }
 
-  /** Visits free ranges in bytes, after the whole map was found sound. */
+  /** Verifies the whole map, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     if (!volume.clean()) {
       throw unsound("the file system was not unmounted, or its journal was not read");

@@ -31,11 +31,7 @@ final class AttributeDirectories {
     this.volume = volume;
   }
 
-  /**
-   * Lists them.
-   *
-   * @param parent the directory that has them, or {@link #NONE}
-   */
+  /** Lists the directories in {@code parent}, which may be {@link #NONE}. */
   static AttributeDirectories read(Tree tree, long parent) throws IOException {
     AttributeDirectories all = new AttributeDirectories(tree.volume());
     if (parent != NONE) {

@@ -45,11 +45,7 @@ final class Journal {
 
   private final Map<Long, Long> copies = new HashMap<>();
 
-  /**
-   * What a replay gives.
-   *
-   * @param copies for blocks of the file system, the blocks of the journal that replace them
-   */
+  /** The number of replayed transactions, and the journal block that replaces each block. */
   record Replay(int transactions, Map<Long, Long> copies) {}
 
   private Journal(ByteSource disk, Superblock superblock) {

@@ -7,9 +7,7 @@ import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
 import java.util.Set;
 
-/**
- * Reads ReiserFS; {@link io.intarsia.formats.filesystem.reiserfs} says how much of it. Stateless.
- */
+/** Reads ReiserFS; see the package documentation. Stateless. */
 public final class ReiserReader implements FileSystemReader {
   /**
    * Older tools that make these leave the superblock of an earlier ReiserFS behind. mkreiserfs

@@ -14,10 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first item of an object: its inode.
- *
- * @param old whether it has format 3.5, which has no extended attributes
- * @param generation tells objects apart that had the same id at different times
+ * An object's inode. Format 3.5 ({@code old}) has no xattrs; generations distinguish reused ids.
  */
 record StatData(Inode inode, boolean old, int generation) {
   private static final int MODE = 0;

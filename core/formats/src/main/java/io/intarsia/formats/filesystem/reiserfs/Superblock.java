@@ -84,12 +84,7 @@ record Superblock(
         .orElse(null);
   }
 
-  /**
-   * Reads a superblock, or its copy in the journal.
-   *
-   * @param offset where it belongs, in bytes
-   * @param from where its bytes are
-   */
+  /** Reads the superblock of byte {@code offset} from {@code from}, which may be in the journal. */
   static Superblock read(ByteSource source, long offset, long from) throws IOException {
     byte[] bytes = source.read(from, SIZE);
     int blockSize = u16(bytes, BLOCK_SIZE);

@@ -15,7 +15,6 @@ final class Tree {
   private final Volume volume;
   private final RecentlyUsed<Long, Node> nodes = new RecentlyUsed<>(CACHE_BYTES, Node::memoryBytes);
 
-  /** Takes what a search finds, in the order of the keys. */
   @FunctionalInterface
   interface Visitor {
     void item(Item item) throws IOException;

@@ -9,10 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Names what stands on a partition by its magic, also where no reader for it exists. The names are
- * those of {@code blkid}. A name is for people: no content is read by it.
- */
+/** Identifies a partition's contents by magic, with {@code blkid}'s names, for display only. */
 public final class Signatures {
 
   /** Magic bytes at a fixed place. */
@@ -105,10 +102,7 @@ public final class Signatures {
 
   private Signatures() {}
 
-  /**
-   * The type of a file system, volume or swap space; null for what is not known. Reads a few
-   * hundred bytes, and 128 KiB where nothing is found.
-   */
+  /** The content type, or null. Reads a few hundred bytes, or 128 KiB if nothing is found. */
   public static @Nullable String name(ByteSource source) throws IOException {
     if (isRaid(source)) {
       return "linux_raid_member";

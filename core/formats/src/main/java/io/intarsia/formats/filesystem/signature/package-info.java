@@ -1,7 +1,4 @@
-/**
- * Names what stands on a partition, also where nothing reads it. Apart from the readers' interface,
- * since it asks the reader of FAT, which has no magic.
- */
+/** Identifies partition contents. A separate package because it depends on the FAT reader. */
 @NullMarked
 package io.intarsia.formats.filesystem.signature;
 

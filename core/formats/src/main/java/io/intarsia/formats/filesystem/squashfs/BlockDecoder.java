@@ -6,15 +6,11 @@ import java.io.IOException;
 interface BlockDecoder {
 
   /**
-   * Decompresses the first {@code length} bytes of the source to the start of the target.
-   *
-   * @return number of bytes that came out, at most the target's length
-   * @throws IOException when the block is damaged, or longer than the target
-   * @throws RuntimeException likewise: the libraries are not of one mind
+   * Decompresses {@code length} bytes into the target and returns the output length. For damaged or
+   * oversized blocks, the libraries throw either {@link IOException} or a runtime exception.
    */
   int decode(byte[] source, int length, byte[] target) throws IOException;
 
-  /** The decoder of a compression of the superblock. */
   static BlockDecoder of(int compression) {
     return switch (compression) {
       case SquashfsLayout.COMPRESSION_GZIP -> new ZlibDecoder();

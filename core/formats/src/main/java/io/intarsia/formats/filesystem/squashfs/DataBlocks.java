@@ -7,10 +7,7 @@ import io.intarsia.bytes.PageCache;
 import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 
-/**
- * Data and fragment blocks. Of both those that were used last are kept, apart, so that a large file
- * does not push the ends of small ones out.
- */
+/** Data and fragment blocks, cached separately so that a large file does not evict fragments. */
 final class DataBlocks {
   private static final int KEPT_BYTES = 16 << 20;
 
@@ -38,11 +35,7 @@ final class DataBlocks {
     return (size & BLOCK_UNCOMPRESSED) != 0;
   }
 
-  /**
-   * Checks a block's place.
-   *
-   * @param size as it stands in a file's list or in the table of fragments
-   */
+  /** Checks a block's position; {@code size} is as stored in the block list or fragment table. */
   void check(long position, int size) throws MalformedException {
     int length = stored(size);
     boolean good =

@@ -16,11 +16,7 @@ final class Decoders {
     this.compression = compression;
   }
 
-  /**
-   * Decompresses a block that has at most {@code maxBytes} bytes, which are allocated.
-   *
-   * @param position on the disk, for messages
-   */
+  /** Allocates {@code maxBytes} and decompresses a block; {@code position} is for messages. */
   byte[] decode(byte[] block, int maxBytes, long position) throws MalformedException {
     BlockDecoder known = idle.poll();
     BlockDecoder decoder = known != null ? known : BlockDecoder.of(compression);

@@ -131,7 +131,6 @@ final class FileBlocks {
     return (int) Math.min(blockSize, size - (long) block * blockSize);
   }
 
-  /** Whether a block is a hole. */
   boolean isHole(int block) {
     return sizes[block] == 0;
   }

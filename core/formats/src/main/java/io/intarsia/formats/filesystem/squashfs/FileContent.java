@@ -6,7 +6,6 @@ import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** The bytes of a file. */
 final class FileContent implements ByteSource {
   private final ByteSource disk;
   private final DataBlocks data;
@@ -96,7 +95,6 @@ final class FileContent implements ByteSource {
     return new HoleCache.Run(offset, end, hole);
   }
 
-  /** Nothing is held. */
   @Override
   public void close() {}
 }

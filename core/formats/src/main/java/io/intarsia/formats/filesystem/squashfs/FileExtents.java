@@ -35,9 +35,7 @@ final class FileExtents {
     extents.flush();
   }
 
-  /**
-   * @param newPlace on the disk, -1 for bytes that are not in place
-   */
+  /** The disk position is -1 for bytes that are not stored in place. */
   private void add(long newStart, int newLength, long newPlace) throws IOException {
     boolean goesOn =
         length > 0

@@ -14,11 +14,7 @@ final class LookupTable {
   private final long count;
   private final int entryBytes;
 
-  /**
-   * @param positions where the list of positions begins
-   * @param count number of entries
-   * @param entryBytes a power of two
-   */
+  /** The block list starts at {@code positions}; {@code entryBytes} must be a power of two. */
   LookupTable(String name, MetadataBlocks blocks, long positions, long count, int entryBytes) {
     this.name = name;
     this.blocks = blocks;
@@ -27,7 +23,6 @@ final class LookupTable {
     this.entryBytes = entryBytes;
   }
 
-  /** The bytes of an entry. */
   byte[] entry(long index) throws IOException {
     if (index < 0 || index >= count) {
       throw blocks.malformed("entry " + index + " of " + count + " in the table of " + name);

@@ -21,17 +21,13 @@ final class MetadataBlocks {
   private final Decoders decoders;
   private final PageCache cache = new PageCache(KEPT);
 
-  /**
-   * @param source for many small reads
-   * @param end where the file system ends
-   */
+  /** The source should cache small reads; the file system ends at {@code end}. */
   MetadataBlocks(ByteSource source, long end, Decoders decoders) {
     this.source = source;
     this.end = end;
     this.decoders = decoders;
   }
 
-  /** The block at a position. */
   byte[] at(long position) throws IOException {
     byte[] block = cache.get(position);
     if (block == null) {

@@ -9,10 +9,7 @@ final class MetadataCursor {
   private byte[] block;
   private int offset;
 
-  /**
-   * @param position of a metadata block
-   * @param offset in its bytes
-   */
+  /** Starts at {@code offset} in the metadata block at {@code position}. */
   MetadataCursor(MetadataBlocks blocks, long position, int offset) throws IOException {
     this.blocks = blocks;
     this.position = position;

@@ -174,7 +174,7 @@ record RawInode(
     return new Body(LittleEndian.u32(b, 0), 0, 0, NO_FRAGMENT, 0, xattrs, 0);
   }
 
-  /** What the rest of the library sees of it. */
+  /** Converts the inode to the common form. */
   Inode toInode() {
     return new Inode(
         reference,

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** A squashfs. */
 final class SquashfsFileSystem implements FileSystem {
   /** Callers read large files in pieces and open them for each. */
   private static final int KEPT_LISTS = 4;

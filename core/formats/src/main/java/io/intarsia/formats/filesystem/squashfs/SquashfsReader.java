@@ -8,9 +8,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 
-/**
- * Reads squashfs; {@link io.intarsia.formats.filesystem.squashfs} says how much of it. Stateless.
- */
+/** Reads squashfs; see the package documentation. Stateless. */
 public final class SquashfsReader implements FileSystemReader {
 
   @Override

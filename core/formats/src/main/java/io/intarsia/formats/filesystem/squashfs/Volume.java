@@ -54,7 +54,6 @@ final class Volume {
     return new MetadataCursor(metadata, table + (reference >>> 16), (int) reference & 0xFFFF);
   }
 
-  /** An inode by its reference. */
   RawInode inode(long reference) throws IOException {
     long room = superblock.directoryTable() - superblock.inodeTable();
     if (reference < 0 || reference >>> 16 >= room) {
@@ -63,7 +62,6 @@ final class Volume {
     return RawInode.read(this, reference);
   }
 
-  /** A user or group by its index. */
   long id(int index) throws IOException {
     return LittleEndian.u32(ids.entry(index), 0);
   }
@@ -74,12 +72,7 @@ final class Volume {
     return new Fragment(LittleEndian.i64(entry, 0), LittleEndian.i32(entry, 8));
   }
 
-  /**
-   * A fragment block.
-   *
-   * @param start position on the disk, not checked
-   * @param size as the size of a data block, not checked
-   */
+  /** A fragment block's unchecked position and size, the latter encoded as for data blocks. */
   record Fragment(long start, int size) {}
 
   MalformedException malformed(String what) {

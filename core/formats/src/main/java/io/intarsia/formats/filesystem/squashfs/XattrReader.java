@@ -23,7 +23,7 @@ final class XattrReader {
   /** More names than this Linux cannot list. */
   private static final int MAX_COUNT = 1 << 15;
 
-  /** Of one inode together; what Linux takes is far below. */
+  /** The total for one inode; far more than Linux allows. */
   private static final int MAX_TOTAL_BYTES = 16 << 20;
 
   private static final int TYPE_MASK = 0xFF;

@@ -48,7 +48,7 @@ final class Directory {
     }
   }
 
-  /** Blocks of a directory are no other's, so that listing all takes no longer than the disk. */
+  /** Rejects blocks shared between directories, which bounds the time to list them all. */
   private void claim(Extent extent) throws IOException {
     int size = volume.blockSize();
     long end = extent.diskOffset() + extent.length();

@@ -6,20 +6,10 @@ import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * A partition of the logical volume.
- *
- * @param where description of the source
- * @param pieces of the source that are the partition's bytes; {@link Extent#fileOffset} counts from
- *     the partition's first byte
- */
+/** A partition of the logical volume, as extents of the source that {@code where} describes. */
 record Partition(String where, List<Extent> pieces) {
 
-  /**
-   * Visits the places of a range on the source.
-   *
-   * @param fileOffset what the first byte of the range is in the file that has it
-   */
+  /** Visits the source extents of a range that starts at {@code fileOffset} in its file. */
   void map(long offset, long length, long fileOffset, ExtentVisitor visitor) throws IOException {
     long done = 0;
     for (Extent piece : pieces) {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A UDF file system. */
 final class UdfFileSystem implements FileSystem {
   private static final int MAX_LINK_BYTES = 1 << 16;
 

@@ -10,7 +10,7 @@ import io.intarsia.formats.filesystem.iso9660.IsoReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads UDF; {@link io.intarsia.formats.filesystem.udf} says how much of it. Stateless. */
+/** Reads UDF; see the package documentation. Stateless. */
 public final class UdfReader implements FileSystemReader {
 
   @Override

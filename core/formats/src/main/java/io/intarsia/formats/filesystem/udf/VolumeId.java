@@ -11,11 +11,7 @@ final class VolumeId {
 
   private VolumeId() {}
 
-  /**
-   * The identifier's own digits, as far as there are any; the bytes behind them in hexadecimal.
-   *
-   * @param identifier in UTF-8
-   */
+  /** The UTF-8 identifier's leading digits, followed by its remaining bytes in hexadecimal. */
   static @Nullable String of(byte[] identifier) {
     if (identifier.length < DIGITS / 2) {
       return null;

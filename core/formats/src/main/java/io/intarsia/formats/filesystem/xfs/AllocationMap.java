@@ -6,7 +6,7 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
-/** The free space of all allocation groups, believed only when everything about it is right. */
+/** The free space of all allocation groups, trusted only if fully consistent. */
 final class AllocationMap {
   private final Volume volume;
 
@@ -14,7 +14,7 @@ final class AllocationMap {
     this.volume = volume;
   }
 
-  /** Visits free ranges in bytes, after all groups were found sound. */
+  /** Verifies all groups, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     requireSound();
     long groups = volume.superblock().agCount();

@@ -22,12 +22,8 @@ final class AttributeTree {
   private final Visitor visitor;
   private final boolean five;
 
-  /** Takes an attribute. */
   interface Visitor {
-    /**
-     * @param flags of the ATTR constants
-     * @param value reads the value; only valid during the call
-     */
+    /** The flags are ATTR constants; {@code value} is valid only during the call. */
     void attribute(int flags, byte[] name, Value value) throws IOException;
   }
 

@@ -32,12 +32,7 @@ final class ExtentMap {
     this.visitor = visitor;
   }
 
-  /**
-   * Visits the records as they stand.
-   *
-   * @param limit records that begin at or after this logical block need not be visited
-   * @throws io.intarsia.formats.MalformedException when the map is not one, or not in order
-   */
+  /** Visits the raw records, at least up to block {@code limit}; invalid maps are malformed. */
   static void visit(Volume volume, RawInode inode, Fork fork, long limit, RunVisitor visitor)
       throws IOException {
     ExtentMap map = new ExtentMap(volume, inode, fork, limit, visitor);

@@ -9,10 +9,7 @@ import java.io.IOException;
 final class FileContent {
   private FileContent() {}
 
-  /**
-   * @param disk what the blocks are read from
-   * @param size in bytes; what lies beyond is left out
-   */
+  /** Opens the first {@code size} bytes of a fork, reading its blocks from {@code disk}. */
   static ExtentSource open(Volume volume, ByteSource disk, RawInode inode, Fork fork, long size)
       throws IOException {
     String name = disk.description() + " > inode " + inode.number();

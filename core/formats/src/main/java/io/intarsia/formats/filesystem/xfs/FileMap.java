@@ -3,10 +3,7 @@ package io.intarsia.formats.filesystem.xfs;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 
-/**
- * The blocks of a fork: joins adjacent records, cuts them at a limit and checks that their blocks
- * exist.
- */
+/** A fork's blocks: merges adjacent records, truncates them and checks that they exist. */
 final class FileMap implements RunVisitor {
   /** Bounds what reading one file can take when its records share blocks. */
   private static final long MAX_SHARING = 16;
@@ -29,11 +26,8 @@ final class FileMap implements RunVisitor {
   }
 
   /**
-   * Visits the runs that lie before the limit, as long as possible each.
-   *
-   * @param limit in blocks
-   * @throws io.intarsia.formats.MalformedException when the map leaves the file system, is not in
-   *     order, or names more blocks than there are
+   * Visits the merged runs below block {@code limit}. A map that is out of bounds, unordered or
+   * larger than the file system is malformed.
    */
   static void visit(Volume volume, RawInode inode, Fork fork, long limit, RunVisitor visitor)
       throws IOException {

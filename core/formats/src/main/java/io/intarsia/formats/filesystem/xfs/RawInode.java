@@ -9,12 +9,7 @@ import io.intarsia.formats.filesystem.UnixMode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An inode as it stands on the disk, in use and with forks inside of it.
- *
- * @param size di_size, not negative
- * @param bytes all of it, sb_inodesize long
- */
+/** An inode in use, with in-bounds forks, a non-negative size and its sb_inodesize bytes. */
 record RawInode(
     long number, FileType type, long size, long links, Fork data, Fork attributes, byte[] bytes) {
   private static final int PERMISSIONS = 07777;
@@ -78,7 +73,6 @@ record RawInode(
     return b[DI_VERSION] == 3 ? BigEndian.i64(b, DI_FLAGS2) : 0;
   }
 
-  /** Whether the data lie on the realtime device. */
   boolean isRealtime() {
     return (BigEndian.u16(bytes, DI_FLAGS) & DIFLAG_REALTIME) != 0;
   }
@@ -88,7 +82,7 @@ record RawInode(
     return (flags2(bytes) & DIFLAG2_REFLINK) != 0;
   }
 
-  /** What the rest of the library sees of it. */
+  /** Converts the inode to the common form. */
   Inode toInode() {
     boolean sized = type == FileType.FILE || type == FileType.DIRECTORY || type == FileType.SYMLINK;
     boolean isDevice = type == FileType.CHARACTER_DEVICE || type == FileType.BLOCK_DEVICE;

@@ -16,12 +16,7 @@ final class ShortTree {
   private final RecordVisitor records;
   private final BlockVisitor blocks;
 
-  /**
-   * @param magic of blocks of version 4
-   * @param magicV5 of blocks of version 5
-   * @param keySize bytes of a key in nodes
-   * @param recordSize bytes of a record in leaves
-   */
+  /** A tree type: its magics in versions 4 and 5, and its key and record sizes in bytes. */
   record Kind(String name, int magic, int magicV5, int keySize, int recordSize) {
     static final Kind BY_BLOCK =
         new Kind("free space by block", ABTB_MAGIC, ABTB_MAGIC_V5, 8, ALLOC_RECORD_SIZE);
@@ -30,7 +25,6 @@ final class ShortTree {
     static final Kind INODES = new Kind("inodes", IBT_MAGIC, IBT_MAGIC_V5, 4, INODE_RECORD_SIZE);
   }
 
-  /** Takes a record, which stands in a block at an offset. */
   interface RecordVisitor {
     void record(byte[] block, int offset) throws IOException;
   }

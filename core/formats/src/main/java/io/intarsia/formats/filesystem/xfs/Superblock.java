@@ -64,12 +64,7 @@ record Superblock(
         && BigEndian.u32(b, SB_BLOCKSIZE) == 1L << b[SB_BLOCKLOG];
   }
 
-  /**
-   * Reads and checks the first superblock.
-   *
-   * @throws MalformedException when it is not one, or damaged
-   * @throws UnsupportedException when the file system has features that are not known
-   */
+  /** Reads and validates the primary superblock, rejecting unknown features. */
   static Superblock read(ByteSource source) throws IOException {
     String where = source.description();
     check(where, recognises(source), "magic or block size");

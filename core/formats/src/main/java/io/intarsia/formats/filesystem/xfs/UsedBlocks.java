@@ -20,9 +20,7 @@ final class UsedBlocks {
 
   private int count;
 
-  /**
-   * @param limit blocks of the group, at most 2^31
-   */
+  /** The limit is the group's block count, at most 2^31. */
   UsedBlocks(String where, long limit) {
     this.where = where;
     this.limit = limit;

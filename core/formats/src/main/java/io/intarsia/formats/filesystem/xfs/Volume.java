@@ -30,9 +30,7 @@ final class Volume {
     this(source, superblock, false);
   }
 
-  /**
-   * @param replayed whether some of the bytes come from the log
-   */
+  /** With {@code replayed}, some of the bytes come from the log. */
   Volume(ByteSource source, Superblock superblock, boolean replayed) {
     this.replayed = replayed;
     this.source = source;
@@ -104,11 +102,7 @@ final class Volume {
     return bytes;
   }
 
-  /**
-   * Verifies what a block of version 5 says of itself; one of version 4 says nothing.
-   *
-   * @param place its first byte in the file system
-   */
+  /** Verifies the header of a version 5 block at byte {@code place}; version 4 has none. */
   void verify(byte[] block, BlockHeader header, long place, long owner, String what)
       throws IOException {
     if (!superblock.describesItself()) {
@@ -120,10 +114,7 @@ final class Volume {
     verifyOwner(block, header, place, owner, what);
   }
 
-  /**
-   * Verifies the same but the checksum of a block in several pieces: the log has changes of each
-   * piece, and nothing that would tell which ones make up a block.
-   */
+  /** Verifies a fragmented block except for its checksum, which log replay cannot recompute. */
   void verifyPieces(byte[] block, BlockHeader header, long place, long owner, String what)
       throws IOException {
     if (replayed && superblock.describesItself()) {

@@ -65,7 +65,7 @@ final class XattrReader {
     }
   }
 
-  /** Parents, and what was not finished, are no attributes that anybody sees. */
+  /** Skips parent pointers and incomplete attributes, which are not visible. */
   private void add(int flags, byte[] name, AttributeTree.Value value) throws IOException {
     if ((flags & (ATTR_PARENT | ATTR_INCOMPLETE)) != 0) {
       return;

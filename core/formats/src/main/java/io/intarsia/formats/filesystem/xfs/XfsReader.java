@@ -5,7 +5,7 @@ import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 
-/** Reads XFS; {@link io.intarsia.formats.filesystem.xfs} says how much of it. Stateless. */
+/** Reads XFS; see the package documentation. Stateless. */
 public final class XfsReader implements FileSystemReader {
 
   @Override

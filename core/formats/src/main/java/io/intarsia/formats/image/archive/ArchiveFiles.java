@@ -52,10 +52,7 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
     return new Backing(new JoinedDisk(where + " > " + name, pieces), this);
   }
 
-  /**
-   * The members that a file is in, by a name or by a URI reference: one, or several pieces as OVF's
-   * chunkSize has them, {@code disk.vmdk.000000000} and so on; none when it is not there.
-   */
+  /** The members that hold a file: none, one, or OVF chunks such as {@code disk.vmdk.000000000}. */
   public List<Member> parts(String name) {
     Member whole = find(name);
     if (whole != null) {

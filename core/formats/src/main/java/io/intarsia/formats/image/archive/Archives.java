@@ -40,11 +40,7 @@ public final class Archives {
   }
 
   /**
-   * The one disk among the files of an archive.
-   *
-   * @param where description of the archive
-   * @throws UnsupportedException when there is none, or when there are several; it says which files
-   *     there are
+   * The only disk in an archive; otherwise throws {@link UnsupportedException} listing the files.
    */
   public static Member disk(String where, List<Member> members) throws IOException {
     List<Member> descriptors = new ArrayList<>();
@@ -67,7 +63,7 @@ public final class Archives {
     if (found.size() == 1) {
       return found.getFirst();
     }
-    // What only may be a disk is one when nearly all of the archive is.
+    // A possible disk counts as one if it makes up nearly all of the archive.
     if (found.isEmpty() && perhaps != null && perhaps.size() >= total - perhaps.size()) {
       return perhaps;
     }

@@ -25,13 +25,7 @@ final class SparseParts implements DiskMap {
     this.places = places;
   }
 
-  /**
-   * A member.
-   *
-   * @param stored its parts
-   * @param parts offset and length of each, in ascending order
-   * @param size bytes of the member
-   */
+  /** Opens a sparse member; {@code parts} holds ascending pairs of offset and length. */
   static ByteSource open(ByteSource stored, long[] parts, long size) throws MalformedException {
     long[] starts = new long[parts.length / 2];
     long[] places = new long[starts.length + 1];

@@ -3,11 +3,7 @@ package io.intarsia.formats.image.archive;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 
-/**
- * A file in a tar archive.
- *
- * @param source a part of the archive; closing it does nothing
- */
+/** A file in a tar archive; closing its source does nothing. */
 record TarMember(String name, ByteSource source) implements Member {
 
   @Override

@@ -79,11 +79,7 @@ public final class TarReader {
     return !boots && header[0] != 0 && hasSoundChecksum(header);
   }
 
-  /**
-   * All regular files, in order, but those that macOS adds.
-   *
-   * @throws MalformedException when a header is wrong, or a member does not lie in the file
-   */
+  /** All regular files in order, except macOS metadata. Invalid headers are malformed. */
   public static List<Member> list(ByteSource file) throws IOException {
     TarReader reader = new TarReader(file);
     reader.read();

@@ -53,7 +53,6 @@ public final class ZipReader {
     this.unpacking = unpacking;
   }
 
-  /** Whether a file begins like a zip archive. */
   public static boolean isZip(ByteSource file) throws IOException {
     if (file.size() < END_BYTES) {
       return false;
@@ -62,11 +61,7 @@ public final class ZipReader {
     return magic == LOCAL || magic == END || magic == SPANNED;
   }
 
-  /**
-   * All regular files, in the order of the directory, but those that macOS adds.
-   *
-   * @param unpacking takes what is opened
-   */
+  /** All regular files in directory order, except macOS metadata. */
   public static List<Member> list(ByteSource file, Unpacking unpacking) throws IOException {
     return new ZipReader(file, unpacking).list();
   }

@@ -36,11 +36,7 @@ public enum Compression {
     return format;
   }
 
-  /**
-   * How a file is compressed; null when it is not.
-   *
-   * @param asked the format that the user insists on, or null to go by the magic bytes
-   */
+  /** The compression that the user {@code asked} for or the magic shows; null if there is none. */
   public static @Nullable Compression of(ByteSource file, @Nullable String asked)
       throws IOException {
     byte[] head = head(file, 0);
@@ -65,7 +61,6 @@ public enum Compression {
     return head;
   }
 
-  /** Whether {@code --format} names a compression. */
   public static boolean isName(@Nullable String asked) {
     for (Compression compression : values()) {
       if (compression.format.equals(asked)) {
@@ -82,11 +77,7 @@ public enum Compression {
         && (this != LZMA || LzmaAlone.begins(head));
   }
 
-  /**
-   * The bytes that were compressed, from the first one on.
-   *
-   * @param file stays open when the stream is closed
-   */
+  /** Decompresses from the start. Closing the stream leaves the file open. */
   public PlainStream open(ByteSource file) throws IOException {
     return PlainStream.open(this, file);
   }

@@ -29,7 +29,7 @@ final class GzipMembers extends BulkInputStream {
   private static final int TRAILER_BYTES = 8;
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** More of other bytes are rather what is left of a damaged member. */
+  /** More trailing bytes than this are probably a damaged member. */
   private static final int MAX_IGNORED_BYTES = 1 << 20;
 
   private final InputStream in;
@@ -112,7 +112,7 @@ final class GzipMembers extends BulkInputStream {
     return false;
   }
 
-  /** One changed byte in the magic bytes and the method of a member does not make it go. */
+  /** A member is still recognized if one byte of its magic and method is damaged. */
   private boolean beginAnother() throws IOException {
     int first = required();
     int second = next < limit || fill() ? required() : MAGIC >>> 8;

@@ -33,7 +33,6 @@ public final class PlainStream extends BulkInputStream {
     this.plain = plain;
   }
 
-  /** Makes a stream of plain bytes of packed ones. */
   @FunctionalInterface
   interface Decoder {
     InputStream open(InputStream packed) throws IOException;

@@ -25,7 +25,6 @@ public final class ZipMethods {
 
   private ZipMethods() {}
 
-  /** Whether a method can be read. */
   public static boolean isKnown(int method) {
     return switch (method) {
       case STORED, DEFLATE, DEFLATE64, BZIP2, ZSTD, XZ -> true;
@@ -33,12 +32,7 @@ public final class ZipMethods {
     };
   }
 
-  /**
-   * The bytes of a file, checked at their end.
-   *
-   * @param packed what it takes in the archive
-   * @param size bytes that it has
-   */
+  /** Decompresses a file of {@code size} bytes, and verifies it at the end. */
   public static PlainStream open(ByteSource packed, int method, long size, long crc)
       throws IOException {
     return PlainStream.open(packed, in -> new Checked(decoder(method, in), size, crc));

@@ -11,16 +11,9 @@ public interface BlockWriter {
   /** Size of the disk in the image: at least what was asked for, padded as the format needs it. */
   long virtualSize();
 
-  /**
-   * Writes a piece of the disk.
-   *
-   * @throws IllegalArgumentException when it touches a block that was not announced
-   */
+  /** Writes a range of the disk, all of whose blocks must have been announced. */
   void write(long diskOffset, byte[] bytes, int offset, int length) throws IOException;
 
-  /**
-   * Writes tables and headers; comes last, from one thread. Until then the file is no image. Does
-   * not force them to the disk.
-   */
+  /** Writes tables and headers, without syncing. Call this last, from one thread. */
   void finish() throws IOException;
 }

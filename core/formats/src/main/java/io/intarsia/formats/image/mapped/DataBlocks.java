@@ -18,10 +18,7 @@ public final class DataBlocks {
   /** For each area, how many blocks were added before it; made when the first place is asked. */
   private long @Nullable [] before;
 
-  /**
-   * @param diskSize bytes of the virtual disk, at most 2^55
-   * @param blockBytes a power of two from 512 to 256 MiB
-   */
+  /** The disk has at most 2^55 bytes; the block size is a power of two from 512 to 256 MiB. */
   public DataBlocks(long diskSize, int blockBytes) {
     this.blockBits = Integer.numberOfTrailingZeros(blockBytes);
     long count = diskSize <= 0 ? 0 : ((diskSize - 1) >>> (blockBits + AREA_BITS)) + 1;
@@ -32,11 +29,7 @@ public final class DataBlocks {
     this.areas = new long[(int) count][];
   }
 
-  /**
-   * Adds all blocks that a range of the disk touches.
-   *
-   * @throws IllegalArgumentException when the range leaves the disk
-   */
+  /** Adds all blocks that a range touches. The range must be inside the disk. */
   public void add(long offset, long length) {
     if (offset < 0 || length < 0 || offset > diskSize - length) {
       throw new IllegalArgumentException("a range outside the disk: " + offset + " + " + length);
@@ -76,7 +69,6 @@ public final class DataBlocks {
     return places()[areas.length];
   }
 
-  /** Whether a block was added. */
   public boolean contains(long block) {
     long[] bits = areas[(int) (block >>> AREA_BITS)];
     return bits != null && (bits[inArea(block) / Long.SIZE] >>> inArea(block) & 1) != 0;
@@ -96,11 +88,7 @@ public final class DataBlocks {
     return count;
   }
 
-  /**
-   * The block that a byte of the disk lies in.
-   *
-   * @throws IllegalArgumentException when it was not added
-   */
+  /** The block that contains a disk offset, which must have been added. */
   public long require(long diskOffset) {
     if (diskOffset < 0 || diskOffset >= diskSize || !contains(diskOffset >>> blockBits)) {
       throw new IllegalArgumentException("no data was announced at " + diskOffset);

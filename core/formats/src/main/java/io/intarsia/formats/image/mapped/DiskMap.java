@@ -6,12 +6,6 @@ import java.io.IOException;
 @FunctionalInterface
 public interface DiskMap {
 
-  /**
-   * The run that begins at a place of the disk.
-   *
-   * @param offset inside the disk
-   * @param limit positive; the run is cut to that many bytes
-   * @throws io.intarsia.formats.MalformedException when the map is wrong there
-   */
+  /** The run at an offset inside the disk, truncated to a positive {@code limit}. */
   Mapping at(long offset, long limit) throws IOException;
 }

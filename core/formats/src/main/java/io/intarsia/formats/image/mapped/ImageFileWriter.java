@@ -6,20 +6,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Puts bytes into a new file by position. For several threads at once, one of which writes: the
- * kernel lets no more of them write to a file, and those that wait here do not spin.
- */
+/** Positional writes, serialized because the kernel does so anyway but spins. Thread-safe. */
 public final class ImageFileWriter {
   private final FileChannel out;
   private final ReentrantLock oneWriter = new ReentrantLock();
 
-  /**
-   * Empties a file.
-   *
-   * @param out a regular file, open for writing; stays open
-   * @param size bytes that the file has from now on, all zeros
-   */
+  /** Resets a regular file to {@code size} bytes of zeros. The channel stays open. */
   public ImageFileWriter(FileChannel out, long size) throws IOException {
     this.out = out;
     out.truncate(0);

@@ -14,9 +14,7 @@ public final class JoinedDisk implements ByteSource {
   /** Where each part begins, and the end of the last. */
   private final long[] starts;
 
-  /**
-   * @param parts none of them empty, together less than 2^63 bytes
-   */
+  /** The parts must be non-empty, and total less than 2^63 bytes. */
   public JoinedDisk(String description, List<ByteSource> parts) {
     this.description = description;
     this.parts = parts.toArray(ByteSource[]::new);

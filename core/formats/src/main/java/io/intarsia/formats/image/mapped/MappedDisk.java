@@ -16,9 +16,7 @@ public final class MappedDisk implements ByteSource {
   private final @Nullable ByteSource parent;
   private final HoleCache holes;
 
-  /**
-   * @param parent what is below; where it is shorter, it goes on with zeros
-   */
+  /** A shorter parent is padded with zeros. */
   public MappedDisk(String description, long size, DiskMap map, @Nullable ByteSource parent) {
     this.description = description;
     this.size = size;
@@ -76,9 +74,7 @@ public final class MappedDisk implements ByteSource {
     return holes.nextHole(offset);
   }
 
-  /**
-   * The first offset at or after this one whose byte is this image's own, or the size of the disk.
-   */
+  /** The next offset that this image stores itself, else the size of the disk. */
   public long nextOwn(long offset) throws IOException {
     return next(offset, false);
   }
@@ -158,7 +154,6 @@ public final class MappedDisk implements ByteSource {
     return new HoleCache.Run(offset, Math.min(end, firstHole), false);
   }
 
-  /** Nothing of its own to close. */
   @Override
   public void close() {}
 }

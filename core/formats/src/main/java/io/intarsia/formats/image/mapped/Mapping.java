@@ -8,21 +8,12 @@ public sealed interface Mapping {
   /** Bytes of the run that are known, at least 1. */
   long length();
 
-  /**
-   * Bytes of a source.
-   *
-   * @param place where the run begins in the source; all of it lies there
-   */
+  /** A run stored contiguously in a source, starting at {@code place}. */
   record Stored(ByteSource source, long place, long length) implements Mapping {}
 
-  /**
-   * Bytes of one compressed block.
-   *
-   * @param place where the block lies, as {@link PackedBlocks#read} takes it
-   */
+  /** A run in one compressed block; {@code place} is as in {@link PackedBlocks#read}. */
   record Packed(PackedBlocks blocks, long place, long length) implements Mapping {}
 
-  /** Zeros. */
   record Zero(long length) implements Mapping {}
 
   /** Not in this image: bytes of its parent, or zeros when it has none. */

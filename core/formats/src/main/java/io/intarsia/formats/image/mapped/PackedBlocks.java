@@ -7,19 +7,12 @@ import java.io.IOException;
 @FunctionalInterface
 public interface PackedBlocks {
 
-  /**
-   * Reads a part of one block.
-   *
-   * @param place where the block lies in its file
-   * @param diskOffset first byte to read, in the disk that the block is of
-   */
+  /** Reads from the block at file position {@code place}, starting at {@code diskOffset}. */
   void read(long place, long diskOffset, byte[] target, int targetOffset, int length)
       throws IOException;
 
   /**
-   * Says where a block stands in the file, if it is deflate.
-   *
-   * @param diskOffset first byte of the block in the disk
+   * Reports the file position of the block that starts at {@code diskOffset}, if it is deflated.
    */
   default void visit(long place, long diskOffset, FileRuns runs) throws IOException {}
 }

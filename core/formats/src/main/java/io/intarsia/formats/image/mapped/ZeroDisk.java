@@ -5,11 +5,7 @@ import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.Arrays;
 
-/**
- * Nothing but zeros, all of it one hole.
- *
- * @param size bytes, not negative
- */
+/** A disk that is a single hole. */
 public record ZeroDisk(String description, long size) implements ByteSource {
 
   @Override

@@ -11,11 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What an archive says of the appliance in it.
- *
- * @param attachments descriptor, manifest and certificate
- */
+/** An appliance in an archive; the attachments are its descriptor, manifest and certificate. */
 record ApplianceArchive(
     ArchiveFiles files, OvfDescriptor descriptor, List<Attachment> attachments) {
   private static final String DESCRIPTOR = ".ovf";

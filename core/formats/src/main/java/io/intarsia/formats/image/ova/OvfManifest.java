@@ -28,12 +28,7 @@ record OvfManifest(List<Line> lines) {
   private static final int MAX_LINES = 4096;
   private static final int STEP_BYTES = 1 << 20;
 
-  /**
-   * What one file must have.
-   *
-   * @param algorithm as {@link MessageDigest} calls it
-   * @param digest in lower case
-   */
+  /** A file's lower-case digest, with the algorithm's {@link MessageDigest} name. */
   record Line(String algorithm, String file, String digest) {}
 
   /** Leaves out lines about the manifest itself: no file can hold its own digest. */
@@ -75,12 +70,7 @@ record OvfManifest(List<Line> lines) {
     return "SHA-" + sha.group(1);
   }
 
-  /**
-   * Compares the files of an appliance with its manifests.
-   *
-   * @return what is to be said of files that were taken out
-   * @throws MalformedException when one is another than it was
-   */
+  /** Verifies an appliance's files against its manifests; returns notes on missing files. */
   static List<String> checkAll(ArchiveFiles files, List<Attachment> manifests) throws IOException {
     List<String> notes = new ArrayList<>();
     for (Attachment manifest : manifests) {
@@ -97,11 +87,7 @@ record OvfManifest(List<Line> lines) {
     return notes;
   }
 
-  /**
-   * Reads a file and compares its digest.
-   *
-   * @throws MalformedException when it is another
-   */
+  /** Reads a file and throws {@link MalformedException} if its digest differs. */
   static void check(Line line, ByteSource file) throws IOException {
     MessageDigest digest = MessageDigests.of(line.algorithm);
     byte[] step = new byte[(int) Math.min(STEP_BYTES, file.size())];

@@ -9,18 +9,12 @@ import java.util.zip.Inflater;
 /** Decompresses one cluster at a time; for one thread at a time. */
 interface ClusterDecoder extends AutoCloseable {
 
-  /**
-   * Fills exactly {@code clusterSize} bytes of the target; what follows in the source once that is
-   * done does not matter.
-   *
-   * @return false when the source is damaged
-   */
+  /** Fills exactly {@code clusterSize} bytes, ignoring trailing input; false if it is damaged. */
   boolean decode(byte[] source, int sourceLength, byte[] target, int targetOffset, int clusterSize);
 
   @Override
   void close();
 
-  /** The decoder of a compression type of the header. */
   static ClusterDecoder of(int compressionType) {
     return compressionType == Qcow2Header.COMPRESSION_ZSTD ? new ZstdDecoder() : new ZlibDecoder();
   }

@@ -23,11 +23,8 @@ final class ClusterEncoder {
   private ClusterEncoder() {}
 
   /**
-   * Compresses with raw deflate. The JDK's deflater has a window of 32 KiB that cannot be set; that
-   * it forgets all at a full flush and is given a part back as a dictionary keeps matches within
-   * QEMU's. It costs about 4 % of the size against a deflater with that window.
-   *
-   * @return null when the bytes do not become fewer
+   * Compresses with raw deflate; null if that saves nothing. The JDK's window is fixed at 32 KiB,
+   * so full flushes and a short dictionary keep matches within QEMU's, at a cost of about 4 %.
    */
   static byte @Nullable [] zlib(byte[] bytes, int offset, int length) {
     byte[] target = new byte[length];
@@ -50,11 +47,7 @@ final class ClusterEncoder {
     }
   }
 
-  /**
-   * Compresses to one zstd frame.
-   *
-   * @return null when the bytes do not become fewer
-   */
+  /** Compresses to one zstd frame; null if that saves nothing. */
   static byte @Nullable [] zstd(byte[] bytes, int offset, int length) {
     byte[] target = new byte[(int) Zstd.compressBound(length)];
     int done =

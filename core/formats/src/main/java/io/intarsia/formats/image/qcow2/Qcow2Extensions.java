@@ -19,11 +19,7 @@ record Qcow2Extensions(
 
   private static final int EXTENSION_HEADER_BYTES = 8;
 
-  /**
-   * @param head the first cluster, or what the file has of it
-   * @param start end of the header
-   * @param end where the extensions end at the latest
-   */
+  /** Parses the extensions in {@code [start, end)} of the first cluster, which may be truncated. */
   static Qcow2Extensions parse(String where, byte[] head, int start, int end)
       throws MalformedException {
     String backingFormat = null;

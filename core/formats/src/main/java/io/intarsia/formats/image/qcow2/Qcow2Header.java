@@ -46,12 +46,7 @@ record Qcow2Header(
     return clusterBits - (has(Qcow2Layout.FEATURE_EXTENDED_L2) ? 4 : 3);
   }
 
-  /**
-   * Reads and checks the header.
-   *
-   * @throws MalformedException when a field contradicts the specification or leaves the file
-   * @throws UnsupportedException for encryption, unknown versions and unknown incompatible features
-   */
+  /** Reads and validates the header, rejecting encryption and unknown versions or features. */
   static Qcow2Header parse(ByteSource file) throws IOException {
     return new Parser(file).parse();
   }

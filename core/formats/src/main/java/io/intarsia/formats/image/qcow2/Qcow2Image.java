@@ -44,12 +44,7 @@ public final class Qcow2Image implements DiskImage {
     this.disk = new MappedDisk(file.description() + " > disk", header.virtualSize(), map, backing);
   }
 
-  /**
-   * Opens an image, which then owns the file; when opening fails the file stays open.
-   *
-   * @param files opens what the image names
-   * @param opener opens the backing file once it was found
-   */
+  /** Opens an image and its backing chain. Takes ownership of the file on success. */
   public static Qcow2Image open(ByteSource file, BackingFiles files, BackingOpener opener)
       throws IOException {
     Qcow2Header header = Qcow2Header.parse(file);
@@ -75,11 +70,7 @@ public final class Qcow2Image implements DiskImage {
     return name == null ? null : new BackingName(name, header.extensions().backingFormat());
   }
 
-  /**
-   * A backing file as an image names it.
-   *
-   * @param format null where the image does not state it
-   */
+  /** The stored name of a backing file, and its format if stated. */
   public record BackingName(String name, @Nullable String format) {}
 
   private static @Nullable ByteSource openDataFile(

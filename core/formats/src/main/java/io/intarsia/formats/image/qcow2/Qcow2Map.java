@@ -34,9 +34,7 @@ final class Qcow2Map implements DiskMap {
     UNALLOCATED
   }
 
-  /**
-   * @param data what holds the data clusters: the image or its external data file
-   */
+  /** The data clusters are in {@code data}: the image itself or its external data file. */
   Qcow2Map(ByteSource file, ByteSource data, Qcow2Header header, CompressedClusters compressed) {
     this.file = file;
     this.data = data;

@@ -19,17 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Qcow2StreamWriter {
 
-  /** How clusters are compressed. */
   public enum Compression {
     NONE,
     ZLIB,
     ZSTD;
 
-    /**
-     * Compresses a cluster of {@link #CLUSTER_BYTES}. For several threads at once.
-     *
-     * @return null when it is to be stored as it is
-     */
+    /** Compresses a cluster of {@link #CLUSTER_BYTES}; null to store it as is. Thread-safe. */
     public byte @Nullable [] compress(byte[] bytes, int offset) {
       return switch (this) {
         case NONE -> null;
@@ -39,12 +34,7 @@ public final class Qcow2StreamWriter {
     }
   }
 
-  /**
-   * The file below the image.
-   *
-   * @param name as stored, 1 to 1,023 bytes
-   * @param format {@code raw} or {@code qcow2}, which QEMU wants to be told
-   */
+  /** A backing file's name (1 to 1,023 bytes) and format ({@code raw} or {@code qcow2}). */
   public record Backing(String name, String format) {}
 
   /** Bytes of a usual cluster, the only ones that are compressed. */

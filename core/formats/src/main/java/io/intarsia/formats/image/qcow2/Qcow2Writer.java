@@ -32,11 +32,8 @@ public final class Qcow2Writer implements BlockWriter {
   }
 
   /**
-   * Begins an image.
-   *
-   * @param file a regular file, open for writing; what it holds is thrown away; stays open
-   * @param data blocks of {@link #BLOCK_BYTES} that will be written, not to be changed any more
-   * @throws IllegalArgumentException when the disk has more than 2 PiB
+   * Overwrites a regular file, leaving it open. {@code data} uses {@link #BLOCK_BYTES}, covers at
+   * most 2 PiB and must not change.
    */
   public static Qcow2Writer create(FileChannel file, DataBlocks data) throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {

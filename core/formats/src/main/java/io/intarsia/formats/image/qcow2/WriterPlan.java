@@ -24,11 +24,7 @@ record WriterPlan(
 
   static final int REFCOUNTS_PER_BLOCK = CLUSTER_BYTES / 2;
 
-  /**
-   * Plans an image.
-   *
-   * @param l1Entries at least one
-   */
+  /** Plans an image with at least one L1 entry. */
   static WriterPlan of(int l1Entries, long l2Tables, long dataClusters) {
     long l1Clusters = tableClusters(l1Entries);
     long others = 1 + l1Clusters + l2Tables + dataClusters;

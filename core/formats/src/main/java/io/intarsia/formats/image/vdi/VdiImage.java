@@ -23,11 +23,7 @@ public final class VdiImage implements DiskImage {
             file.description() + " > disk", header.diskSize(), new VdiMap(file, header), null);
   }
 
-  /**
-   * Opens an image, which then owns the file; when opening fails the file stays open.
-   *
-   * @throws io.intarsia.formats.UnsupportedException for differencing images
-   */
+  /** Takes ownership of the file on success. Differencing images are not supported. */
   public static VdiImage open(ByteSource file) throws IOException {
     return new VdiImage(file, VdiHeader.parse(file));
   }

@@ -28,10 +28,8 @@ public final class VdiWriter implements BlockWriter {
   }
 
   /**
-   * Begins an image.
-   *
-   * @param file a regular file, open for writing; what it holds is thrown away; stays open
-   * @param data blocks of {@link #BLOCK_BYTES} that will be written, not to be changed any more
+   * Overwrites a regular file, leaving it open. {@code data} uses {@link #BLOCK_BYTES} and must not
+   * change.
    */
   public static VdiWriter create(FileChannel file, DataBlocks data) throws IOException {
     long mapBytes = data.blockCount() * VdiLayout.ENTRY_BYTES;

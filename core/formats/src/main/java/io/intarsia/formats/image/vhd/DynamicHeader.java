@@ -18,11 +18,7 @@ import java.util.UUID;
  */
 record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, String parentName) {
 
-  /**
-   * Reads the header.
-   *
-   * @param diskSize bytes that the blocks must cover
-   */
+  /** Reads the header, whose blocks must cover {@code diskSize} bytes. */
   static DynamicHeader read(ByteSource file, long place, long diskSize) throws IOException {
     String where = file.description();
     if (!Ranges.fits(place, VhdLayout.HEADER_BYTES, file.size())) {
@@ -86,7 +82,7 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
         .split("\0", 2)[0];
   }
 
-  /** As paths are written here. */
+  /** Converts a Windows path to the local form. */
   private static String relative(String name) {
     String path = name.split("\0", 2)[0].replace('\\', '/');
     return path.startsWith("./") ? path.substring(2) : path;

@@ -100,9 +100,8 @@ record VhdFooter(
   }
 
   /**
-   * Bytes of the disk that the guest sees. Where the program is not known to go by the geometry,
-   * which is rounded down, the footer counts: bytes too many can be cut off later. It counts for
-   * all disks past what a geometry can say, too.
+   * The guest's disk size: the footer's, unless the creator is known to use the rounded-down
+   * geometry and the disk fits in one. Too large a size is the safer error.
    */
   long diskSize() {
     return SIZED_BY_GEOMETRY.contains(creator) && geometrySectors != MAX_GEOMETRY

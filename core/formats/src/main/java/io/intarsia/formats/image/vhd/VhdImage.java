@@ -28,12 +28,7 @@ public final class VhdImage implements DiskImage {
     this.disk = disk;
   }
 
-  /**
-   * Opens an image, which then owns the file; when opening fails the file stays open.
-   *
-   * @param files opens the parent that the image names
-   * @param opener reads it
-   */
+  /** Opens an image and its parents. Takes ownership of the file on success. */
   public static VhdImage open(ByteSource file, BackingFiles files, BackingOpener opener)
       throws IOException {
     VhdFooter footer = VhdFooter.read(file);

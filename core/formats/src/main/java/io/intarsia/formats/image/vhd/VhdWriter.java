@@ -38,11 +38,8 @@ public final class VhdWriter implements BlockWriter {
   }
 
   /**
-   * Begins an image.
-   *
-   * @param file a regular file, open for writing; what it holds is thrown away; stays open
-   * @param data blocks of {@link #BLOCK_BYTES} that will be written, of a disk of at most {@link
-   *     #MAX_DISK_BYTES}, not to be changed any more
+   * Overwrites a regular file, leaving it open. {@code data} uses {@link #BLOCK_BYTES}, covers at
+   * most {@link #MAX_DISK_BYTES} and must not change.
    */
   public static VhdWriter create(FileChannel file, DataBlocks data) throws IOException {
     if (data.diskSize() > MAX_DISK_BYTES) {

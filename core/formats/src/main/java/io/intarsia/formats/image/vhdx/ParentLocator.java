@@ -60,7 +60,7 @@ record ParentLocator(String name, Set<String> linkages) {
     return new String(bytes, (int) place, length, StandardCharsets.UTF_16LE);
   }
 
-  /** As paths are written here. */
+  /** Converts a Windows path to the local form. */
   private static String path(String value) {
     String path = value.replace('\\', '/');
     return path.startsWith("./") ? path.substring(2) : path;

@@ -16,17 +16,10 @@ final class PatchedSource implements ByteSource {
   private final long size;
   private final TreeMap<Long, Patch> patches = new TreeMap<>();
 
-  /**
-   * Bytes in place of those of the file.
-   *
-   * @param bytes empty for zeros
-   * @param from where the patch begins in them
-   */
+  /** A patch that starts at {@code from} in {@code bytes}, which is empty for zeros. */
   private record Patch(long length, byte[] bytes, int from) {}
 
-  /**
-   * @param size at least that of the file
-   */
+  /** The size is at least that of the file. */
   PatchedSource(ByteSource file, long size) {
     this.file = file;
     this.size = size;

@@ -8,12 +8,7 @@ import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The header that counts.
- *
- * @param dataWriteId changes when the disk is written
- * @param logId that of the entries to replay; all zeros for an empty log
- */
+/** The current header. The data write id changes on writes; a zero log id means an empty log. */
 record VhdxHeader(
     long sequence,
     UUID dataWriteId,

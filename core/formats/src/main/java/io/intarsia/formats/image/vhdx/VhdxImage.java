@@ -36,12 +36,7 @@ public final class VhdxImage implements DiskImage {
     this.disk = disk;
   }
 
-  /**
-   * Opens an image, which then owns the file; when opening fails the file stays open.
-   *
-   * @param files opens the parent that the image names
-   * @param opener reads it
-   */
+  /** Opens an image and its parents. Takes ownership of the file on success. */
   public static VhdxImage open(ByteSource file, BackingFiles files, BackingOpener opener)
       throws IOException {
     if (file.size() < Long.BYTES

@@ -42,7 +42,7 @@ final class VhdxLog {
   private static final int TRAILING_OFFSET = SECTOR - 4;
   private static final int MAX_LOG_BYTES = 16 << 20;
 
-  /** Bytes that are looked at for one of the log: entries may lie inside one another. */
+  /** Bounds the bytes examined per log byte, since entries may be nested. */
   private static final int MAX_EFFORT = 16;
 
   private final ByteSource file;
@@ -50,13 +50,7 @@ final class VhdxLog {
   private final int logBytes;
   private long effort;
 
-  /**
-   * A valid entry.
-   *
-   * @param place in the log
-   * @param flushed bytes that the file had when it was written
-   * @param needed bytes that the file has after a replay
-   */
+  /** A valid entry at {@code place} in the log, with the file's flushed and required sizes. */
   private record Entry(
       int place, int length, long sequence, long tail, long flushed, long needed) {}
 

@@ -70,10 +70,7 @@ final class CompressedGrains implements PackedBlocks, AutoCloseable {
     }
   }
 
-  /**
-   * Goes to the end of the stream, where its checksum stands. The last grain of a disk may be whole
-   * although less of it is wanted.
-   */
+  /** Inflates up to the final checksum, even if only part of the disk's last grain is needed. */
   private boolean inflate(Inflater inflater, byte[] target, int targetOffset, int wanted) {
     try {
       int done = 0;

@@ -17,12 +17,7 @@ final class SparseExtent implements AutoCloseable {
     this.disk = disk;
   }
 
-  /**
-   * Opens an extent. Does not take the file over.
-   *
-   * @param header with a capacity
-   * @param parent what is below this part of the disk
-   */
+  /** Opens an extent whose header has a capacity. Does not take ownership of the file. */
   static SparseExtent open(ByteSource file, SparseHeader header, @Nullable ByteSource parent)
       throws IOException {
     GrainTables tables = new GrainTables(file, header);

@@ -28,12 +28,7 @@ record SparseHeader(
     long redundantDirectory,
     long directory) {
 
-  /**
-   * Reads header and, where it says so, footer.
-   *
-   * @throws MalformedException when a field is impossible
-   * @throws UnsupportedException for a later version, or a compression that is not deflate
-   */
+  /** Reads the header, and the footer if indicated. Rejects later versions and non-deflate data. */
   static SparseHeader read(ByteSource file) throws IOException {
     boolean esx =
         file.size() >= VmdkLayout.HEADER_BYTES

@@ -6,7 +6,6 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** What both writers put in front of a new image: header and descriptor. */
 final class SparsePlan {
-  /** Size of a grain. */
   static final int GRAIN_BYTES = 64 << 10;
 
   static final int GRAIN_SECTORS = GRAIN_BYTES / VmdkLayout.SECTOR;
@@ -43,11 +42,7 @@ final class SparsePlan {
     return (sectors + GRAIN_SECTORS - 1) / GRAIN_SECTORS * GRAIN_SECTORS;
   }
 
-  /**
-   * A header without compression.
-   *
-   * @param redundant place of the redundant grain directory, 0 for none
-   */
+  /** An uncompressed header; {@code redundant} is the redundant directory's position, or 0. */
   static byte[] header(
       int version, int flags, long capacity, long redundant, long directory, long overhead) {
     byte[] header = new byte[VmdkLayout.HEADER_BYTES];
@@ -67,12 +62,7 @@ final class SparsePlan {
     return header;
   }
 
-  /**
-   * The embedded descriptor, which takes {@link #DESCRIPTOR_SECTORS}.
-   *
-   * @param name of the image's file
-   * @param sectorBytes that the guest sees, 512 or 4096
-   */
+  /** The embedded descriptor of {@link #DESCRIPTOR_SECTORS}, for sectors of 512 or 4096 bytes. */
   static byte[] descriptor(String type, long capacity, String name, int sectorBytes) {
     long cylinders = Math.min(MAX_CYLINDERS, capacity / (HEADS * TRACK_SECTORS));
     int contentId = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);

@@ -35,19 +35,11 @@ record VmdkDescriptor(
           "(RW|RDONLY|NOACCESS)\\s+(\\d{1,18})\\s+(\\w+)(?:\\s+\"([^\"]*)\"(?:\\s+(\\d{1,18}))?)?.*");
 
   /**
-   * A part of the disk.
-   *
-   * @param type {@code FLAT}, {@code SPARSE}, {@code ZERO}, {@code VMFS} ...
-   * @param name of its file; empty for none
-   * @param place first sector in the file
+   * An extent of a type such as {@code FLAT}, starting at sector {@code place} of its file, if any.
    */
   record Extent(String access, long sectors, String type, String name, long place) {}
 
-  /**
-   * Parses a descriptor.
-   *
-   * @param bytes text up to the first zero, in any encoding
-   */
+  /** Parses the text up to the first zero, in any encoding. */
   static VmdkDescriptor parse(String where, byte[] bytes) throws IOException {
     String text = DescriptorText.decode(bytes);
     int end = text.indexOf(0);

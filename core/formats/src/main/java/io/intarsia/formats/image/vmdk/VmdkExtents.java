@@ -21,9 +21,7 @@ final class VmdkExtents implements AutoCloseable {
   private final List<ByteSource> parts = new ArrayList<>();
   private long size;
 
-  /**
-   * @param parent what is below the whole disk
-   */
+  /** The parent backs the whole disk. */
   VmdkExtents(String description, @Nullable ByteSource parent) {
     this.description = description;
     this.parent = parent;
@@ -96,7 +94,6 @@ final class VmdkExtents implements AutoCloseable {
         : parent.slice("extent", offset, Math.min(length, parent.size() - offset));
   }
 
-  /** The whole disk. */
   ByteSource disk() throws MalformedException {
     if (parts.isEmpty()) {
       throw new MalformedException(description, "the VMDK descriptor lists no extents");

@@ -37,12 +37,7 @@ public final class VmdkImage implements DiskImage {
     this.disk = extents.disk();
   }
 
-  /**
-   * Opens an image, which then owns the file; when opening fails the file stays open.
-   *
-   * @param files opens what the image names
-   * @param opener opens the parent once it was found
-   */
+  /** Opens an image, its extents and its parents. Takes ownership of the file on success. */
   public static VmdkImage open(ByteSource file, BackingFiles files, BackingOpener opener)
       throws IOException {
     SparseHeader header = isSparse(file) ? SparseHeader.read(file) : null;
@@ -68,11 +63,7 @@ public final class VmdkImage implements DiskImage {
     }
   }
 
-  /**
-   * Refuses a file that has a part of a disk and does not say which.
-   *
-   * @throws UnsupportedException with what to do
-   */
+  /** Rejects a lone extent file, with advice in an {@link UnsupportedException}. */
   public static void requireWhole(ByteSource file) throws IOException {
     SparseHeader header = isSparse(file) ? SparseHeader.read(file) : null;
     VmdkDescriptor descriptor = header == null ? null : descriptor(file, header);

@@ -61,17 +61,11 @@ public final class VmdkStreamWriter {
     put(new byte[(int) (OVERHEAD_SECTORS - sector) * VmdkLayout.SECTOR]);
   }
 
-  /** Size of the disk in the image. */
   public long virtualSize() {
     return capacity * VmdkLayout.SECTOR;
   }
 
-  /**
-   * Compresses a grain, for {@link #append}. For several threads at once.
-   *
-   * @param bytes filled up with zeros when they are less than a grain
-   * @return null for nothing but zeros, which are not to be appended
-   */
+  /** Compresses a zero-padded grain; null if it is all zeros and must be skipped. Thread-safe. */
   public static byte @Nullable [] compress(byte[] bytes, int offset, int length) {
     if (Zeros.isZero(bytes, offset, length)) {
       return null;
@@ -93,11 +87,7 @@ public final class VmdkStreamWriter {
     }
   }
 
-  /**
-   * Appends a grain.
-   *
-   * @param diskOffset a multiple of {@link #GRAIN_BYTES}, larger than that of the grain before
-   */
+  /** Appends a grain at a multiple of {@link #GRAIN_BYTES}, in ascending order. */
   public void append(long diskOffset, byte[] packed) throws IOException {
     long grain = diskOffset / GRAIN_BYTES;
     if (diskOffset % GRAIN_BYTES != 0 || grain <= lastGrain || diskOffset >= virtualSize()) {
@@ -121,7 +111,6 @@ public final class VmdkStreamWriter {
     put(marked);
   }
 
-  /** Ends the image. */
   public void finish() throws IOException {
     endTable();
     putMarker(directory.length / VmdkLayout.SECTOR, VmdkLayout.MARKER_DIRECTORY);

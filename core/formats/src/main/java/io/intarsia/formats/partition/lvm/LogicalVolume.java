@@ -21,12 +21,10 @@ public record LogicalVolume(
     long length,
     @Nullable VolumeMap map,
     @Nullable String problem) {
-  /** The same with another kind. */
   LogicalVolume ofKind(String other) {
     return new LogicalVolume(name, uuid, other, length, map, problem);
   }
 
-  /** The same under another name. */
   public LogicalVolume named(String other) {
     return new LogicalVolume(other, uuid, kind, length, map, problem);
   }

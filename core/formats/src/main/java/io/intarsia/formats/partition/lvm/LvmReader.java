@@ -36,13 +36,7 @@ public final class LvmReader {
 
   private LvmReader() {}
 
-  /**
-   * Reads labels and metadata.
-   *
-   * @param physical what {@link io.intarsia.formats.filesystem.signature.Signatures} calls {@code
-   *     LVM2_member}
-   * @throws IOException only when a medium cannot be read; damage is in the result
-   */
+  /** Reads the labels and metadata. Throws only on I/O errors; damage is in the result. */
   public static Result read(List<PhysicalVolume> physical) throws IOException {
     return new LvmReader().readAll(physical);
   }

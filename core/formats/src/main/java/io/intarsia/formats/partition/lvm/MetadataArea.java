@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class MetadataArea {
   private MetadataArea() {}
 
-  /**
-   * The text that counts, or null when the area is not in use.
-   *
-   * @throws MalformedException when it is damaged
-   */
+  /** The current metadata text, or null if the area is unused. */
   static @Nullable String read(ByteSource source, PvHeader.Area area) throws IOException {
     if (!Ranges.fits(area.offset(), MDA_HEADER_BYTES, source.size())) {
       throw damaged(source, "lies outside the device");

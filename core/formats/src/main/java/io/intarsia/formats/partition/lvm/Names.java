@@ -1,6 +1,5 @@
 package io.intarsia.formats.partition.lvm;
 
-/** Names of groups and volumes. */
 final class Names {
   private static final int MAX_LENGTH = 127;
 

@@ -2,10 +2,5 @@ package io.intarsia.formats.partition.lvm;
 
 import io.intarsia.bytes.ByteSource;
 
-/**
- * A partition or disk that bears LVM's label.
- *
- * @param source its bytes
- * @param place where they begin in the address space in which the volumes' maps are given
- */
+/** An LVM physical volume, starting at {@code place} in the address space of the volume maps. */
 public record PhysicalVolume(ByteSource source, long place) {}

@@ -13,21 +13,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * A physical volume's label and header.
- *
- * @param uuid without dashes
- * @param metadataAreas may be empty: other physical volumes of the group have the text then
- */
+/** A physical volume's UUID, without dashes, and its metadata areas, which may be none. */
 record PvHeader(String uuid, List<Area> metadataAreas) {
-  /** A range of the device. */
   record Area(long offset, long size) {}
 
-  /**
-   * Reads the label in the first four sectors.
-   *
-   * @throws MalformedException when there is no sound one
-   */
+  /** Reads the label in the first four sectors. */
   static PvHeader read(ByteSource source) throws IOException {
     MalformedException damage = new MalformedException(source.description(), "has no LVM label");
     int sectors = (int) Math.min(LvmLayout.LABEL_SECTORS, source.size() / SECTOR);

@@ -22,9 +22,6 @@ final class Section {
   private final String where;
   private final Map<String, Value> values = new LinkedHashMap<>();
 
-  /**
-   * @param where names it in errors
-   */
   Section(String where) {
     this.where = where;
   }

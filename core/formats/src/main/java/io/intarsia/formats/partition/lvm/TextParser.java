@@ -26,11 +26,7 @@ final class TextParser {
     this.text = text;
   }
 
-  /**
-   * Parses a text.
-   *
-   * @param where begins the message of errors
-   */
+  /** Parses a text; {@code where} prefixes error messages. */
   static Section parse(String where, String text) throws MalformedException {
     return new TextParser(where, text).section(where, 0);
   }
@@ -106,7 +102,7 @@ final class TextParser {
     return number(text.substring(start, at));
   }
 
-  /** A number with a fraction is none that anything here asks for; it stands as a text. */
+  /** Fractional numbers are never needed, so they are kept as strings. */
   private static Section.Value number(String digits) {
     try {
       return new Section.Value.Amount(Long.parseLong(digits));

@@ -25,10 +25,7 @@ final class VolumeGroup {
   /** A physical volume of the group; {@code here} is null when it is missing. */
   private record Member(String uuid, long dataOffset, @Nullable PhysicalVolume here) {}
 
-  /**
-   * @param text the section of the group
-   * @param present physical volumes by UUID without dashes
-   */
+  /** Takes the group's section, and the physical volumes by UUID without dashes. */
   VolumeGroup(String name, Section text, Map<String, PhysicalVolume> present)
       throws MalformedException {
     this.name = name;
@@ -63,10 +60,7 @@ final class VolumeGroup {
     return volumes;
   }
 
-  /**
-   * The volumes that hold what snapshots have of their own. LVM's tools show a snapshot by the name
-   * of that volume; the text has another one for the two together.
-   */
+  /** The copy-on-write volumes of snapshots, whose names LVM's tools show for the snapshots. */
   private static Set<String> snapshots(Section all) {
     Set<String> stores = new HashSet<>();
     for (String volume : all.names()) {
@@ -76,7 +70,7 @@ final class VolumeGroup {
           stores.add(store);
         }
       } catch (MalformedException e) {
-        // It is told of when the volume itself is read.
+        // Reported when the volume itself is read.
       }
     }
     return stores;

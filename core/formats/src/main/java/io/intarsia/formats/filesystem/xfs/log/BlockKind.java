@@ -3,13 +3,7 @@ package io.intarsia.formats.filesystem.xfs.log;
 import io.intarsia.bytes.BigEndian;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the kinds of metadata of version 5 have what a recovery needs of them.
- *
- * @param lsn number of the log record that the block is from
- * @param uuid of the file system
- * @param crc checksum of the whole, little-endian
- */
+/** The offsets of the LSN, UUID and little-endian checksum in a kind of version 5 block. */
 record BlockKind(int lsn, int uuid, int crc) {
   static final BlockKind INODE = new BlockKind(112, 160, 100);
   private static final BlockKind SUPERBLOCK = new BlockKind(240, 32, 224);

@@ -34,12 +34,12 @@ final class BufferReplay {
     this.where = overlay.description();
   }
 
-  /** Whether it only says that the buffer is given up. */
+  /** Whether the item only cancels the buffer. */
   boolean isCancel(LogItem item) throws IOException {
     return (LittleEndian.u16(item.format(BLF_DATA_MAP), BLF_FLAGS) & BLF_CANCEL) != 0;
   }
 
-  /** First pass: remembers the buffer when it is one that is given up. */
+  /** First pass: records the buffer if the item cancels it. */
   void findCancelled(LogItem item) throws IOException {
     if (isCancel(item)) {
       byte[] format = item.region(0);
@@ -58,11 +58,7 @@ final class BufferReplay {
     return LittleEndian.i64(format, BLF_BLKNO);
   }
 
-  /**
-   * Second pass: changes a buffer that stays.
-   *
-   * @param lsn of the transaction
-   */
+  /** Second pass: applies a change of transaction {@code lsn} to a buffer that is not cancelled. */
   void replay(LogItem item, long lsn) throws IOException {
     byte[] format = item.format(BLF_DATA_MAP);
     int flags = LittleEndian.u16(format, BLF_FLAGS);
@@ -86,7 +82,7 @@ final class BufferReplay {
     }
   }
 
-  /** Version 4 does not know, and goes through a state that may be older for a while. */
+  /** Version 4 has no LSN, so it may temporarily go back to an older state. */
   private boolean isNewerOnDisk(long start, long lsn) throws IOException {
     if (!geometry.describesItself()) {
       return false;

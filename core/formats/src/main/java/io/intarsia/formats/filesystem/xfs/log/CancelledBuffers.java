@@ -5,10 +5,7 @@ import io.intarsia.formats.UnsupportedException;
 import java.util.Comparator;
 import java.util.TreeMap;
 
-/**
- * Buffers that were given up, with how often they still will be: nothing of them that was logged
- * before may be replayed, as their blocks may have had another use since.
- */
+/** Counts pending cancellations. Earlier changes must not be replayed, as blocks may be reused. */
 final class CancelledBuffers {
   private static final int MAX_BUFFERS = 1 << 18;
 
@@ -21,14 +18,11 @@ final class CancelledBuffers {
         Comparator.comparingLong(Buffer::place).thenComparingLong(Buffer::length);
   }
 
-  /**
-   * @param fileSystem for messages
-   */
   CancelledBuffers(ByteSource fileSystem) {
     this.fileSystem = fileSystem;
   }
 
-  /** First pass: the buffer will be given up. */
+  /** First pass: counts a cancellation. */
   void add(long place, long length) throws UnsupportedException {
     buffers.merge(new Buffer(place, length), 1, Integer::sum);
     if (buffers.size() > MAX_BUFFERS) {
@@ -37,18 +31,18 @@ final class CancelledBuffers {
     }
   }
 
-  /** Second pass: the buffer has been given up once. */
+  /** Second pass: consumes a cancellation. */
   void passed(long place, long length) {
     buffers.computeIfPresent(
         new Buffer(place, length), (buffer, times) -> times == 1 ? null : times - 1);
   }
 
-  /** Whether the buffer will still be given up. */
+  /** Whether a cancellation of the buffer is still pending. */
   boolean contains(long place, long length) {
     return buffers.containsKey(new Buffer(place, length));
   }
 
-  /** Whether any buffer that begins in the range will still be given up. */
+  /** Whether a cancellation is pending for any buffer that starts in the range. */
   boolean anyIn(long place, long length) {
     Buffer next = buffers.ceilingKey(new Buffer(place, 0));
     return next != null && next.place() < place + length;

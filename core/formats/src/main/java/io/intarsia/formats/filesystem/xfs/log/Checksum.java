@@ -7,9 +7,7 @@ import java.util.zip.CRC32C;
 final class Checksum {
   private Checksum() {}
 
-  /**
-   * @param at where the checksum of all the bytes stands
-   */
+  /** Stores the checksum of all the bytes at offset {@code at}. */
   static void put(byte[] bytes, int at) {
     LittleEndian.put32(bytes, at, 0);
     CRC32C crc = new CRC32C();

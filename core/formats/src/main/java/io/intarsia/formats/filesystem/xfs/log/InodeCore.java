@@ -22,13 +22,7 @@ final class InodeCore {
 
   private InodeCore() {}
 
-  /**
-   * Changes all but the list of unlinked inodes and the checksum.
-   *
-   * @param core of the log, as long as its version needs
-   * @param inode of the disk
-   * @param lsn of the transaction
-   */
+  /** Copies a logged core into a disk inode, except for the unlinked list and the checksum. */
   static void put(byte[] core, byte[] inode, long lsn) {
     boolean three = core[DI_VERSION] == 3;
     long flags2 = three ? LittleEndian.i64(core, DI_FLAGS2) : 0;

@@ -27,11 +27,7 @@ final class InodeReplay {
     this.coreSize = geometry.describesItself() ? CORE_V3 : CORE_V2;
   }
 
-  /**
-   * Replays one.
-   *
-   * @return false when blocks that the inode took over from another one still name that one
-   */
+  /** Returns false if blocks taken over from another inode still name the old owner. */
   boolean replay(LogItem item, long lsn) throws IOException {
     byte[] format = item.format(ILF_SIZE_UNPADDED);
     int shift = format.length < ILF_SIZE ? ILF_SIZE - ILF_SIZE_UNPADDED : 0;

@@ -18,9 +18,6 @@ final class Intents {
   private final String where;
   private final Set<Long> open = new HashSet<>();
 
-  /**
-   * @param where for messages
-   */
   Intents(String where) {
     this.where = where;
   }

@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * What operations hold, by its place in the log, so that no transaction has to be in memory. The
- * first word of each block, which gave way to the cycle, is kept: 4 bytes for 512.
+ * Reads operation data by log position, so that transactions need not be in memory. Keeps each
+ * block's first word, which the cycle number displaced: 4 bytes per 512.
  */
 final class LogBytes {
   private final LogRing ring;

@@ -19,11 +19,7 @@ final class LogHead {
     this.uuid = uuid;
   }
 
-  /**
-   * The last record that is complete, or null when nothing was ever written.
-   *
-   * @throws MalformedException when there is no such thing
-   */
+  /** The last complete record, or null if the log was never written. */
   static @Nullable LogRecord lastRecord(LogRing ring, byte[] uuid) throws IOException {
     return new LogHead(ring, uuid).find();
   }

@@ -19,8 +19,8 @@ final class LogItem {
   private final List<long[]> regions = new ArrayList<>(2);
 
   /**
-   * @param head beginning of the first region, {@link LogLayout#ITEM_HEADER_SIZE} bytes at {@code
-   *     at}
+   * The first {@link LogLayout#ITEM_HEADER_SIZE} bytes of the item are at {@code at} in {@code
+   * head}.
    */
   LogItem(LogBytes log, byte[] head, int at) {
     this.log = log;
@@ -50,16 +50,11 @@ final class LogItem {
     return regions.size() >= total;
   }
 
-  /** Number of regions. */
   int regions() {
     return regions.size();
   }
 
-  /**
-   * Reads a region.
-   *
-   * @throws MalformedException when it is longer than any
-   */
+  /** Reads a region; an oversized one is malformed. */
   byte[] region(int index) throws IOException {
     long[] pieces = regions.get(index);
     long length = 0;
@@ -79,11 +74,7 @@ final class LogItem {
     return bytes;
   }
 
-  /**
-   * Reads the first region.
-   *
-   * @param length that it must have
-   */
+  /** Reads the first region, which must have this length. */
   byte[] format(int length) throws IOException {
     byte[] format = region(0);
     if (format.length < length) {

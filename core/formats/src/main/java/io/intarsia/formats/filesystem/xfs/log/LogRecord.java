@@ -59,7 +59,6 @@ record LogRecord(
         header);
   }
 
-  /** Blocks in all. */
   int blocks() {
     return headerBlocks + bodyBlocks;
   }

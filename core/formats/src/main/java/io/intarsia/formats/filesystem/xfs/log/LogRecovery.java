@@ -8,10 +8,7 @@ import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replays the records from the tail of the log to its head. The first pass collects the buffers
- * that are given up, the second one replays everything else.
- */
+/** Replays the log from tail to head, after a first pass that collects cancelled buffers. */
 public final class LogRecovery {
   private final LogRing ring;
   private final LogBytes log;
@@ -39,10 +36,9 @@ public final class LogRecovery {
   }
 
   /**
-   * Replays the log in memory, or returns null when the file system was unmounted in order.
+   * Replays the log in memory, or returns null if it is clean.
    *
-   * @throws MalformedException when the log is damaged
-   * @throws UnsupportedException when it is of another kind of machine, or too large to be replayed
+   * @throws UnsupportedException if the log has a foreign byte order or is too large
    */
   public static @Nullable LogReplay replay(Geometry geometry) throws IOException {
     LogRing ring = LogRing.of(geometry);

@@ -10,9 +10,8 @@ import io.intarsia.formats.MalformedException;
 import java.io.IOException;
 
 /**
- * The log as a ring of blocks of 512 bytes. Each block bears, in its first word or, at the
- * beginning of a record, in its second, how many times the ring has been gone around when it was
- * written: its cycle.
+ * The log as a ring of 512-byte blocks. Each holds its cycle (the number of wraps so far) in its
+ * first word, or in its second at the start of a record.
  */
 final class LogRing {
   private static final int MAX_CACHE_BYTES = 4 << 20;
@@ -41,7 +40,6 @@ final class LogRing {
     return new LogRing(new PagedSource(log, MAX_CACHE_BYTES), (int) count);
   }
 
-  /** Number of blocks. */
   int blocks() {
     return blocks;
   }

@@ -14,17 +14,14 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/**
- * A file system's bytes with changed pages in memory. Changed by the recovery only, before others
- * see it.
- */
+/** A file system with replayed pages in memory. Immutable once recovery has finished. */
 final class Overlay extends OverlaySource {
   private static final int PAGE_BITS = 12;
   private static final int PAGE_BYTES = 1 << PAGE_BITS;
   private static final int MAX_PAGES = 128 << 20 >> PAGE_BITS;
   private static final long MAX_PACKED = 64 << 20;
 
-  /** What a real log asks for is less; one made to keep us busy gets no further. */
+  /** More than any real log needs; bounds the work for a malicious one. */
   private static final long MAX_WORK = 4L << 30;
 
   private final ByteSource base;
@@ -39,12 +36,7 @@ final class Overlay extends OverlaySource {
     this.base = base;
   }
 
-  /**
-   * Changes bytes.
-   *
-   * @throws MalformedException when they are not all inside
-   * @throws UnsupportedException when too many were changed
-   */
+  /** Changes bytes; throws if they are out of range or too many have been changed. */
   void write(long offset, byte[] bytes, int from, int length) throws IOException {
     require(offset, length);
     spend(length);
@@ -88,11 +80,7 @@ final class Overlay extends OverlaySource {
     return page;
   }
 
-  /**
-   * Makes it small; nothing may be changed any more. Pages of inodes are mostly zeros.
-   *
-   * @throws UnsupportedException when it is still too large
-   */
+  /** Freezes and compresses the pages, which are mostly zeros; throws if still too large. */
   void pack() throws UnsupportedException {
     long total = 0;
     byte[] packed = new byte[PAGE_BYTES];

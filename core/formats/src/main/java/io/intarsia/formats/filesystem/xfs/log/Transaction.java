@@ -19,9 +19,7 @@ final class Transaction {
   private int headerLength;
   private long held = 4 * REGION_BYTES;
 
-  /**
-   * @param lsn of the record in which it began
-   */
+  /** Takes the LSN of the record in which the transaction began. */
   Transaction(LogBytes log, long lsn) {
     this.log = log;
     this.lsn = lsn;

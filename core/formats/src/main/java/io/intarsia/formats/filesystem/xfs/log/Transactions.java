@@ -18,7 +18,6 @@ final class Transactions {
   private final Map<Integer, Transaction> open = new HashMap<>();
   private long held;
 
-  /** Takes a transaction that is complete. */
   interface Visitor {
     void transaction(Transaction transaction) throws IOException;
   }
