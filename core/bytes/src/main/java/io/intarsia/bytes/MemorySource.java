@@ -3,23 +3,12 @@ package io.intarsia.bytes;
 import java.io.IOException;
 
 /** Bytes in memory. The array is not copied and must not change. */
-public final class MemorySource implements ByteSource {
-  private final String description;
+public final class MemorySource extends AbstractSource {
   private final byte[] bytes;
 
   public MemorySource(String description, byte[] bytes) {
-    this.description = description;
+    super(description, bytes.length);
     this.bytes = bytes;
-  }
-
-  @Override
-  public long size() {
-    return bytes.length;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override
@@ -27,7 +16,4 @@ public final class MemorySource implements ByteSource {
     Ranges.check(this, offset, length);
     System.arraycopy(bytes, (int) offset, target, targetOffset, length);
   }
-
-  @Override
-  public void close() {}
 }

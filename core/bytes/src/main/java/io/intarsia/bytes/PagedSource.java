@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * so an isolated structure does not pull in its surroundings. Reads of a page or more bypass the
  * cache. Owns the source.
  */
-public final class PagedSource implements ByteSource {
+public final class PagedSource extends ForwardingSource {
   private static final int PAGE_BITS = 16;
   private static final int PAGE_BYTES = 1 << PAGE_BITS;
 
@@ -28,20 +28,11 @@ public final class PagedSource implements ByteSource {
 
   /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
   public PagedSource(ByteSource source, int maxBytes) {
+    super(source);
     this.source = source;
     this.cache = new PageCache(maxBytes >> PAGE_BITS);
     this.blocks = new PageCache(maxBytes >> (PAGE_BITS - BLOCKS_PER_PAGE_BITS));
     this.begun = new PageCache(maxBytes >> (PAGE_BITS - BLOCKS_PER_PAGE_BITS));
-  }
-
-  @Override
-  public long size() {
-    return source.size();
-  }
-
-  @Override
-  public String description() {
-    return source.description();
   }
 
   @Override
@@ -95,20 +86,5 @@ public final class PagedSource implements ByteSource {
   private byte[] load(long number, int bits) throws IOException {
     long start = number << bits;
     return source.read(start, (int) Math.min(1L << bits, source.size() - start));
-  }
-
-  @Override
-  public long nextData(long offset) throws IOException {
-    return source.nextData(offset);
-  }
-
-  @Override
-  public long nextHole(long offset) throws IOException {
-    return source.nextHole(offset);
-  }
-
-  @Override
-  public void close() throws IOException {
-    source.close();
   }
 }

@@ -3,28 +3,15 @@ package io.intarsia.bytes;
 import java.io.IOException;
 
 /** A part of another source, which stays open when this one is closed. */
-final class SlicedSource implements ByteSource {
+final class SlicedSource extends AbstractSource {
   private final ByteSource whole;
-  private final String description;
   private final long start;
-  private final long size;
 
   SlicedSource(ByteSource whole, String name, long start, long size) throws OutOfRangeException {
+    super(whole.description() + " > " + name, size);
     Ranges.check(whole, start, size);
     this.whole = whole;
-    this.description = whole.description() + " > " + name;
     this.start = start;
-    this.size = size;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override
@@ -42,7 +29,4 @@ final class SlicedSource implements ByteSource {
   public long nextHole(long offset) throws IOException {
     return Math.min(size, whole.nextHole(start + offset) - start);
   }
-
-  @Override
-  public void close() {}
 }

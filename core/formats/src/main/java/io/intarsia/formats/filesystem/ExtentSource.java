@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
@@ -8,22 +9,19 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** The bytes of a file all of whose pieces are in place or zeros. Holds three longs a piece. */
-public final class ExtentSource implements ByteSource {
+public final class ExtentSource extends AbstractSource {
   /** At 24 bytes each, 96 MiB; fragmented files of terabytes have fewer. */
   private static final int MAX_PIECES = 4 << 20;
 
   private final ByteSource disk;
-  private final String description;
-  private final long size;
   private int pieces;
   private long[] starts = new long[4];
   private long[] ends = new long[4];
   private long[] places = new long[4];
 
   private ExtentSource(ByteSource disk, String description, long size) {
+    super(description, size);
     this.disk = disk;
-    this.description = description;
-    this.size = size;
   }
 
   @FunctionalInterface
@@ -75,16 +73,6 @@ public final class ExtentSource implements ByteSource {
     return piece < pieces && starts[piece] <= offset
         ? places[piece] + (offset - starts[piece])
         : -1;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

@@ -1,19 +1,19 @@
 package io.intarsia.formats.partition;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 
 /** A volume's bytes, read from the address space where its map says that they lie. */
-public final class VolumeSource implements ByteSource {
+public final class VolumeSource extends AbstractSource {
   private final ByteSource space;
-  private final String description;
   private final VolumeMap map;
 
   /** Does not own {@code space}; {@code name} is appended to its description. */
   private VolumeSource(ByteSource space, String name, VolumeMap map) {
+    super(space.description() + " > " + name, map.size());
     this.space = space;
-    this.description = space.description() + " > " + name;
     this.map = map;
   }
 
@@ -29,16 +29,6 @@ public final class VolumeSource implements ByteSource {
     return map.isContiguous()
         ? space.slice(name, map.runAt(0).place(), map.size())
         : new VolumeSource(space, name, map);
-  }
-
-  @Override
-  public long size() {
-    return map.size();
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override
@@ -76,7 +66,4 @@ public final class VolumeSource implements ByteSource {
     }
     return size();
   }
-
-  @Override
-  public void close() {}
 }

@@ -1,15 +1,17 @@
 package io.intarsia.library.boot;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.WritableDisk;
 import java.io.IOException;
 
 /** A disk that reports its reads to a recorder. */
-public class RecordedDisk implements ByteSource {
+public class RecordedDisk extends ForwardingSource {
   private final ByteSource disk;
   private final BootRecorder recorder;
 
   private RecordedDisk(ByteSource disk, BootRecorder recorder) {
+    super(disk);
     this.disk = disk;
     this.recorder = recorder;
   }
@@ -22,29 +24,9 @@ public class RecordedDisk implements ByteSource {
   }
 
   @Override
-  public long size() {
-    return disk.size();
-  }
-
-  @Override
-  public String description() {
-    return disk.description();
-  }
-
-  @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     recorder.read(offset, length, System.nanoTime());
     disk.read(offset, target, targetOffset, length);
-  }
-
-  @Override
-  public long nextData(long offset) throws IOException {
-    return disk.nextData(offset);
-  }
-
-  @Override
-  public long nextHole(long offset) throws IOException {
-    return disk.nextHole(offset);
   }
 
   @Override

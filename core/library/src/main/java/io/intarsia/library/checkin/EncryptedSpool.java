@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.Zeros;
 import io.intarsia.store.crypt.ScratchCipher;
@@ -11,23 +12,14 @@ import java.util.Arrays;
  * Reads what {@link Spool} wrote for an encrypted store. A skipped step reads as zeros; the chance
  * that an encrypted block is all zeros is 1 in 2^128.
  */
-final class EncryptedSpool implements ByteSource {
+final class EncryptedSpool extends ForwardingSource {
   private final ByteSource file;
   private final ScratchCipher cipher;
 
   EncryptedSpool(ByteSource file, ScratchCipher cipher) {
+    super(file);
     this.file = file;
     this.cipher = cipher;
-  }
-
-  @Override
-  public long size() {
-    return file.size();
-  }
-
-  @Override
-  public String description() {
-    return file.description();
   }
 
   @Override
@@ -63,20 +55,5 @@ final class EncryptedSpool implements ByteSource {
   private boolean isLeftOut(long from, byte[] blocks) {
     long stepEnd = (from / Spool.STEP_BYTES + 1) * Spool.STEP_BYTES;
     return stepEnd <= size() && Zeros.isZero(blocks, 0, ScratchCipher.BLOCK);
-  }
-
-  @Override
-  public long nextData(long offset) throws IOException {
-    return file.nextData(offset);
-  }
-
-  @Override
-  public long nextHole(long offset) throws IOException {
-    return file.nextHole(offset);
-  }
-
-  @Override
-  public void close() throws IOException {
-    file.close();
   }
 }

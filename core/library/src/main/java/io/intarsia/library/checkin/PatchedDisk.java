@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.HoleCache;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
@@ -9,7 +10,7 @@ import java.io.IOException;
  * A stored disk overlaid with the changed ranges of another disk. Only those ranges of the other
  * disk are read.
  */
-final class PatchedDisk implements ByteSource {
+final class PatchedDisk extends ForwardingSource {
   private final ByteSource stored;
   private final ByteSource given;
   private final ChangedRanges changes;
@@ -22,20 +23,11 @@ final class PatchedDisk implements ByteSource {
    * @param stored of the size of the given disk
    */
   PatchedDisk(ByteSource stored, ByteSource given, ChangedRanges changes) {
+    super(given);
     this.stored = stored;
     this.given = given;
     this.changes = changes;
     this.holes = new HoleCache(given.size(), this::run);
-  }
-
-  @Override
-  public long size() {
-    return given.size();
-  }
-
-  @Override
-  public String description() {
-    return given.description();
   }
 
   private Part part(long offset) throws IOException {

@@ -2,6 +2,7 @@ package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.store.TemporaryFile;
@@ -11,11 +12,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 
 /** A streamed disk in a temporary file, which is deleted on close. */
-final class SpooledDisk implements ByteSource {
+final class SpooledDisk extends ForwardingSource {
   private final ByteSource file;
   private final TemporaryFile temporary;
 
   private SpooledDisk(ByteSource file, TemporaryFile temporary) {
+    super(file);
     this.file = file;
     this.temporary = temporary;
   }
@@ -46,28 +48,8 @@ final class SpooledDisk implements ByteSource {
   }
 
   @Override
-  public long size() {
-    return file.size();
-  }
-
-  @Override
-  public String description() {
-    return file.description();
-  }
-
-  @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     file.read(offset, target, targetOffset, length);
-  }
-
-  @Override
-  public long nextData(long offset) throws IOException {
-    return file.nextData(offset);
-  }
-
-  @Override
-  public long nextHole(long offset) throws IOException {
-    return file.nextHole(offset);
   }
 
   @Override

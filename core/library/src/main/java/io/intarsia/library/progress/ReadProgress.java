@@ -1,6 +1,7 @@
 package io.intarsia.library.progress;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -44,42 +45,18 @@ public final class ReadProgress {
     progress.advance(Math.min(before, bytes));
   }
 
-  private final class Counted implements ByteSource {
+  private final class Counted extends ForwardingSource {
     private final ByteSource source;
 
     Counted(ByteSource source) {
+      super(source);
       this.source = source;
-    }
-
-    @Override
-    public long size() {
-      return source.size();
-    }
-
-    @Override
-    public String description() {
-      return source.description();
     }
 
     @Override
     public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
       source.read(offset, target, targetOffset, length);
       ReadProgress.this.read(length);
-    }
-
-    @Override
-    public long nextData(long offset) throws IOException {
-      return source.nextData(offset);
-    }
-
-    @Override
-    public long nextHole(long offset) throws IOException {
-      return source.nextHole(offset);
-    }
-
-    @Override
-    public void close() throws IOException {
-      source.close();
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.intarsia.library.software;
 
-import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ContentId;
@@ -18,19 +18,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A stored content in a store that stays open. Damaged parts are reported as lost. */
-final class ContentSource implements ByteSource {
-  private final String description;
+final class ContentSource extends AbstractSource {
   private final ChunkReader reader;
   private final ContentId content;
-  private final long size;
   private final @Nullable ContentList list;
 
   ContentSource(String description, ChunkReader reader, ContentId content, long size)
       throws IOException {
-    this.description = description;
+    super(description, size);
     this.reader = reader;
     this.content = content;
-    this.size = size;
     this.list =
         content.kind() == ContentId.Kind.LIST
             ? lossy(() -> ContentList.open(reader::readObject, content.requireFingerprint()))
@@ -68,16 +65,6 @@ final class ContentSource implements ByteSource {
   }
 
   @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
-  }
-
-  @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     Ranges.check(this, offset, length);
     lossy(() -> {
@@ -111,7 +98,4 @@ final class ContentSource implements ByteSource {
           }
         });
   }
-
-  @Override
-  public void close() {}
 }

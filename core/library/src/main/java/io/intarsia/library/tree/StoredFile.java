@@ -1,6 +1,6 @@
 package io.intarsia.library.tree;
 
-import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.ContentId;
@@ -15,13 +15,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of a file in a stored tree. */
-final class StoredFile implements ByteSource {
-  private final String description;
+final class StoredFile extends AbstractSource {
   private final DiskSession.Use use;
   private final ChunkReader reader;
   private final TreeCache cache;
   private final ContentId content;
-  private final long size;
   private final int chunkSize;
 
   /**
@@ -32,12 +30,11 @@ final class StoredFile implements ByteSource {
    */
   StoredFile(String description, DiskSession.Use use, TreeCache cache, ContentId content, long size)
       throws IOException {
-    this.description = description;
+    super(description, size);
     this.use = use;
     this.reader = use.reader();
     this.cache = cache;
     this.content = content;
-    this.size = size;
     this.chunkSize =
         switch (content.kind()) {
           case UNKNOWN -> throw new LibraryException(ContentBytes.whyUnknown(content.absence()));
@@ -51,16 +48,6 @@ final class StoredFile implements ByteSource {
             yield list.chunkSize();
           }
         };
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

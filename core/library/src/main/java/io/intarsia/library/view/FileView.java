@@ -1,5 +1,6 @@
 package io.intarsia.library.view;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.Ranges;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The original image file, reconstructed from the stored disk and the remaining bytes. Compressed
  * parts are produced page by page on all CPUs, ahead of a sequential reader.
  */
-public final class FileView implements ByteSource {
+public final class FileView extends AbstractSource {
   private static final int PAGE_BYTES = ReadAhead.STEP_BYTES;
 
   /** Pages that are read in order before others are made ahead. */
@@ -28,8 +29,6 @@ public final class FileView implements ByteSource {
 
   private static final AtomicInteger OPENED = new AtomicInteger();
 
-  private final String description;
-  private final long size;
   private final ByteSource disk;
   private final ByteSource rest;
   private final PieceIndex pieces;
@@ -43,23 +42,12 @@ public final class FileView implements ByteSource {
    * @param disk the image's first, closed with this
    */
   public FileView(String description, ChunkReader reader, FileRecipe recipe, ByteSource disk) {
-    this.description = description;
-    this.size = recipe.size();
+    super(description, recipe.size());
     this.disk = disk;
     this.rest = new ImageView(description, reader, recipe.restMap(reader::readObject), false);
     this.pieces = new PieceIndex(reader::readObject, recipe.parts());
     this.ahead = new ReadAhead(size, IN_ORDER, this::makeAhead);
     Arrays.setAll(making, _ -> new Object());
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.intarsia.library.view;
 
-import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.ChunkReader;
@@ -11,14 +11,13 @@ import java.util.Arrays;
  * A stored disk as a byte source. Chunks are read through the reader's frame cache, with read-ahead
  * for sequential readers.
  */
-public final class ImageView implements ByteSource {
+public final class ImageView extends AbstractSource {
   /**
    * Read-ahead starts after this many MiB of sequential reads. A booting VM reads its kernel
    * sequentially, but nothing after it.
    */
   private static final int IN_ORDER = 32;
 
-  private final String description;
   private final ChunkReader reader;
   private final BlockMap map;
   private final SegmentCache segments;
@@ -37,21 +36,11 @@ public final class ImageView implements ByteSource {
    * @param inOrder whether sequential reads imply that the whole disk will be read
    */
   ImageView(String description, ChunkReader reader, BlockMap map, boolean inOrder) {
-    this.description = description;
+    super(description, map.diskSize());
     this.reader = reader;
     this.map = map;
     this.segments = new SegmentCache(map);
     this.ahead = new ReadAhead(map.diskSize(), IN_ORDER, inOrder ? this::load : (_, _) -> {});
-  }
-
-  @Override
-  public long size() {
-    return map.diskSize();
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

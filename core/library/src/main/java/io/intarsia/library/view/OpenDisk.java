@@ -1,6 +1,7 @@
 package io.intarsia.library.view;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.FileRecipe;
@@ -21,7 +22,7 @@ import java.util.concurrent.locks.StampedLock;
  * A stored disk that holds its store session until it is closed, so that gc keeps its data. {@link
  * #close} waits for reads in other threads; later reads throw {@link ClosedChannelException}.
  */
-public final class OpenDisk implements ByteSource {
+public final class OpenDisk extends ForwardingSource {
   private static final int SHOWN_DIGITS = 12;
 
   private final ByteSource bytes;
@@ -33,6 +34,7 @@ public final class OpenDisk implements ByteSource {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private OpenDisk(ByteSource bytes, DiskSession.Use use) {
+    super(bytes);
     this.bytes = bytes;
     this.use = use;
   }
@@ -144,16 +146,6 @@ public final class OpenDisk implements ByteSource {
     } catch (DamagedException | MissingChunkException e) {
       throw new DamagedVersionException(name, e);
     }
-  }
-
-  @Override
-  public long size() {
-    return bytes.size();
-  }
-
-  @Override
-  public String description() {
-    return bytes.description();
   }
 
   @Override

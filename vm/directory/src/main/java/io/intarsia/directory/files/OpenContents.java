@@ -1,5 +1,6 @@
 package io.intarsia.directory.files;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.Ranges;
@@ -54,26 +55,15 @@ final class OpenContents {
     }
   }
 
-  private final class View implements ByteSource {
+  private final class View extends AbstractSource {
     private final long id;
     private final OpenContent content;
-    private final long size;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     View(long id, OpenContent content, long size) {
+      super("content " + id, size);
       this.id = id;
       this.content = content;
-      this.size = size;
-    }
-
-    @Override
-    public long size() {
-      return size;
-    }
-
-    @Override
-    public String description() {
-      return "content " + id;
     }
 
     @Override

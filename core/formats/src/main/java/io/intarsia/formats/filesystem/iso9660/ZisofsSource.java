@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem.iso9660;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.Ranges;
@@ -11,7 +12,7 @@ import java.util.zip.Inflater;
 import org.jspecify.annotations.Nullable;
 
 /** The bytes of a compressed file, block by block. Keeps the block that was read last. */
-final class ZisofsSource implements ByteSource {
+final class ZisofsSource extends AbstractSource {
   private static final byte[] MAGIC = {
     0x37, (byte) 0xE4, 0x53, (byte) 0x96, (byte) 0xC9, (byte) 0xDB, (byte) 0xD6, 0x07
   };
@@ -23,6 +24,7 @@ final class ZisofsSource implements ByteSource {
   private record Block(long number, byte[] bytes) {}
 
   private ZisofsSource(ByteSource stored, Zisofs form) {
+    super(stored.description(), form.size());
     this.stored = stored;
     this.form = form;
   }
@@ -39,16 +41,6 @@ final class ZisofsSource implements ByteSource {
       throw source.malformed("magic");
     }
     return source;
-  }
-
-  @Override
-  public long size() {
-    return form.size();
-  }
-
-  @Override
-  public String description() {
-    return stored.description();
   }
 
   @Override

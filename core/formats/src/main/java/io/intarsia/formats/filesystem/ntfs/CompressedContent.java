@@ -1,6 +1,6 @@
 package io.intarsia.formats.filesystem.ntfs;
 
-import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
@@ -11,7 +11,7 @@ import java.util.Arrays;
  * The bytes of a compressed attribute. Units of some clusters are compressed each alone: a unit
  * with all its clusters is plain, one with none is zeros, and one with some is compressed.
  */
-final class CompressedContent implements ByteSource {
+final class CompressedContent extends AbstractSource {
   /** At the usual 64 KiB each, 1 MiB. */
   private static final int CACHED_UNITS = 16;
 
@@ -23,30 +23,19 @@ final class CompressedContent implements ByteSource {
   private final int clusterSize;
   private final int unitClusters;
   private final int unitBytes;
-  private final long size;
   private final long initialized;
   private final PageCache units = new PageCache(CACHED_UNITS);
 
   /** The {@code raw} source holds all clusters as they are on disk. */
   CompressedContent(
       RunContent raw, Runs runs, int clusterSize, int unitClusters, long size, long initialized) {
+    super(raw.description(), size);
     this.raw = raw;
     this.runs = runs;
     this.clusterSize = clusterSize;
     this.unitClusters = unitClusters;
     this.unitBytes = unitClusters * clusterSize;
-    this.size = size;
     this.initialized = initialized;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return raw.description();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem.ntfs;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
@@ -7,33 +8,20 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** The bytes of a non-resident attribute that is not compressed. */
-final class RunContent implements ByteSource {
+final class RunContent extends AbstractSource {
   private final ByteSource disk;
-  private final String description;
   private final Runs runs;
   private final int clusterSize;
-  private final long size;
   private final long initialized;
 
   /** The runs must cover {@code size}; bytes from {@code initialized} on read as zeros. */
   RunContent(
       ByteSource disk, String name, Runs runs, int clusterSize, long size, long initialized) {
+    super(disk.description() + " > " + name, size);
     this.disk = disk;
-    this.description = disk.description() + " > " + name;
     this.runs = runs;
     this.clusterSize = clusterSize;
-    this.size = size;
     this.initialized = initialized;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

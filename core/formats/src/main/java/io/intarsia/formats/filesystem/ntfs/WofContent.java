@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem.ntfs;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PageCache;
@@ -12,7 +13,7 @@ import java.io.IOException;
  * The bytes of a file that Windows compressed as a whole (CompactOS): chunks in a stream of their
  * own, after a table of where each but the first begins.
  */
-final class WofContent implements ByteSource {
+final class WofContent extends AbstractSource {
   private static final int CACHED_CHUNKS = 32;
   private static final int PROVIDER = 4;
   private static final int ALGORITHM = 12;
@@ -21,7 +22,6 @@ final class WofContent implements ByteSource {
   private static final int LZX = 1;
 
   private final ByteSource packed;
-  private final long size;
   private final int chunkSize;
   private final boolean lzx;
   private final int entrySize;
@@ -29,8 +29,8 @@ final class WofContent implements ByteSource {
   private final PageCache chunks = new PageCache(CACHED_CHUNKS);
 
   private WofContent(ByteSource packed, long size, int chunkSize, boolean lzx) {
+    super(packed.description(), size);
     this.packed = packed;
-    this.size = size;
     this.chunkSize = chunkSize;
     this.lzx = lzx;
     this.entrySize = size > 0xFFFF_FFFFL ? Long.BYTES : Integer.BYTES;
@@ -55,16 +55,6 @@ final class WofContent implements ByteSource {
       throw new MalformedException(packed.description(), "table of chunks beyond its end");
     }
     return content;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return packed.description();
   }
 
   @Override

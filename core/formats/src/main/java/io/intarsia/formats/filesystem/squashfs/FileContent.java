@@ -1,34 +1,24 @@
 package io.intarsia.formats.filesystem.squashfs;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.HoleCache;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 import java.util.Arrays;
 
-final class FileContent implements ByteSource {
+final class FileContent extends AbstractSource {
   private final ByteSource disk;
   private final DataBlocks data;
   private final FileBlocks blocks;
-  private final String description;
   private final HoleCache holes;
 
   FileContent(ByteSource disk, DataBlocks data, FileBlocks blocks) {
+    super(disk.description() + " > inode " + blocks.reference(), blocks.size());
     this.disk = disk;
     this.data = data;
     this.blocks = blocks;
-    this.description = disk.description() + " > inode " + blocks.reference();
     this.holes = new HoleCache(blocks.size(), this::findRun);
-  }
-
-  @Override
-  public long size() {
-    return blocks.size();
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

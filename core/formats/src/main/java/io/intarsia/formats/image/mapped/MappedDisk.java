@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.mapped;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.HoleCache;
 import io.intarsia.bytes.Ranges;
@@ -9,30 +10,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A disk by its map. Closing it closes nothing. Safe for use by several threads. */
-public final class MappedDisk implements ByteSource {
-  private final String description;
-  private final long size;
+public final class MappedDisk extends AbstractSource {
   private final DiskMap map;
   private final @Nullable ByteSource parent;
   private final HoleCache holes;
 
   /** A shorter parent is padded with zeros. */
   public MappedDisk(String description, long size, DiskMap map, @Nullable ByteSource parent) {
-    this.description = description;
-    this.size = size;
+    super(description, size);
     this.map = map;
     this.parent = parent;
     this.holes = new HoleCache(size, this::findRun);
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.vhdx;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import java.io.IOException;
@@ -11,9 +12,8 @@ import java.util.TreeMap;
  * A file some of whose bytes are replaced, and which may go on with zeros. All patches come before
  * the first read. Closing it closes the file.
  */
-final class PatchedSource implements ByteSource {
+final class PatchedSource extends AbstractSource {
   private final ByteSource file;
-  private final long size;
   private final TreeMap<Long, Patch> patches = new TreeMap<>();
 
   /** A patch that starts at {@code from} in {@code bytes}, which is empty for zeros. */
@@ -21,8 +21,8 @@ final class PatchedSource implements ByteSource {
 
   /** The size is at least that of the file. */
   PatchedSource(ByteSource file, long size) {
+    super(file.description(), size);
     this.file = file;
-    this.size = size;
   }
 
   /** Later patches win over earlier ones. */
@@ -59,16 +59,6 @@ final class PatchedSource implements ByteSource {
       int inBytes = patch.bytes.length == 0 ? 0 : patch.from + (int) cut;
       patches.put(from, new Patch(patch.length - cut, patch.bytes, inBytes));
     }
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return file.description();
   }
 
   @Override

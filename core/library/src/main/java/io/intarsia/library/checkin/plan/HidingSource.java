@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -8,23 +9,14 @@ import java.util.Arrays;
  * A disk that reports some ranges as holes, regardless of their content. The ranges must be settled
  * before the first read.
  */
-final class HidingSource implements ByteSource {
+final class HidingSource extends ForwardingSource {
   private final ByteSource disk;
   private final HiddenRanges hidden;
 
   HidingSource(ByteSource disk, HiddenRanges hidden) {
+    super(disk);
     this.disk = disk;
     this.hidden = hidden;
-  }
-
-  @Override
-  public long size() {
-    return disk.size();
-  }
-
-  @Override
-  public String description() {
-    return disk.description();
   }
 
   @Override
