@@ -44,7 +44,7 @@ public final class FileReport {
   }
 
   public static void text(TextOutput text, ListedFile file) throws IOException {
-    text.print(modeLetters(file)).print(" ");
+    text.print(modeLetters(file.type(), file.mode())).print(" ");
     text.print(padded(Long.toString(file.uid()), ID_WIDTH)).print(" ");
     text.print(padded(Long.toString(file.gid()), ID_WIDTH)).print(" ");
     sizeAndTime(text, file).name(file.path());
@@ -77,9 +77,10 @@ public final class FileReport {
         + (char) ('0' + (mode & 7));
   }
 
-  private static String modeLetters(ListedFile file) {
-    char type =
-        switch (file.type()) {
+  /** Type and permissions as {@code ls} prints them, such as {@code drwxr-xr-x}. */
+  public static String modeLetters(FileType type, int mode) {
+    char letter =
+        switch (type) {
           case FILE -> '-';
           case DIRECTORY -> 'd';
           case SYMLINK -> 'l';
@@ -88,8 +89,7 @@ public final class FileReport {
           case FIFO -> 'p';
           case SOCKET -> 's';
         };
-    int mode = file.mode();
-    return type
+    return letter
         + triplet(mode >> 6, (mode & SET_UID) != 0, 's')
         + triplet(mode >> 3, (mode & SET_GID) != 0, 's')
         + triplet(mode, (mode & STICKY) != 0, 't');

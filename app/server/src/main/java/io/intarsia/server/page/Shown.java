@@ -2,6 +2,7 @@ package io.intarsia.server.page;
 
 import io.intarsia.bytes.ControlCharacters;
 import io.intarsia.bytes.SizeText;
+import io.intarsia.command.report.FileReport;
 import io.intarsia.formats.filesystem.FileType;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -100,30 +101,6 @@ public final class Shown {
 
   /** Type and permissions as {@code ls} writes them, such as {@code drwxr-xr-x}. */
   public static String mode(FileType type, int mode) {
-    StringBuilder text = new StringBuilder();
-    text.append(
-        switch (type) {
-          case FILE -> '-';
-          case DIRECTORY -> 'd';
-          case SYMLINK -> 'l';
-          case CHARACTER_DEVICE -> 'c';
-          case BLOCK_DEVICE -> 'b';
-          case FIFO -> 'p';
-          case SOCKET -> 's';
-        });
-    String letters = "rwxrwxrwx";
-    for (int i = 0; i < letters.length(); i++) {
-      text.append((mode >> (8 - i) & 1) == 0 ? '-' : letters.charAt(i));
-    }
-    mark(text, 3, mode, 04000, 's');
-    mark(text, 6, mode, 02000, 's');
-    mark(text, 9, mode, 01000, 't');
-    return text.toString();
-  }
-
-  private static void mark(StringBuilder text, int at, int mode, int bit, char letter) {
-    if ((mode & bit) != 0) {
-      text.setCharAt(at, text.charAt(at) == 'x' ? letter : Character.toUpperCase(letter));
-    }
+    return FileReport.modeLetters(type, mode);
   }
 }

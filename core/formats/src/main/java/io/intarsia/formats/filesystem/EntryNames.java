@@ -1,5 +1,9 @@
 package io.intarsia.formats.filesystem;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
 /** Rules for the names in a directory, as raw bytes. */
 public final class EntryNames {
   private EntryNames() {}
@@ -17,5 +21,20 @@ public final class EntryNames {
       }
     }
     return name.length > 0 && !isDots(name);
+  }
+
+  /** The non-empty components of a path. */
+  public static List<byte[]> split(byte[] path) {
+    List<byte[]> names = new ArrayList<>();
+    int start = 0;
+    for (int i = 0; i <= path.length; i++) {
+      if (i == path.length || path[i] == '/') {
+        if (i > start) {
+          names.add(Arrays.copyOfRange(path, start, i));
+        }
+        start = i + 1;
+      }
+    }
+    return names;
   }
 }

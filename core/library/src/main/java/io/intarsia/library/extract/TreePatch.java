@@ -78,7 +78,7 @@ public final class TreePatch implements AutoCloseable {
       }
       posix.unlink(directory, NEW);
       LinkGroups links = new LinkGroups();
-      new EntryWriter(posix, contents, where, links, notes, progress).write(named(entry, NEW));
+      new EntryWriter(posix, contents, where, links, notes, progress).write(entry.withName(NEW));
       replace(directory, path, name);
     }
   }
@@ -152,24 +152,6 @@ public final class TreePatch implements AutoCloseable {
 
   private static byte[] parent(byte[] path, byte[] name) {
     return HostPath.parent(path, name);
-  }
-
-  private static DirectoryEntry named(DirectoryEntry entry, byte[] name) {
-    return new DirectoryEntry(
-        name,
-        entry.type(),
-        entry.mode(),
-        entry.uid(),
-        entry.gid(),
-        entry.mtimeSeconds(),
-        entry.mtimeNanos(),
-        entry.xattrs(),
-        entry.size(),
-        entry.content(),
-        entry.directory(),
-        entry.target(),
-        entry.deviceMajor(),
-        entry.deviceMinor());
   }
 
   /** The open directory that a path lies in, or a negated error number. The last one is kept. */

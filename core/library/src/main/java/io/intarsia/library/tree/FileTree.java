@@ -1,6 +1,7 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.extract.TreePatch;
 import io.intarsia.library.manifest.DirectoryEntry;
@@ -50,7 +51,7 @@ public final class FileTree {
     points.sort(Comparator.comparingInt(point -> point.getKey().length()));
     for (Map.Entry<String, TreePath> point : points) {
       long number = root.number();
-      for (byte[] name : PathNumber.names(point.getKey().getBytes(StandardCharsets.ISO_8859_1))) {
+      for (byte[] name : EntryNames.split(point.getKey().getBytes(StandardCharsets.ISO_8859_1))) {
         TreeEntry around = mounts.get(number);
         number = PathNumber.child(around == null ? number : around.number(), name);
       }

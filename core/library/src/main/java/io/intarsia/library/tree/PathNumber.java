@@ -1,8 +1,6 @@
 package io.intarsia.library.tree;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import io.intarsia.formats.filesystem.EntryNames;
 
 /**
  * Numbers paths with a 64-bit hash of their components, so that a path has the same number in every
@@ -30,25 +28,10 @@ public final class PathNumber {
   /** The number of an absolute path. */
   static long of(byte[] path) {
     long number = ROOT;
-    for (byte[] name : names(path)) {
+    for (byte[] name : EntryNames.split(path)) {
       number = child(number, name);
     }
     return number;
-  }
-
-  /** The names on the way of an absolute path. */
-  static List<byte[]> names(byte[] path) {
-    List<byte[]> names = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i <= path.length; i++) {
-      if (i == path.length || path[i] == '/') {
-        if (i > start) {
-          names.add(Arrays.copyOfRange(path, start, i));
-        }
-        start = i + 1;
-      }
-    }
-    return names;
   }
 
   /** Spreads each bit over all; no two numbers have the same result. */

@@ -43,7 +43,7 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
   private record Result(@Nullable MountedPath found, @Nullable String problem) {}
 
   private Result walk(byte[] path, boolean followLast) throws IOException {
-    ArrayDeque<byte[]> todo = split(path);
+    ArrayDeque<byte[]> todo = new ArrayDeque<>(EntryNames.split(path));
     boolean follow = followLast || (path.length > 0 && path[path.length - 1] == '/');
     List<MountedPath> way = new ArrayList<>();
     way.add(start);
@@ -81,7 +81,7 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
         way.clear();
         way.add(root);
       }
-      split(target).descendingIterator().forEachRemaining(todo::push);
+      EntryNames.split(target).reversed().forEach(todo::push);
     }
     return new Result(way.getLast(), null);
   }
@@ -100,19 +100,5 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
           }
         });
     return found[0];
-  }
-
-  private static ArrayDeque<byte[]> split(byte[] path) {
-    ArrayDeque<byte[]> names = new ArrayDeque<>();
-    int start = 0;
-    for (int i = 0; i <= path.length; i++) {
-      if (i == path.length || path[i] == '/') {
-        if (i > start) {
-          names.add(Arrays.copyOfRange(path, start, i));
-        }
-        start = i + 1;
-      }
-    }
-    return names;
   }
 }

@@ -6,10 +6,9 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.VolumeIds;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,22 +137,11 @@ record Superblock(
 
   /** In lower case, as blkid prints it. */
   String uuidText() {
-    String hex = HexFormat.of().formatHex(fsid);
-    return String.join(
-        "-",
-        hex.substring(0, 8),
-        hex.substring(8, 12),
-        hex.substring(12, 16),
-        hex.substring(16, 20),
-        hex.substring(20));
+    return VolumeIds.uuid(fsid, 0);
   }
 
   /** Up to the first zero byte, or null when it is empty. */
   @Nullable String label() {
-    int length = 0;
-    while (length < labelBytes.length && labelBytes[length] != 0) {
-      length++;
-    }
-    return length == 0 ? null : new String(labelBytes, 0, length, StandardCharsets.UTF_8);
+    return VolumeIds.label(labelBytes, 0);
   }
 }

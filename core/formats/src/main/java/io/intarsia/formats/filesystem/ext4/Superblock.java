@@ -6,9 +6,8 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.VolumeIds;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,28 +166,12 @@ record Superblock(
 
   /** In lower case, or null when it is all zeros. */
   @Nullable String uuidText() {
-    String hex = HexFormat.of().formatHex(uuid);
-    if (hex.equals("0".repeat(hex.length()))) {
-      return null;
-    }
-    return hex.substring(0, 8)
-        + "-"
-        + hex.substring(8, 12)
-        + "-"
-        + hex.substring(12, 16)
-        + "-"
-        + hex.substring(16, 20)
-        + "-"
-        + hex.substring(20);
+    return VolumeIds.optionalUuid(uuid, 0);
   }
 
   /** Up to the first zero byte, or null when it is empty. */
   @Nullable String label() {
-    int length = 0;
-    while (length < volumeName.length && volumeName[length] != 0) {
-      length++;
-    }
-    return length == 0 ? null : new String(volumeName, 0, length, StandardCharsets.UTF_8);
+    return VolumeIds.label(volumeName, 0);
   }
 
   boolean hasMetadataChecksums() {

@@ -1,16 +1,15 @@
 package io.intarsia.formats.filesystem.reiserfs;
 
-import static io.intarsia.bytes.LittleEndian.i64;
 import static io.intarsia.bytes.LittleEndian.u16;
 import static io.intarsia.bytes.LittleEndian.u32;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.VolumeIds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +103,8 @@ record Superblock(
         u32(bytes, JOURNAL_DEVICE) != 0,
         u16(bytes, MOUNT_STATE) == UNMOUNTED,
         u16(bytes, ERRORS) != 0,
-        named ? uuid(bytes) : null,
-        named ? label(bytes) : null);
+        named ? VolumeIds.optionalUuid(bytes, VOLUME_ID) : null,
+        named ? VolumeIds.label(bytes, LABEL) : null);
   }
 
   /** Format 3.5 has other things where 3.6 has UUID and label. */
@@ -122,20 +121,6 @@ record Superblock(
       throw new UnsupportedException(source.description(), "ReiserFS of format number " + version);
     }
     return version == VERSION_3_6;
-  }
-
-  private static @Nullable String uuid(byte[] bytes) {
-    long high = Long.reverseBytes(i64(bytes, VOLUME_ID));
-    long low = Long.reverseBytes(i64(bytes, VOLUME_ID + Long.BYTES));
-    return (high | low) == 0 ? null : new UUID(high, low).toString();
-  }
-
-  private static @Nullable String label(byte[] bytes) {
-    int end = LABEL;
-    while (end < SIZE && bytes[end] != 0) {
-      end++;
-    }
-    return end == LABEL ? null : new String(bytes, LABEL, end - LABEL, StandardCharsets.UTF_8);
   }
 
   /** The block that it begins. */
