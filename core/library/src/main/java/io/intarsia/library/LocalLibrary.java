@@ -144,9 +144,6 @@ final class LocalLibrary implements Library {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
-  /**
-   * @param first the workspace for the first call
-   */
   LocalLibrary(Workspace first) {
     this.workspaces = new Workspaces(first);
   }

@@ -48,9 +48,7 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     return rights.mayAdd(image.name(), image.owner(), image.details());
   }
 
-  /**
-   * @param details those with the entry's UUID
-   */
+  /** Takes the details that have the entry's UUID. */
   BackupStatus status(
       BackupEntry entry, List<BackupDetails> details, DamageMarks marks, Instant now)
       throws IOException {

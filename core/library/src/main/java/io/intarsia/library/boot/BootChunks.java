@@ -20,11 +20,7 @@ public final class BootChunks {
 
   private BootChunks() {}
 
-  /**
-   * Returns the distinct chunks in read order, version by version.
-   *
-   * @param versions those without a trace are ignored
-   */
+  /** The distinct chunks in read order, version by version, ignoring those without a trace. */
   public static List<Fingerprint> of(Workspace workspace, List<Version> versions)
       throws IOException {
     Catalog catalog = workspace.soundCatalog();

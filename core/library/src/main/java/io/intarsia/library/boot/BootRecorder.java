@@ -17,16 +17,12 @@ public final class BootRecorder {
 
   private volatile boolean isOpen = true;
 
-  /**
-   * @param now when the disk was opened, on the clock of the reads
-   * @param size of the disk in bytes
-   */
+  /** Takes the opening time, on the clock of the reads, and the disk size in bytes. */
   public BootRecorder(long now, long size) {
     this.beganNanos = now;
     this.mostBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
-  /** Records a read. */
   public void read(long offset, long length, long now) {
     if (length > 0 && now - beganNanos <= BOOT_NANOS) {
       add(offset / BootTrace.BLOCK_BYTES, (offset + length - 1) / BootTrace.BLOCK_BYTES);

@@ -41,9 +41,6 @@ public final class CacheFiles {
   private final BlobStore raw;
   private final BlobStore blobs;
 
-  /**
-   * @param keys the store's keys, which also encrypt these files
-   */
   public CacheFiles(Path cache, StoreKeys keys) {
     this.root = cache.resolve(FOLDER);
     this.raw = new DirectoryBlobs(root, "new");
@@ -51,9 +48,7 @@ public final class CacheFiles {
   }
 
   /**
-   * Creates the directory, private to this user, and locks it against other filling processes.
-   *
-   * @return releases the lock
+   * Creates the private directory and locks it against other fillers until the result is closed.
    */
   Closeable lock() throws IOException {
     Files.createDirectories(Objects.requireNonNull(root.toAbsolutePath().getParent()));
@@ -73,7 +68,6 @@ public final class CacheFiles {
     return lock;
   }
 
-  /** The keys of all files. */
   public List<String> list() throws IOException {
     return raw.list(PARCELS);
   }
@@ -98,11 +92,7 @@ public final class CacheFiles {
     }
   }
 
-  /**
-   * The parcel of a file, its checksum verified.
-   *
-   * @return null if it is gone or damaged
-   */
+  /** Reads and verifies a file's parcel; null if it is missing or damaged. */
   public @Nullable Parcel read(String key) {
     try {
       byte[] all = Blobs.readAll(blobs, key, MAX_FILE_BYTES);
@@ -117,7 +107,6 @@ public final class CacheFiles {
     }
   }
 
-  /** Encodes a parcel as the content of a file. */
   static byte[] encode(Parcel parcel) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);

@@ -81,26 +81,19 @@ final class DefaultVersions {
     return reader.require(chunk);
   }
 
-  /** A part of a disk that lies in a chunk. */
   record Piece(Fingerprint chunk, int length) {}
 
-  /** Summarizes a segment. */
   @FunctionalInterface
   interface Summary<T> {
     List<T> of(List<Piece> pieces) throws IOException;
   }
 
-  /** Takes the summaries of all segments, version by version. */
   @FunctionalInterface
   interface Visitor<T> {
     void visit(int version, List<T> summary) throws IOException;
   }
 
-  /**
-   * Walks all disks. The walk of a version stops at the first damage.
-   *
-   * @param what the description for progress reports
-   */
+  /** Walks all disks, each version up to its first damage; {@code what} labels the progress. */
   <T> void walk(String what, Summary<T> summary, Visitor<T> visitor) throws IOException {
     RecentlyUsed<Fingerprint, List<T>> known =
         new RecentlyUsed<>(KEPT_BYTES, each -> VALUE_BYTES + (long) each.size() * NAME_BYTES);
@@ -153,7 +146,6 @@ final class DefaultVersions {
     return objects.get(name, () -> reader.readObject(name));
   }
 
-  /** Says whether a cache has a chunk. */
   @FunctionalInterface
   interface Held {
     boolean has(Fingerprint chunk) throws IOException;

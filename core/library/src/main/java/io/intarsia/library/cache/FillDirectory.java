@@ -36,9 +36,6 @@ public final class FillDirectory {
   /** Their uncompressed size. */
   private long callBytes;
 
-  /**
-   * @param keys the store's keys; none if the store is remote
-   */
   public FillDirectory(
       Contents contents, StoreKeys keys, Path directory, long sizeBytes, Progress progress) {
     this.contents = contents;

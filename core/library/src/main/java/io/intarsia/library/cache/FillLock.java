@@ -12,11 +12,7 @@ import java.nio.file.StandardOpenOption;
 final class FillLock {
   private FillLock() {}
 
-  /**
-   * Takes the lock in a directory.
-   *
-   * @throws LibraryException if another process has it
-   */
+  /** Takes the lock in a directory; throws {@link LibraryException} if another process has it. */
   static Closeable take(Path directory) throws IOException {
     FileChannel channel =
         FileChannel.open(

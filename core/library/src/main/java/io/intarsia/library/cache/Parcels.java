@@ -17,19 +17,16 @@ public final class Parcels {
 
   private Parcels() {}
 
-  /** Takes parcels as they come. */
   @FunctionalInterface
   public interface Visitor {
     void visit(Parcel parcel) throws IOException;
   }
 
-  /** Takes the plain bytes of a chunk or object. */
   @FunctionalInterface
   public interface ItemVisitor {
     void visit(Fingerprint name, byte[] bytes, int offset, int length) throws IOException;
   }
 
-  /** Fetches chunks of a version. */
   public static void fetch(
       Contents contents, String version, List<Fingerprint> chunks, Visitor visitor)
       throws IOException {

@@ -24,15 +24,9 @@ final class PopularList {
 
   private PopularList() {}
 
-  /**
-   * A chunk in the list.
-   *
-   * @param version the id of a version that contains it
-   * @param length its uncompressed length
-   */
+  /** A listed chunk, with the id of a version that contains it and its uncompressed length. */
   record Entry(String version, int rank, Fingerprint chunk, int length) {}
 
-  /** Takes entries in order. */
   @FunctionalInterface
   interface Visitor {
     void visit(Entry entry) throws IOException;
@@ -80,11 +74,7 @@ final class PopularList {
     out.flush();
   }
 
-  /**
-   * Reads a list.
-   *
-   * @return whether the store is encrypted
-   */
+  /** Reads a list, and returns whether the store is encrypted. */
   static boolean read(ListedGroups list, Visitor visitor) throws IOException {
     try (DataInputStream in = list.read()) {
       boolean isEncrypted = in.readBoolean();

@@ -27,12 +27,7 @@ final class Popularity<U> {
   /** Receives the selected units, in version and disk order. */
   @FunctionalInterface
   interface Choice<U> {
-    /**
-     * Receives a unit.
-     *
-     * @param version the first version that needs it
-     * @param endBytes the cumulative size of this unit and all more popular ones
-     */
+    /** Receives a unit, its first version, and the size of it and all more popular units. */
     void take(U unit, int version, long endBytes) throws IOException;
   }
 

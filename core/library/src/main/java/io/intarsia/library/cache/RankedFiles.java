@@ -29,9 +29,7 @@ final class RankedFiles {
       new PriorityQueue<>(Comparator.comparingInt(File::rank).reversed());
   private final long[] bytesOfRank = new long[PopularList.RANKS + 1];
 
-  /**
-   * @param rank the mean rank of its chunks
-   */
+  /** A file, with the mean rank of its chunks. */
   private record File(String key, int rank, long bytes) {}
 
   RankedFiles(CacheFiles files, long sizeBytes) {
@@ -43,7 +41,6 @@ final class RankedFiles {
     return chunk.word(0) >>> 1;
   }
 
-  /** Notes a chunk of the list. */
   void list(PopularList.Entry entry) throws LibraryException {
     if (entry.rank() >= PopularList.RANKS
         || entry.length() < 1
@@ -103,12 +100,10 @@ final class RankedFiles {
     }
   }
 
-  /** Whether a file has a listed chunk. */
   boolean has(Fingerprint chunk) {
     return (chunks.get(key(chunk)) & HELD) != 0;
   }
 
-  /** The total size of all files. */
   long bytes() {
     return Arrays.stream(bytesOfRank).sum();
   }
@@ -118,11 +113,7 @@ final class RankedFiles {
     return sizeBytes - Arrays.stream(bytesOfRank, 0, rank + 1).sum();
   }
 
-  /**
-   * Keeps a parcel for which there is {@link #room}.
-   *
-   * @return its bytes
-   */
+  /** Stores a parcel for which there is {@link #room}, and returns its size. */
   int add(Parcel parcel, int rank) throws IOException {
     byte[] encoded = CacheFiles.encode(parcel);
     long bytes = CacheFiles.withSeal(encoded.length);

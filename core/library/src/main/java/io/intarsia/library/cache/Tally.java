@@ -21,9 +21,7 @@ final class Tally {
   private final Table[] tables = new Table[TABLES];
   private final int mostSlots;
 
-  /**
-   * @param mostSlots of each table, a power of two
-   */
+  /** The slot limit is per table, and must be a power of two. */
   Tally(int mostSlots) {
     this.mostSlots = mostSlots;
     Arrays.setAll(tables, _ -> new Table(16));
@@ -80,10 +78,8 @@ final class Tally {
   }
 
   /**
-   * Counts a version for an item, at most once. Versions must be counted one after another.
-   *
-   * @param key uniformly distributed
-   * @return false if the item is unknown
+   * Counts a version once for a uniformly distributed key; false if the item is unknown. Versions
+   * must be counted one after another.
    */
   boolean count(long key, int version) {
     Table table = tables[number(key)];
@@ -95,11 +91,7 @@ final class Tally {
     return table.scores[slot] != 0;
   }
 
-  /**
-   * Adds a new item.
-   *
-   * @param bytes its size in a cache; must be positive
-   */
+  /** Adds a new item with its size in the cache, which must be positive. */
   void add(long key, int version, int bytes) {
     Table table = tables[number(key)];
     int slots = table.keys.length;
@@ -138,10 +130,8 @@ final class Tally {
     }
 
     /**
-     * Assigns an item its position. Ties are ordered by the sequence of calls.
-     *
-     * @return the cumulative size up to the end of the item; -1 if it was already placed or was
-     *     evicted
+     * Places an item, ties in call order. Returns the cumulative size up to its end, or -1 if it
+     * was already placed or was evicted.
      */
     long place(long key) {
       Table table = tables[number(key)];
@@ -152,7 +142,6 @@ final class Tally {
     }
   }
 
-  /** Ends the counting. */
   Row row() {
     return new Row();
   }

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a stored image's attachments back. */
 final class AttachmentBytes {
   private AttachmentBytes() {}
 

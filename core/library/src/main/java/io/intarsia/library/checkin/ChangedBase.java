@@ -90,11 +90,7 @@ final class ChangedBase {
     return bytes;
   }
 
-  /**
-   * The non-zero bytes of the stored disk outside the given ranges.
-   *
-   * @param renewed whole segments of its map
-   */
+  /** The non-zero bytes of the stored disk outside {@code renewed}, which is whole segments. */
   long keptBytes(RangeList renewed) throws IOException {
     StoredImage image = image();
     BlockMap map = stored(image, only()).manifest().blockMap(workspace.objects());
@@ -130,18 +126,14 @@ final class ChangedBase {
     return found == null ? null : found.id();
   }
 
-  /** The version as a guide for what is read. */
+  /** The base version as a chunking guide. */
   Guides guides(ImagePlan plan, int chunkSize) throws IOException {
     return disks.size() == 1
         ? GuideChoice.of(workspace.objects(), image(), only().baseDisk(), plan, chunkSize)
         : GuideChoice.of(workspace.objects(), image(), plan, chunkSize);
   }
 
-  /**
-   * What is taken from the stored disk.
-   *
-   * @param known the chunks and objects that the new version may reference
-   */
+  /** The reusable stored data; {@code known} says what the new version may reference. */
   BaseDisk disk(ImagePlan plan, Guides guides, BaseDisk.Known known) throws IOException {
     ChunkReader reader = DiskSession.readerOfTask(workspace.store());
     StoredImage image = image();

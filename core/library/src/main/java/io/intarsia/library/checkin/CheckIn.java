@@ -35,9 +35,7 @@ public final class CheckIn {
     this(workspace, request, null, progress);
   }
 
-  /**
-   * @param given the image if the request specifies no file; null for standard input
-   */
+  /** Without a file in the request, reads {@code given}, or standard input if that is null. */
   public CheckIn(
       Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
     this.workspace = workspace;
@@ -46,11 +44,7 @@ public final class CheckIn {
     this.given = given;
   }
 
-  /**
-   * Runs the check-in.
-   *
-   * @throws LibraryException if the source or a name is rejected; nothing has been changed
-   */
+  /** Throws {@link LibraryException}, with nothing changed, if the source or a name is rejected. */
   public CheckInResult run() throws IOException {
     workspace.rights().requireName(request.name());
     if (request.keepFile()
@@ -79,17 +73,13 @@ public final class CheckIn {
                         progress)
                     .run());
       } catch (OutOfRangeException e) {
-        source.requireUnchanged(); // who cut it short meanwhile is told so
+        source.requireUnchanged(); // a concurrent truncation is reported as such
         throw e;
       }
     }
   }
 
-  /**
-   * Checks in a disk that the caller has opened; the request specifies no file.
-   *
-   * @throws LibraryException if the disk or a name is rejected; nothing has been changed
-   */
+  /** Like {@link #run()}, for a disk that the caller has opened; the request names no file. */
   public CheckInResult run(ChangedDisk changed) throws IOException {
     workspace.rights().requireName(request.name());
     DiskImage image = new GivenDisk(changed.disk());
@@ -114,11 +104,7 @@ public final class CheckIn {
                 .run());
   }
 
-  /**
-   * Checks in the disks of a VM; the request specifies no file.
-   *
-   * @throws LibraryException if the VM or a name is rejected; nothing has been changed
-   */
+  /** Like {@link #run()}, for the disks of a VM; the request names no file. */
   public CheckInResult run(GivenMachine machine) throws IOException {
     workspace.rights().requireName(request.name());
     if (request.keepFile() || request.backing() != null) {
@@ -185,10 +171,8 @@ public final class CheckIn {
   }
 
   /**
-   * Opens the image file and closes it, for callers that create a store only for an image. Images
-   * that have to be unpacked are not opened, since that needs a store.
-   *
-   * @throws LibraryException when the file is refused
+   * Checks that an image file can be opened, before a store is created for it. Compressed images
+   * are skipped, since unpacking needs a store.
    */
   public static void requireImage(CheckInRequest request) throws IOException {
     Path file = request.file();

@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.util.List;
 
-/** Counts the bytes of sources that are not holes. */
 final class DataBytes {
   private DataBytes() {}
 

@@ -67,11 +67,7 @@ final class GuideChoice {
         blocks(objects, image, plan, chunkSize), files(objects, image, "", plan, chunkSize));
   }
 
-  /**
-   * A version as a guide for one disk that differs little from one of its own.
-   *
-   * @param number of that disk in the version
-   */
+  /** Uses disk {@code number} of a version as a guide for a single similar disk. */
   static Guides of(
       ObjectSource objects, StoredImage image, int number, ImagePlan plan, int chunkSize) {
     DiskManifest disk = image.disks().get(number).manifest();
@@ -92,9 +88,7 @@ final class GuideChoice {
     return parts.size() == 1 ? parts.getFirst().guide() : new JoinedGuide(parts);
   }
 
-  /**
-   * @param prefix of the names of places in the version, beside those in the plan
-   */
+  /** The version's place names have {@code prefix} in front of those in the plan. */
   private static FileGuide files(
       ObjectSource objects, StoredImage image, String prefix, ImagePlan plan, int chunkSize) {
     Map<Integer, Fingerprint> roots = new HashMap<>();

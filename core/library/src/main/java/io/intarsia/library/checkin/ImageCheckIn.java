@@ -46,11 +46,7 @@ final class ImageCheckIn {
   /** Checked before any data read from the image is trusted. */
   @FunctionalInterface
   interface Still {
-    /**
-     * Checks that the image has not changed since it was opened.
-     *
-     * @throws LibraryException if it has
-     */
+    /** Throws {@link LibraryException} if the image has changed since it was opened. */
     void requireUnchanged() throws IOException;
   }
 
@@ -64,7 +60,6 @@ final class ImageCheckIn {
   private final Quarantine quarantine;
   private final long startNanos = System.nanoTime();
 
-  /** How a base is used. */
   private BaseUse baseUse = BaseUse.INTACT;
 
   private enum BaseUse {
@@ -76,10 +71,7 @@ final class ImageCheckIn {
     DAMAGED
   }
 
-  /**
-   * @param file the file that contains the image
-   * @param base the base version of an incremental check-in, otherwise null
-   */
+  /** Takes the image's file, and a base only for an incremental check-in. */
   ImageCheckIn(
       Workspace workspace,
       CheckInRequest request,

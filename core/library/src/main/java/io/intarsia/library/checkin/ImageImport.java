@@ -38,10 +38,7 @@ final class ImageImport {
       BlockCounts blocks,
       long mappedBytes) {}
 
-  /**
-   * @param file the recipe of the image file, or null
-   * @param base the source of unchanged data, or null
-   */
+  /** Takes the image file's recipe and the source of unchanged data, if any. */
   static Result run(
       ImagePlan plan,
       List<Attachment> attachments,

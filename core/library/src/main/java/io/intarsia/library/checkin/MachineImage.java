@@ -30,11 +30,7 @@ final class MachineImage implements DiskImage {
     this.machine = machine;
   }
 
-  /**
-   * Opens the stored disks that the machine needs.
-   *
-   * @throws LibraryException when the machine is refused, or the user may not read its base
-   */
+  /** Opens the stored disks that the VM needs; fails if it is invalid or its base is forbidden. */
   static MachineImage open(Workspace workspace, GivenMachine machine) throws IOException {
     machine.requireBounds();
     requireFiles(machine.files());

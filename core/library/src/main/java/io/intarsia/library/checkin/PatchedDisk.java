@@ -19,9 +19,6 @@ final class PatchedDisk extends ForwardingSource {
   /** The source of a range, and the end of that range. */
   private record Part(ByteSource source, long end) {}
 
-  /**
-   * @param stored of the size of the given disk
-   */
   PatchedDisk(ByteSource stored, ByteSource given, ChangedRanges changes) {
     super(given);
     this.stored = stored;

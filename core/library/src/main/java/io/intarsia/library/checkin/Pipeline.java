@@ -38,7 +38,6 @@ final class Pipeline implements AutoCloseable {
     ahead.submit(() -> cutter.cut(batch, buffer));
   }
 
-  /** Consumes all pending batches. */
   void drain() throws IOException {
     ahead.drain();
   }

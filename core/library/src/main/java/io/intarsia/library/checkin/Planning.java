@@ -34,8 +34,7 @@ final class Planning implements AutoCloseable {
   }
 
   /**
-   * @param keeping finds what need not be planned
-   * @param dataBytes counts the bytes of the disks that are to be read
+   * {@code keeping} finds what need not be planned; {@code dataBytes} counts the bytes to be read.
    */
   Planning(List<ByteSource> disks, PlanOptions options, Keeping keeping, Callable<Long> dataBytes) {
     this.disks = disks;

@@ -10,11 +10,7 @@ import java.util.Objects;
 final class ReaderCheck {
   private ReaderCheck() {}
 
-  /**
-   * Compares places.
-   *
-   * @param now of a plan, or of its survey
-   */
+  /** Compares the stored places with those of a plan or a survey. */
   static boolean isUpToDate(StoredImage stored, List<PlacePlan> now) {
     if (stored.places().size() != now.size()) {
       return false;

@@ -95,10 +95,7 @@ public final class Reindex {
   }
 
   /**
-   * Imports disks that may be identical to the version's, and keeps the result only if it restores
-   * lost objects.
-   *
-   * @param lost the lost objects that the version needs
+   * Imports possibly identical disks; keeps the result only if it restores {@code lost} objects.
    */
   public boolean rebuildFrom(List<ByteSource> disks, Set<Fingerprint> lost) throws IOException {
     ImagePlan plan = Planner.plan(disks, PlanOptions.exact());

@@ -94,8 +94,7 @@ record SameVersion(Version version, StoredImage image) {
     private final ChunkReader reader;
 
     /**
-     * @param sectorBytes of the disks, as their manifests are to state them
-     * @param planning of the disks; stopped once it will hardly be needed
+     * Takes the sector sizes to record; stops {@code planning} once it is unlikely to be needed.
      */
     Search(
         Workspace workspace,

@@ -50,13 +50,7 @@ final class SourceFile implements AutoCloseable {
     this.ignoreWriters = ignoreWriters;
   }
 
-  /**
-   * Opens a file or device.
-   *
-   * @param ignoreWriters whether it may be open for writing
-   * @throws LibraryException when it cannot be read, is empty, or another program has it open for
-   *     writing
-   */
+  /** Opens a non-empty file or device, which must have no writer unless {@code ignoreWriters}. */
   static SourceFile open(Path file, boolean ignoreWriters) throws IOException {
     if (!Files.exists(file)) {
       throw new LibraryException("'" + file + "' does not exist");
@@ -94,12 +88,7 @@ final class SourceFile implements AutoCloseable {
     return false;
   }
 
-  /**
-   * Copies a stream to a sparse temporary file and opens it.
-   *
-   * @param file must not exist yet; closed with this object or on failure
-   * @throws LibraryException if the stream is empty
-   */
+  /** Spools a non-empty stream to a new sparse file, which is closed with this or on failure. */
   static SourceFile spool(InputStream in, TemporaryFile file) throws IOException {
     ByteSource disk = SpooledDisk.write(in, file, "standard input", Progress.none());
     return new SourceFile(disk, null, false);
@@ -114,11 +103,7 @@ final class SourceFile implements AutoCloseable {
     return source;
   }
 
-  /**
-   * Compares the file with what it was when it was opened.
-   *
-   * @throws LibraryException when somebody changed it meanwhile
-   */
+  /** Throws {@link LibraryException} if the file has changed since it was opened. */
   void requireUnchanged() throws IOException {
     unchanged.run();
     if (file != null

@@ -60,7 +60,7 @@ final class Spool {
     for (int n = in.readNBytes(step, 0, step.length);
         n > 0;
         n = in.readNBytes(step, 0, step.length)) {
-      // a last step that is shorter is no hole, see EncryptedSpool
+      // a short last step is never a hole; see EncryptedSpool
       if (n < STEP_BYTES || !Zeros.isZero(step, 0, n)) {
         put(size, step, n);
       }

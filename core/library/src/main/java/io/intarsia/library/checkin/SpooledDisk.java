@@ -22,12 +22,7 @@ final class SpooledDisk extends ForwardingSource {
     this.temporary = temporary;
   }
 
-  /**
-   * Copies a whole stream to a sparse file.
-   *
-   * @param temporary must not exist yet; closed with this object or on failure
-   * @throws LibraryException if the stream is empty or there is not enough space
-   */
+  /** Spools a non-empty stream to a new sparse file, which is closed with this or on failure. */
   static SpooledDisk write(
       InputStream in, TemporaryFile temporary, String description, Progress progress)
       throws IOException {

@@ -35,12 +35,7 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     this.disk = disk;
   }
 
-  /**
-   * Opens the version's disk.
-   *
-   * @param files opens what else the image names
-   * @throws LibraryException when the version has several disks
-   */
+  /** Opens a single-disk version; {@code files} opens any other files that the image names. */
   static StoredBacking open(Workspace workspace, ImageReference reference, BackingFiles files)
       throws IOException {
     VersionFinder.Found version = VersionFinder.version(workspace, reference);
@@ -85,7 +80,6 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
         file + " is not a qcow2 overlay with a backing file; omit --backing");
   }
 
-  /** Opens an image that asks for files. */
   @FunctionalInterface
   interface Opening {
     DiskImage open(BackingFiles backing) throws IOException;

@@ -18,10 +18,6 @@ final class Truncation {
   private final List<String> warnings = new ArrayList<>();
   private final Set<String> truncatedPlaces = new HashSet<>();
 
-  /**
-   * @param tables one for each disk
-   * @param places of all disks
-   */
   Truncation(List<ByteSource> disks, List<PartitionTable> tables, List<PlacePlan> places) {
     for (int number = 0; number < disks.size(); number++) {
       String disk = disks.size() == 1 ? "the disk" : "disk d" + number;

@@ -25,12 +25,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds a version after its data has been stored.
- *
- * @param derivedFrom the parent version, or null
- * @param startNanos the {@link System#nanoTime} at which the check-in began
- */
+/** Adds a stored version, given its parent (or null) and the check-in's start in nano time. */
 record VersionCommit(
     Workspace workspace,
     Quarantine quarantine,
@@ -90,10 +85,7 @@ record VersionCommit(
   }
 
   /**
-   * Commits the version.
-   *
-   * @param inserter must be sealed; null if nothing was inserted and the condition guarantees that
-   *     all data exists
+   * Commits a sealed inserter; null if nothing was inserted and the condition guarantees the data.
    */
   CheckInResult commit(@Nullable Inserter inserter, Stored stored, Condition condition)
       throws IOException {

@@ -12,7 +12,6 @@ import java.io.IOException;
 /** A stored version whose disks back the output images, matched by disk number. */
 record BackingVersion(Workspace workspace, String name, StoredImage image) implements VersionDisks {
 
-  /** Finds the version. */
   static BackingVersion find(Workspace workspace, ImageReference reference) throws IOException {
     VersionFinder.Found found = VersionFinder.version(workspace, reference);
     StoredImage image =

@@ -32,12 +32,7 @@ public final class BlockDeviceSink implements DiskSink {
     }
   }
 
-  /**
-   * Keeps others from using a device.
-   *
-   * @param size of the disk that it is to hold
-   * @throws LibraryException when it is too small, read only or in use
-   */
+  /** Holds a device exclusively; fails if it is smaller than {@code size}, read-only or in use. */
   public static DeviceHold hold(Path device, long size) throws IOException {
     try (FileSource existing = FileSource.open(device)) {
       if (existing.size() < size) {

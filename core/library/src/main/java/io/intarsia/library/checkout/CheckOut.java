@@ -46,11 +46,10 @@ public final class CheckOut {
   }
 
   /**
-   * Checks out.
+   * Writes to the request's file, else to {@code out}.
    *
-   * @param out where the disk goes when no file is named
-   * @throws DamagedVersionException when bytes that the version needs are damaged; no file is left
-   * @throws LibraryException when the request cannot be met
+   * @throws DamagedVersionException if needed data is damaged; no file is left
+   * @throws LibraryException if the request cannot be met
    */
   public CheckOutResult run(OutputStream out) throws IOException {
     VersionFinder.Found found = VersionFinder.version(workspace, request.image());
@@ -87,11 +86,7 @@ public final class CheckOut {
         .write(name, disks.stream().map(Outgoing::new).toList(), backing, out);
   }
 
-  /**
-   * Rejects incompatible options.
-   *
-   * @throws LibraryException if they are incompatible
-   */
+  /** Throws {@link LibraryException} for incompatible options. */
   static void requireFormat(CheckOutRequest request) throws LibraryException {
     String format = ContainerFormat.of(request.format()).formatName();
     String contradiction =

@@ -21,13 +21,7 @@ public final class CheckOutElsewhere {
     this.progress = progress;
   }
 
-  /**
-   * Checks out.
-   *
-   * @param sectorBytes of each disk as its image stated them, or 0
-   * @param backing the version that a qcow2 image is to stand on, or null
-   * @param out where the disk goes when no file is named
-   */
+  /** Writes to the request's file, else to {@code out}. Unstated sector sizes are 0. */
   public CheckOutResult run(
       VersionDisks version,
       List<Integer> sectorBytes,

@@ -35,11 +35,7 @@ enum ContainerFormat {
     this.maxDiskBytes = maxDiskBytes;
   }
 
-  /**
-   * Looks up a format by name.
-   *
-   * @throws LibraryException if the name is unknown
-   */
+  /** Throws {@link LibraryException} if the name is unknown. */
   static ContainerFormat of(String name) throws LibraryException {
     for (ContainerFormat format : values()) {
       if (format.formatName.equals(name)) {
@@ -62,11 +58,7 @@ enum ContainerFormat {
     return formatName;
   }
 
-  /**
-   * Checks that the format supports a disk of this size.
-   *
-   * @throws LibraryException if not; the message suggests other formats
-   */
+  /** Throws {@link LibraryException}, suggesting other formats, if the disk is too large. */
   void requireHolds(long diskSize) throws LibraryException {
     if (diskSize > maxDiskBytes) {
       throw new LibraryException(
@@ -85,11 +77,7 @@ enum ContainerFormat {
     return this == VMDK || this == VMDK_STREAM || this == VHDX;
   }
 
-  /**
-   * The disk size in this format, rounded up to whole sectors and at least one sector.
-   *
-   * @param sectorBytes the guest-visible sector size
-   */
+  /** The disk size rounded up to whole guest sectors, and at least one sector. */
   long paddedSize(long diskSize, int sectorBytes) {
     long sectors = (diskSize + SECTOR_BYTES - 1) & -SECTOR_BYTES;
     return switch (this) {
@@ -112,12 +100,7 @@ enum ContainerFormat {
     };
   }
 
-  /**
-   * Starts an image in a block-based format.
-   *
-   * @param name the file name
-   * @param sectorBytes the guest-visible sector size
-   */
+  /** Starts an image in a block-based format, given its file name and guest sector size. */
   BlockWriter writer(FileChannel file, DataBlocks data, String name, int sectorBytes)
       throws IOException {
     return switch (this) {

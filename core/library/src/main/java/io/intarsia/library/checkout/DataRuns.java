@@ -15,10 +15,7 @@ final class DataRuns {
     void run(int from, int length) throws IOException;
   }
 
-  /**
-   * Visits the runs in order, each as long as possible; the parts of blocks at both ends of the
-   * piece count as blocks.
-   */
+  /** Visits the maximal runs in order; partial blocks at both ends count as blocks. */
   static void visit(long diskOffset, byte[] bytes, int offset, int length, Visitor visitor)
       throws IOException {
     int run = 0;

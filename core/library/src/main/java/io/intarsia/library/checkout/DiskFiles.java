@@ -29,11 +29,8 @@ final class DiskFiles {
   }
 
   /**
-   * Writes all.
-   *
-   * @param name of the version
-   * @param backing on whose disks they are to stand, or null
-   * @param out where the disk goes when no file is named
+   * Writes the named version, as overlays if {@code backing} is given; to {@code out} without a
+   * file.
    */
   CheckOutResult write(
       String name,

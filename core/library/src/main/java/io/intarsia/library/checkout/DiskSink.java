@@ -8,19 +8,10 @@ import java.io.IOException;
  */
 public interface DiskSink extends AutoCloseable {
 
-  /**
-   * Called once, before anything is written.
-   *
-   * @param bytes a lower bound for the amount of data
-   */
+  /** Called once before any write, with a lower bound for the amount of data. */
   default void expect(long bytes) {}
 
-  /**
-   * Writes bytes of the disk.
-   *
-   * @param zeros so many zeros follow on the disk, up to the end of a block of 4 KiB; they need not
-   *     be written
-   */
+  /** Writes data that is followed by {@code zeros} optional zeros, up to a 4 KiB boundary. */
   void write(long diskOffset, byte[] bytes, int offset, int length, int zeros) throws IOException;
 
   /** Whether zeros must be written too, because the target holds other bytes. */

@@ -36,7 +36,6 @@ final class DiskWriter {
     this(session, FrameWindow.MAX_PIECES, map, sink, verify, progress);
   }
 
-  /** The same with windows of another size. */
   DiskWriter(
       ReadingSession session,
       int piecesPerWindow,
@@ -52,11 +51,7 @@ final class DiskWriter {
     this.window = new FrameWindow(sink, verify, progress);
   }
 
-  /**
-   * Writes the whole disk and returns the number of data bytes written.
-   *
-   * @param begin receives the total for progress reports, before the first report
-   */
+  /** Writes the disk and returns the data bytes written; {@code begin} first receives the total. */
   long write(LongConsumer begin) throws IOException {
     if (sink.wantsZeros()) {
       begin.accept(map.diskSize());

@@ -59,18 +59,12 @@ final class GatheredBlocks implements Closeable {
     }
   }
 
-  /**
-   * @param file is closed with this
-   */
+  /** Takes ownership of the file. */
   GatheredBlocks(DirectFile file) {
     this.file = file;
   }
 
-  /**
-   * Writes whole blocks: bytes, and zeros up to a block's end.
-   *
-   * @param disk a multiple of {@link #BLOCK}, as {@code length + zeros} is
-   */
+  /** Writes data and trailing zeros, which must start and end on {@link #BLOCK} boundaries. */
   void write(long disk, byte[] bytes, int offset, int length, int zeros) throws IOException {
     long end = disk + length;
     long pos = disk;

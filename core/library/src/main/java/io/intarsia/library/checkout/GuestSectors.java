@@ -10,11 +10,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sector size that the guest of a stored disk uses. A partition table is recognized only on a
- * disk with the sector size that it was created for.
- *
- * @param stated the size according to the disk's image or, failing that, its partition table; 0 if
- *     unknown
+ * The guest's sector size according to the image or else the partition table; 0 if unknown. A
+ * partition table is recognized only with the sector size that it was created for.
  */
 public record GuestSectors(int stated) {
   private static final int USUAL = 512;
@@ -32,11 +29,7 @@ public record GuestSectors(int stated) {
     return stated == 0 ? USUAL : stated;
   }
 
-  /**
-   * A warning if a raw disk cannot preserve the sector size, otherwise null.
-   *
-   * @param file the raw file or device
-   */
+  /** A warning if this raw file or device cannot preserve the sector size, otherwise null. */
   public @Nullable String lostInRaw(Path file) throws IOException {
     return Files.isRegularFile(file) ? lostIn(ContainerFormat.RAW) : lostOn(file);
   }

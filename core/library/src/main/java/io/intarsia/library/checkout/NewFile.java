@@ -26,11 +26,7 @@ public final class NewFile implements AutoCloseable {
   private final boolean syncs;
   private boolean kept;
 
-  /**
-   * The destination of a file.
-   *
-   * @param syncs false if the user can recreate the file after a power failure
-   */
+  /** The destination of a file; {@code syncs} is false if it can be recreated after a crash. */
   record Target(Path path, boolean syncs) {}
 
   private NewFile(Path target, Path temporary, FileChannel channel, boolean syncs) {
@@ -40,11 +36,7 @@ public final class NewFile implements AutoCloseable {
     this.channel = channel;
   }
 
-  /**
-   * Begins a file.
-   *
-   * @throws UnwritableException if there can be none in that directory
-   */
+  /** Starts a file; throws {@link UnwritableException} if the directory does not allow it. */
   public static NewFile create(Path target) throws IOException {
     return create(new Target(target, true));
   }

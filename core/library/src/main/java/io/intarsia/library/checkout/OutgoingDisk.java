@@ -34,9 +34,7 @@ interface OutgoingDisk {
   void addTo(DataBlocks data) throws IOException;
 
   /**
-   * Writes the whole disk in any order, and returns the number of data bytes written.
-   *
-   * @param begin receives the total for progress reports, before the first report
+   * Writes the disk in any order; returns the data bytes. {@code begin} first receives the total.
    */
   long copy(DiskSink sink, LongConsumer begin) throws IOException;
 

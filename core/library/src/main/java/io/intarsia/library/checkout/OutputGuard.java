@@ -20,11 +20,7 @@ public final class OutputGuard {
 
   private OutputGuard() {}
 
-  /**
-   * Checks a path that is about to be written.
-   *
-   * @throws LibraryException if it is in use
-   */
+  /** Throws {@link LibraryException} if a path that is about to be written is in use. */
   public static void requireUnused(Path path) throws IOException {
     boolean readersCount = mayBeDisk(path);
     long end = System.nanoTime() + GRACE.toNanos();

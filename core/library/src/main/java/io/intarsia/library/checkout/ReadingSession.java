@@ -25,10 +25,7 @@ public final class ReadingSession {
   private IndexTrace seen;
   private @Nullable ChunkReader reader;
 
-  /**
-   * @param manifest the version's manifest
-   * @param renewal the interval between checks for gc activity
-   */
+  /** Checks for gc activity at intervals of {@code renewal}. */
   public ReadingSession(Workspace workspace, Fingerprint manifest, Duration renewal)
       throws IOException {
     this.workspace = workspace;
@@ -48,11 +45,7 @@ public final class ReadingSession {
     return known;
   }
 
-  /**
-   * Renews the session if gc has done something since, and the version was not removed.
-   *
-   * @return whether there is another reader
-   */
+  /** Renews the session if gc has run and the version still exists; true if the reader changed. */
   public boolean renew() throws IOException {
     if (!isDue()) {
       return false;

@@ -10,7 +10,6 @@ public interface VersionDisks {
   /** {@code NAME@V}. */
   String name();
 
-  /** How many there are. */
   int count();
 
   /** Opens one, from 0; closed by the caller. */

@@ -21,12 +21,7 @@ public final class CompareVersions {
 
   private CompareVersions() {}
 
-  /**
-   * Compares two image manifests.
-   *
-   * @param a fingerprint of the first
-   * @param b fingerprint of the second
-   */
+  /** Compares two images, given the fingerprints of their manifests. */
   public static Comparison compare(ObjectSource objects, Fingerprint a, Fingerprint b)
       throws IOException {
     FoundDifferences found = new FoundDifferences();
@@ -34,11 +29,7 @@ public final class CompareVersions {
     return found.result();
   }
 
-  /**
-   * The same, entry by entry.
-   *
-   * @param a null if all that the second one has is new
-   */
+  /** Visits the differing entries; if {@code a} is null, everything is new. */
   public static void compare(
       ObjectSource objects, @Nullable Fingerprint a, Fingerprint b, EntryVisitor visitor)
       throws IOException {
@@ -53,12 +44,7 @@ public final class CompareVersions {
     }
   }
 
-  /**
-   * Compares two entries and what is below them.
-   *
-   * @param partition of the second, or null for the root file system
-   * @param path of the second
-   */
+  /** Compares two subtrees; partition (null for the root file system) and path are the second's. */
   public static Comparison compare(
       ObjectSource objects,
       DirectoryEntry a,
@@ -71,7 +57,7 @@ public final class CompareVersions {
     return found.result();
   }
 
-  /** The same, entry by entry. */
+  /** Visits the differing entries of two subtrees. */
   public static void compare(
       ObjectSource objects,
       DirectoryEntry a,

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface EntryVisitor {
   /**
-   * Two entries, of which one may be missing. They may be equal: those of a directory are where
-   * only something below differs.
-   *
-   * @param path absolute, with the partition before it unless in the root file system
+   * Receives two entries, one possibly null. They are equal if only descendants differ. The path is
+   * absolute, prefixed with the partition outside the root file system.
    */
   void entries(byte[] path, @Nullable DirectoryEntry a, @Nullable DirectoryEntry b);
 }

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the paths that differ. */
 final class FoundDifferences implements EntryVisitor {
   private final List<byte[]> added = new ArrayList<>();
   private final List<byte[]> removed = new ArrayList<>();

@@ -44,7 +44,6 @@ public record PackageComparison(
     }
   }
 
-  /** Compares the packages of two versions. */
   public static PackageComparison of(List<InstalledPackage> a, List<InstalledPackage> b) {
     Map<Name, Both> names = new TreeMap<>();
     a.forEach(each -> addDistinct(both(names, each).before, each));

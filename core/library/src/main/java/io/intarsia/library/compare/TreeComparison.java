@@ -27,11 +27,7 @@ final class TreeComparison {
     this.visitor = visitor;
   }
 
-  /**
-   * Compares two trees, one of which may be missing.
-   *
-   * @param path of the roots: {@code /}, or with the partition before it
-   */
+  /** Compares two trees, one possibly null, at {@code /} with an optional partition prefix. */
   void compare(byte[] path, @Nullable DirectoryEntry a, @Nullable DirectoryEntry b)
       throws IOException {
     entries(path, a, b);

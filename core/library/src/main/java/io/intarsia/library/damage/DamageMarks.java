@@ -31,7 +31,6 @@ import java.util.Set;
 public record DamageMarks(Set<PackId> packs, Map<VersionId, Long> versions) {
   public static final String KEY = "damage";
 
-  /** Nothing is known to be damaged. */
   public static final DamageMarks NONE = new DamageMarks(Set.of(), Map.of());
 
   private static final String MAGIC = "INTDAMG\n";

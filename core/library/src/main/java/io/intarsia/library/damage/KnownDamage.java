@@ -44,11 +44,7 @@ public final class KnownDamage {
     return packs;
   }
 
-  /**
-   * Saves the result of a verification.
-   *
-   * @param verified packs that it has read in full
-   */
+  /** Saves the result of a verification that has read the {@code verified} packs in full. */
   public static void save(Workspace workspace, DamageMarks marks, Set<PackId> verified)
       throws IOException {
     marks.write(workspace.location(), workspace.keys());

@@ -89,10 +89,8 @@ public final class Quarantine {
   }
 
   /**
-   * Retires the marked packs, copies what is intact in them, and checks the marked versions again.
-   * If all versions are complete then, the packs are condemned.
-   *
-   * @return the marks that remain
+   * Retires and salvages the marked packs, and condemns them if all marked versions are then
+   * complete. Returns the remaining marks.
    */
   public static DamageMarks resolve(Workspace workspace, Search search) throws IOException {
     DamageMarks marks = KnownDamage.stored(workspace);
@@ -179,11 +177,7 @@ public final class Quarantine {
     }
   }
 
-  /**
-   * Whether a version is known to be damaged.
-   *
-   * @param id fingerprint of its manifest, in hexadecimal
-   */
+  /** Whether the version with this hexadecimal manifest fingerprint is known to be damaged. */
   public boolean isDamaged(String id) throws IOException {
     return !marks.versions().isEmpty()
         && workspace.catalog().roots().stream()

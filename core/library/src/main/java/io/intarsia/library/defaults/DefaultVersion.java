@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The warnings for an image whose default version is not its newest. Every command that creates a
  * version prints them.
- *
- * @param library the library that contains the image
  */
 public record DefaultVersion(Library library) {
 

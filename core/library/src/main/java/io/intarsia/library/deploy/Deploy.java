@@ -63,7 +63,7 @@ public final class Deploy {
     }
   }
 
-  /** The same from a server. */
+  /** Deploys from a server. */
   public static DeployResult run(Server server, DeployRequest request, Progress progress)
       throws IOException {
     long start = System.nanoTime();
@@ -177,11 +177,7 @@ public final class Deploy {
     }
   }
 
-  /**
-   * The same, of a file that has the size of the disk, or a larger device.
-   *
-   * @param old what it holds, or null where that is not known
-   */
+  /** Updates a file of the right size or a larger device, whose content is {@code old} if known. */
   private DeployResult update(NearDisks.@Nullable Candidate candidate, @Nullable KnownDisk old)
       throws IOException {
     try (PatchedFile patched = new PatchedFile(SparseFile.open(file));

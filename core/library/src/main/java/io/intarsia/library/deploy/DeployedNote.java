@@ -42,7 +42,6 @@ public record DeployedNote(
 
   private static final int MAX_BYTES = 4096;
 
-  /** What a file is. */
   public enum Kind {
     /** The bytes of the disk. */
     DISK("intarsia deployed disk 1"),
@@ -124,9 +123,7 @@ public record DeployedNote(
     return size == file.size() && inode == file.inode() && mtimeNanos == file.mtimeNanos();
   }
 
-  /**
-   * Whether it says that the file holds an image's only disk, on that of another one or on none.
-   */
+  /** Whether the file holds this version's only disk, on the given backing version or none. */
   public boolean isLayer(Fingerprint version, @Nullable Fingerprint on) {
     return disk == 0 && manifest.equals(version) && Objects.equals(below, on);
   }
@@ -183,11 +180,7 @@ public record DeployedNote(
             + "\n");
   }
 
-  /**
-   * Marks a file as being updated, so that it is not trusted until the update finishes.
-   *
-   * @param from its previous version, or null
-   */
+  /** Marks a file as untrusted until its update from version {@code from}, if any, finishes. */
   static void writeUnfinished(Path file, @Nullable String from, String to) throws IOException {
     write(file, "unfinished from " + (from == null ? "unknown" : from) + " to " + to + "\n");
   }

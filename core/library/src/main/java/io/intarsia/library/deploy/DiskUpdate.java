@@ -23,7 +23,6 @@ final class DiskUpdate {
   private final PatchedFile file;
   private final WantedChunks chunks;
 
-  /** Finds out where a file may have other bytes than the disk. */
   @FunctionalInterface
   interface Differences {
     RangeList ranges(long from, long to) throws IOException;
@@ -37,11 +36,7 @@ final class DiskUpdate {
     this.chunks = new WantedChunks(file, progress);
   }
 
-  /**
-   * Updates a file whose current content is known.
-   *
-   * @param near another disk that may supply some of the data, or null
-   */
+  /** Updates a file with known content, optionally copying from a {@code near} disk. */
   void from(BlockMap old, @Nullable NearDisk near) throws IOException {
     ExecutorService threads = Threads.start("deploy");
     try {

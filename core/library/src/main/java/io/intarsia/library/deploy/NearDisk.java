@@ -25,8 +25,7 @@ final class NearDisk implements Closeable {
   private long copied;
 
   /**
-   * @param difference of the disk that is deployed to this one
-   * @param target the file that is written
+   * {@code difference} compares the deployed disk with this one; {@code target} is the output file.
    */
   NearDisk(NearDisks.Candidate candidate, MapDifference difference, Path target)
       throws IOException {
@@ -42,12 +41,7 @@ final class NearDisk implements Closeable {
     }
   }
 
-  /**
-   * Copies what is equal here.
-   *
-   * @param wanted ranges in {@code [start, end)}
-   * @return the rest of them
-   */
+  /** Copies the matching parts of the wanted ranges in {@code [start, end)}; returns the rest. */
   RangeList copy(RangeList wanted, long start, long end, PatchedFile file) throws IOException {
     if (wanted.next(start, end) == end) {
       return wanted;

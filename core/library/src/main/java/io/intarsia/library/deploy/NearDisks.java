@@ -28,13 +28,7 @@ final class NearDisks {
   /** A disk with a valid note. */
   record Candidate(Path file, DeployedNote note, KnownDisk disk) {}
 
-  /**
-   * Finds the nearest disk.
-   *
-   * @param target is not looked at
-   * @return null when none has anything in common
-   * @throws LibraryException when the directory cannot be read
-   */
+  /** The most similar disk in a directory other than {@code target}; null if none shares data. */
   static @Nullable Candidate nearest(Path directory, Origin origin, Path target)
       throws IOException {
     if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {

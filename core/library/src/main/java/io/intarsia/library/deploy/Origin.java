@@ -20,7 +20,6 @@ interface Origin {
   /** {@code NAME@V}. */
   String name();
 
-  /** The name of the image. */
   String image();
 
   /** The id of the version. */
@@ -49,11 +48,7 @@ interface Origin {
   /** Writes all that is wanted, from the store. */
   void write(WantedChunks wanted, ExecutorService threads) throws IOException;
 
-  /**
-   * Writes the whole disk to a new file, where there is a faster way than by its chunks.
-   *
-   * @return the bytes that were written; empty if there is no such way
-   */
+  /** Writes a new file by a faster method, if there is one; returns the bytes written. */
   OptionalLong checkOut(Path file, Progress progress) throws IOException;
 
   /** The number of the disk that a request means. */

@@ -18,9 +18,7 @@ final class PatchedFile implements DiskSink {
   private final SparseFile file;
   private final LongAdder written = new LongAdder();
 
-  /**
-   * @param file is closed with this
-   */
+  /** Takes ownership of the file. */
   PatchedFile(SparseFile file) {
     this.file = file;
   }

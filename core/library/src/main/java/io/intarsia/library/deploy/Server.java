@@ -4,12 +4,7 @@ import io.intarsia.library.cache.Contents;
 import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
 
-/**
- * A server's library as the source of a local deployment.
- *
- * @param version the version to deploy
- * @param retries repeats calls after a connection failure
- */
+/** A version on a server; {@code retries} repeats calls after a connection failure. */
 public record Server(Contents contents, VersionDetails version, Retries retries) {
   /** An idempotent operation. */
   @FunctionalInterface

@@ -22,12 +22,7 @@ final class WantedChunks {
   private final Progress progress;
   private int pieces;
 
-  /**
-   * A part of a chunk.
-   *
-   * @param disk where it belongs
-   * @param from its first byte in the chunk
-   */
+  /** A piece at offset {@code disk} of the disk and {@code from} of the chunk. */
   record Piece(long disk, int from, int length) {}
 
   WantedChunks(PatchedFile file, Progress progress) {
@@ -40,7 +35,6 @@ final class WantedChunks {
     pieces++;
   }
 
-  /** How many are left. */
   int pieces() {
     return pieces;
   }
@@ -66,11 +60,7 @@ final class WantedChunks {
     return taken;
   }
 
-  /**
-   * Writes a chunk to its places.
-   *
-   * @return the bytes of these
-   */
+  /** Writes a chunk to all its offsets, and returns the bytes written. */
   long write(Fingerprint chunk, byte[] bytes, int offset, int length) throws IOException {
     long written = 0;
     for (Piece piece : take(chunk, length)) {

@@ -44,18 +44,12 @@ final class FactFile {
     this.size = size;
   }
 
-  /** Gives the bytes of a fact. */
   @FunctionalInterface
   interface Source {
     byte[] read() throws IOException;
   }
 
-  /**
-   * Opens a file.
-   *
-   * @throws java.nio.file.NoSuchFileException if there is none
-   * @throws io.intarsia.store.error.StoreException if it is damaged, or of another version
-   */
+  /** Opens a file; throws if it is missing, damaged or of another format version. */
   static FactFile open(BlobStore blobs, String key) throws IOException {
     try (Blob blob = blobs.open(key)) {
       byte[] header = new byte[HEADER_LENGTH];
@@ -142,11 +136,7 @@ final class FactFile {
     return -1;
   }
 
-  /**
-   * The bytes of a fact.
-   *
-   * @param entry its place in the table
-   */
+  /** The fact at an index of the table. */
   byte[] read(int entry) throws IOException {
     long position = LittleEndian.i64(table, entry + POSITION);
     int length = LittleEndian.i32(table, entry + BYTES);

@@ -4,12 +4,7 @@ package io.intarsia.library.error;
 public final class DamagedVersionException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Describes the damage and the affected version.
-   *
-   * @param version {@code NAME@V}
-   * @param cause identifies the file, frame and chunk
-   */
+  /** Describes the damage to {@code NAME@V}; the cause identifies the file, frame and chunk. */
   public DamagedVersionException(String version, Exception cause) {
     super(
         version

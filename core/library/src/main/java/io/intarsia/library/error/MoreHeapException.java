@@ -13,9 +13,7 @@ public final class MoreHeapException extends LibraryException {
 
   private final long heapBytes;
 
-  /**
-   * @param heapBytes the maximum heap size for the restarted process
-   */
+  /** Takes the maximum heap size for the restarted process. */
   public MoreHeapException(long heapBytes) {
     super(
         "this image has too many files for the Java heap; its limit in bytes is "

@@ -42,7 +42,6 @@ final class EntryWriter {
     syncs = true;
   }
 
-  /** How many names were created. */
   long written() {
     return written;
   }

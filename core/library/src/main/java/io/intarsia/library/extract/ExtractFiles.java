@@ -25,11 +25,7 @@ public final class ExtractFiles {
   private final Path directory;
   private final Progress progress;
 
-  /**
-   * Prepares an extraction.
-   *
-   * @param directory created if missing; nothing outside it is written
-   */
+  /** The directory is created if missing; nothing outside it is written. */
   public ExtractFiles(Workspace workspace, PathReference path, Path directory, Progress progress) {
     this.workspace = workspace;
     this.path = path;

@@ -21,11 +21,7 @@ final class Extraction {
     this.progress = progress;
   }
 
-  /**
-   * Writes it.
-   *
-   * @return what could not be kept or written, damaged files among it
-   */
+  /** Extracts, and returns what could not be preserved or written, including damaged files. */
   ExtractResult run(TreeOrigin origin) throws IOException {
     boolean isNew = Files.notExists(directory);
     if (isNew) {

@@ -4,7 +4,6 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
 
-/** The source of file data. */
 @FunctionalInterface
 interface FileContents {
 

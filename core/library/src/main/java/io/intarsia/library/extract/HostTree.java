@@ -3,7 +3,6 @@ package io.intarsia.library.extract;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 
-/** Writes a tree into a host directory. */
 final class HostTree implements TreeTarget {
   private final OpenDirectories where;
   private final EntryWriter writer;

@@ -9,9 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file system that the guest mounts in an extracted tree, but that could not be included.
- *
- * @param isFailure whether the requested directory came out empty as a result
+ * A guest mount that was left out; {@code isFailure} if that left the requested directory empty.
  */
 record MountNote(byte[] path, String reason, boolean isFailure) {
 

@@ -31,11 +31,7 @@ final class Notes {
     byte[] path();
   }
 
-  /**
-   * Counts a file.
-   *
-   * @param what the problem, phrased as the start of a sentence; must come from a small fixed set
-   */
+  /** Counts a file under {@code what}, the start of a sentence from a small fixed set. */
   void add(String what, PathBytes path) {
     kinds.computeIfAbsent(what, _ -> new Kind(path.path())).count++;
   }

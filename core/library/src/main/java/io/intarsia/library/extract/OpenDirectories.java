@@ -21,12 +21,7 @@ final class OpenDirectories implements AutoCloseable {
   private final List<byte[]> names = new ArrayList<>();
   private int[] descriptors = new int[16];
 
-  /**
-   * Starts at one directory.
-   *
-   * @param descriptor an open descriptor that the caller continues to own
-   * @param prefix the directory's path inside the image; empty for the root
-   */
+  /** Starts at a descriptor that the caller owns, whose path in the image is {@code prefix}. */
   OpenDirectories(Posix posix, int descriptor, byte[] prefix) {
     this.posix = posix;
     this.prefix = prefix;
@@ -54,7 +49,6 @@ final class OpenDirectories implements AutoCloseable {
     close(last - MAX_OPEN);
   }
 
-  /** Goes up. */
   void leave() {
     close(names.size());
     names.removeLast();
@@ -84,11 +78,7 @@ final class OpenDirectories implements AutoCloseable {
     }
   }
 
-  /**
-   * Opens the directory of a path inside the image that was extracted before; the caller closes it.
-   *
-   * @return a descriptor, or a negated error number
-   */
+  /** Opens an extracted path's directory; returns a descriptor to close, or a negated errno. */
   int openParent(byte[] path) {
     int from = prefix.length + 1;
     int parent = posix.openPath(descriptors[0], new byte[] {'.'}, true);

@@ -145,11 +145,7 @@ final class Posix implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates a device or fifo that only its owner can use.
-   *
-   * @param type one of the S_IF constants
-   */
+  /** Creates a private device or FIFO; the type is one of the S_IF constants. */
   int makeNode(int directory, byte[] name, int type, int major, int minor) {
     long device =
         (major & 0xFFFL) << 8
@@ -167,7 +163,6 @@ final class Posix implements AutoCloseable {
     }
   }
 
-  /** Removes a directory that is empty. */
   int removeDirectory(int directory, byte[] name) {
     try (Arena call = Arena.ofConfined()) {
       return (int) call(UNLINKAT, directory, text(call, name), AT_REMOVEDIR, 0, 0);
@@ -229,12 +224,7 @@ final class Posix implements AutoCloseable {
     }
   }
 
-  /**
-   * Writes some bytes.
-   *
-   * @param length up to {@link #MAX_WRITE}
-   * @return how many were written
-   */
+  /** Writes up to {@link #MAX_WRITE} bytes, and returns how many were written. */
   int write(int descriptor, byte[] bytes, int from, int length, long offset) {
     MemorySegment.copy(bytes, from, data, ValueLayout.JAVA_BYTE, 0, length);
     return (int) call(PWRITE, descriptor, data.address(), length, offset, 0);

@@ -19,7 +19,6 @@ public final class PosixAcl {
 
   private PosixAcl() {}
 
-  /** Whether an attribute of that name is an access control list. */
   public static boolean isAcl(String attribute) {
     return attribute.equals("system.posix_acl_access")
         || attribute.equals("system.posix_acl_default");

@@ -51,11 +51,7 @@ public final class ReceivedTree implements TreeOrigin {
     }
   }
 
-  /**
-   * Writes what comes into a directory of this machine, never outside it.
-   *
-   * @return what could not be kept or written, damaged files among it
-   */
+  /** Extracts into a local directory, never outside it; returns what could not be preserved. */
   public static ExtractResult extract(InputStream stream, Path directory, Progress progress)
       throws IOException {
     return new Extraction(directory, progress).run(new ReceivedTree(stream));
@@ -83,7 +79,7 @@ public final class ReceivedTree implements TreeOrigin {
     }
   }
 
-  /** Said with each name. */
+  /** Does nothing: each name carries this information. */
   @Override
   public LinkGroups links() {
     return new LinkGroups();

@@ -73,11 +73,7 @@ public final class SentTree implements TreeTarget {
             : path.length == 1 ? new byte[0] : path);
   }
 
-  /**
-   * Sends what a path leads to.
-   *
-   * @throws DamagedVersionException when what leads to the path is damaged; nothing was sent
-   */
+  /** Sends a file or tree; throws before sending anything if the path to it is damaged. */
   public static void send(
       Workspace workspace, PathReference path, OutputStream target, Progress progress)
       throws IOException {
@@ -170,7 +166,6 @@ public final class SentTree implements TreeTarget {
     }
   }
 
-  /** The data of one file. */
   private final class Data implements ContentBytes.Visitor {
     @Override
     public void bytes(byte[] bytes) throws IOException {

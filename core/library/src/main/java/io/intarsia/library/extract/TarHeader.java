@@ -31,10 +31,7 @@ final class TarHeader {
   private TarHeader() {}
 
   /**
-   * All that stands before the data.
-   *
-   * @param name in the archive; that of a directory ends in a slash
-   * @param link name in the archive of the same file under another name; empty for none
+   * An entry's headers. Directory names end in a slash; {@code link} is empty unless hard-linked.
    */
   static byte[] of(byte[] name, DirectoryEntry entry, byte[] link) {
     TarHeader header = new TarHeader();

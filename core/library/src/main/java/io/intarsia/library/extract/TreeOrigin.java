@@ -17,7 +17,6 @@ interface TreeOrigin extends FileContents {
   /** Whether it is a root, of which only what is in it is written. */
   boolean isRoot();
 
-  /** Takes a name. */
   @FunctionalInterface
   interface NameVisitor {
     void name(byte[] name) throws IOException;
@@ -29,11 +28,11 @@ interface TreeOrigin extends FileContents {
   /** The hard link groups, unless each entry identifies its own. */
   LinkGroups links() throws IOException;
 
-  /** Hands out the bytes of a regular file, which {@link #write} has just given away. */
+  /** Supplies the data of the regular file that {@link #write} has just passed on. */
   @Override
   void visitContent(DirectoryEntry file, ContentBytes.Visitor visitor) throws IOException;
 
-  /** Gives all away. */
+  /** Passes all entries to the target. */
   void write(HostTree target) throws IOException;
 
   /** The mounts that were left out. Call this after {@link #write}. */

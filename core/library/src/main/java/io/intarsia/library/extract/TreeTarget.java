@@ -12,11 +12,7 @@ interface TreeTarget {
   /** Goes up, when all that is in the directory was taken. */
   void leave(DirectoryEntry directory) throws IOException;
 
-  /**
-   * Receives any entry except a directory.
-   *
-   * @throws IOException including the store's exceptions for lost data
-   */
+  /** Receives any entry except a directory; may throw the store's exceptions for lost data. */
   void write(DirectoryEntry entry) throws IOException;
 
   /** Names what {@link #write} found damaged. */

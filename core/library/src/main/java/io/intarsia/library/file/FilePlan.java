@@ -25,7 +25,7 @@ final class FilePlan implements FileRuns {
 
   private FilePlan() {}
 
-  /** Asks an image for its map; returns pieces in order of the file, none over another. */
+  /** The pieces of an image file according to its map, in file order and without overlaps. */
   static List<FilePiece> of(DiskImage image, ByteSource file, ExecutorService threads)
       throws IOException {
     FilePlan plan = new FilePlan();

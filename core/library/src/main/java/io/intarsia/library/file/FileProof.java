@@ -29,22 +29,12 @@ final class FileProof {
     this.kept = kept;
   }
 
-  /**
-   * The result of the comparison.
-   *
-   * @param sha256 the SHA-256 of the original file
-   * @param wrong the offsets of the pieces that do not match; empty if the file is reproduced
-   *     exactly
-   */
+  /** The original's SHA-256, and the offsets of the pieces that were not reproduced exactly. */
   record Result(Fingerprint sha256, Set<Long> wrong) {}
 
   private record Step(byte[] bytes, Set<Long> wrong) {}
 
-  /**
-   * Runs the comparison.
-   *
-   * @throws LibraryException if verbatim bytes differ, which means that the file has changed
-   */
+  /** Throws {@link LibraryException} if verbatim bytes differ, since the file has then changed. */
   Result run(ExecutorService threads, Progress progress) throws IOException {
     MessageDigest digest = MessageDigests.sha256();
     Set<Long> wrong = new HashSet<>();

@@ -40,9 +40,6 @@ public final class KeepFile {
   private final Progress progress;
   private InsertCounts counts = new InsertCounts(0, 0, 0, 0, 0);
 
-  /**
-   * @param file of the image
-   */
   public KeepFile(
       Workspace workspace,
       DiskImage image,
@@ -57,11 +54,9 @@ public final class KeepFile {
   }
 
   /**
-   * Stores what the disk does not have.
+   * Stores what the sealed disks lack, and returns the recipe without storing it.
    *
-   * @param manifest of the image, whose disks are sealed
-   * @return the recipe, not stored itself
-   * @throws LibraryException when the file is too large, or changed meanwhile
+   * @throws LibraryException if the file is too large or has changed
    */
   public FileRecipe run(Fingerprint manifest) throws IOException {
     List<FilePiece> pieces = FilePlan.of(image, file, threads);
@@ -123,7 +118,7 @@ public final class KeepFile {
     return counts;
   }
 
-  /** What people should know of it, a sentence each. */
+  /** Warnings for the user. */
   public List<String> notes() {
     return counts.newChunkBytes() > Math.max(WARNING_THRESHOLD_BYTES, file.size() / 10)
         ? List.of(
@@ -132,7 +127,6 @@ public final class KeepFile {
         : List.of();
   }
 
-  /** Adds what two inserters have put. */
   public static InsertCounts sum(InsertCounts a, InsertCounts b) {
     return new InsertCounts(
         a.newChunks() + b.newChunks(),

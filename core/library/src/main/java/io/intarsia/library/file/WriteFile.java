@@ -27,20 +27,13 @@ public final class WriteFile {
   private final Progress progress;
   private long writtenBytes;
 
-  /**
-   * @param file from {@link io.intarsia.library.Library#openFile}; stays open
-   */
+  /** Takes the result of {@link io.intarsia.library.Library#openFile}, and leaves it open. */
   public WriteFile(ByteSource file, Progress progress) {
     this.file = file;
     this.progress = progress;
   }
 
-  /**
-   * Writes the whole file.
-   *
-   * @param target appears only when complete; null to write to {@code out}
-   * @throws LibraryException if the target is not a regular file
-   */
+  /** Atomically writes a regular file, or writes to {@code out} if the target is null. */
   public CheckOutResult run(@Nullable Path target, OutputStream out) throws IOException {
     long start = System.nanoTime();
     if (target == null) {

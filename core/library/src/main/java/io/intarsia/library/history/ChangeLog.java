@@ -51,12 +51,7 @@ public final class ChangeLog {
     }
   }
 
-  /**
-   * The changes to the images that the user may read, oldest first.
-   *
-   * @param name the image to report on, even if all its versions are removed; null for all
-   * @param since the earliest time to include, or null
-   */
+  /** The changes to readable images, oldest first; a null name or time does not filter. */
   public static List<LogEntry> read(
       Workspace workspace, Catalog catalog, @Nullable String name, @Nullable Instant since)
       throws IOException {

@@ -86,11 +86,7 @@ public final class DetailChanges {
         });
   }
 
-  /**
-   * Locks an image, or updates the user's lock.
-   *
-   * @param holderMayCommit whether the user may still add versions
-   */
+  /** Locks an image or updates the user's lock, optionally still allowing their commits. */
   public void lock(String name, @Nullable String reason, boolean holderMayCommit)
       throws IOException {
     requireLength(MAX_REASON, reason, "a reason");
@@ -152,7 +148,6 @@ public final class DetailChanges {
     }
   }
 
-  /** Makes a change of an image as the catalog has it under the commit lock. */
   @FunctionalInterface
   private interface Change {
     CatalogChange of(Image image) throws IOException;

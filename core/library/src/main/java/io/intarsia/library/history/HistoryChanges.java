@@ -39,7 +39,7 @@ public final class HistoryChanges {
     });
   }
 
-  /** Has the bare name mean the newest version again. */
+  /** Makes the newest version the default again. */
   public void unsetDefault(String name) throws IOException {
     commit(catalog ->
         new CatalogChange.DefaultSet(toChange(catalog, name, AccessRight.WRITE).id(), null));
@@ -129,7 +129,6 @@ public final class HistoryChanges {
     return image;
   }
 
-  /** Makes a change, knowing the catalog under the commit lock. */
   @FunctionalInterface
   interface Change {
     CatalogChange make(Catalog catalog) throws IOException;

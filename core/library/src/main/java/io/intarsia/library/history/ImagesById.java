@@ -22,7 +22,6 @@ public final class ImagesById {
     this.catalog = catalog;
   }
 
-  /** The image with that id, or null. */
   public @Nullable Image get(long id) throws CatalogException {
     if (known.size() == MANY && !known.containsKey(id)) {
       catalog.images().forEach(image -> known.putIfAbsent(image.id(), image));

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The ancestors of a version. */
 public final class Lineage {
   private Lineage() {}
 

@@ -41,11 +41,7 @@ public final class OutdatedImages {
     }
   }
 
-  /**
-   * Begins a search, for a caller that walks over all versions anyway.
-   *
-   * @param readable the images that have a version and that the user may read, by name
-   */
+  /** Starts a search among the readable images, for a caller that visits all versions anyway. */
   public OutdatedImages(Collection<Image> readable) {
     readable.forEach(image -> images.put(image.id(), image));
   }

@@ -17,11 +17,7 @@ import java.util.List;
  */
 public record UserRename(String from, String to) {
 
-  /**
-   * Applies the changes.
-   *
-   * @throws LibraryException if the user has live images, whose owner cannot be changed
-   */
+  /** Throws {@link LibraryException} if the user has live images, whose owner cannot change. */
   public void run(Workspace workspace) throws IOException {
     Catalog catalog = workspace.soundCatalog();
     List<String> live =

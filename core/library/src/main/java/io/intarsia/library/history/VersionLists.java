@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Lists images and versions. */
 public final class VersionLists {
   private VersionLists() {}
 
@@ -45,7 +44,6 @@ public final class VersionLists {
     return images;
   }
 
-  /** One of them. */
   public static ImageSummary image(
       ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
     Image image = VersionFinder.image(rights, catalog, name);
@@ -68,11 +66,7 @@ public final class VersionLists {
         image.id());
   }
 
-  /**
-   * Versions that were removed, by image and number.
-   *
-   * @param name of the only image that is asked about, or null
-   */
+  /** The removed versions of one image, or all if the name is null, by image and number. */
   public static List<VersionSummary> removed(
       ImageRights rights, Catalog catalog, @Nullable String name, DamageMarks marks)
       throws IOException {

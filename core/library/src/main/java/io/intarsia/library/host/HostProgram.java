@@ -51,11 +51,7 @@ public final class HostProgram {
     return new Outcome(process.onExit().join().exitValue(), output.strip(), "");
   }
 
-  /**
-   * Like {@link #attempt}, for a program that must succeed.
-   *
-   * @throws LibraryException with the first line of its output, if it fails
-   */
+  /** Like {@link #attempt}, but on failure throws with the first line of the output. */
   public static String run(List<String> words) throws IOException {
     Outcome outcome = attempt(words);
     if (outcome.status() != 0) {

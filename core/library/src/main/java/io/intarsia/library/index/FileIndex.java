@@ -44,12 +44,10 @@ public final class FileIndex {
     return parts;
   }
 
-  /** How many entries there are. */
   public int entries() {
     return firstEntry[parts.size()];
   }
 
-  /** How many directories there are. */
   public int directories() {
     return firstDirectory[parts.size()];
   }
@@ -59,7 +57,6 @@ public final class FileIndex {
     return versions.size();
   }
 
-  /** The version with an image manifest, or null. */
   public @Nullable IndexedVersion version(Fingerprint manifest) {
     return versions.get(manifest);
   }
@@ -107,7 +104,6 @@ public final class FileIndex {
     return parts.get(part).directory(directory - firstDirectory[part]);
   }
 
-  /** The name of an entry. */
   public byte[] name(int entry) {
     return IndexedEntry.name(record(entry));
   }

@@ -40,16 +40,14 @@ public final class IndexFiles {
   private final ObjectSource objects;
   private final @Nullable Coordination coordination;
 
-  /**
-   * @param writable whether anything may be written
-   */
+  /** Writes nothing unless {@code writable}. */
   public IndexFiles(Store store, boolean writable) {
     this.blobs = store.parts().blobs();
     this.objects = store.reader()::readObject;
     this.coordination = writable ? store.parts().coordination() : null;
   }
 
-  /** The index of a store with some versions at least. */
+  /** An index that contains at least these versions. */
   public static FileIndex of(Workspace workspace, List<VersionFinder.Found> versions)
       throws IOException {
     int count = workspace.read(Catalog::roots).size();

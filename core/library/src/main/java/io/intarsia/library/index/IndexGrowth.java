@@ -35,11 +35,7 @@ final class IndexGrowth {
     }
   }
 
-  /**
-   * Adds a version.
-   *
-   * @param similar is in the index already; null if there is none
-   */
+  /** Adds a version, given a similar one that is already indexed, if any. */
   void add(Fingerprint manifest, @Nullable IndexedVersion similar) throws IOException {
     new Addition().add(manifest, similar);
   }
@@ -56,7 +52,6 @@ final class IndexGrowth {
     }
   }
 
-  /** One version that is being added. */
   private final class Addition {
     private final IndexPart.Builder part = new IndexPart.Builder();
     private final int firstEntry = index.entries();
@@ -152,11 +147,7 @@ final class IndexGrowth {
     }
   }
 
-  /**
-   * Adds the SHA-256 to an entry that lacks it.
-   *
-   * @param like an entry that may have the same content, or -1
-   */
+  /** Adds a missing SHA-256; entry {@code like} (or -1) may have the same content. */
   private DirectoryEntry hashed(DirectoryEntry entry, int like) throws IOException {
     ContentId content = entry.content();
     if (content.kind() != ContentId.Kind.LIST) {

@@ -34,9 +34,7 @@ final class IndexPart {
   final int directoryCount;
   private final int data;
 
-  /**
-   * @param bytes of a file that was checked
-   */
+  /** The bytes must already be verified. */
   private IndexPart(ByteBuffer bytes) {
     this.bytes = bytes.order(ByteOrder.LITTLE_ENDIAN);
     this.entryCount = bytes.getInt(ENTRIES);
@@ -44,11 +42,7 @@ final class IndexPart {
     this.data = HEADER_LENGTH + 4 * (entryCount + directoryCount);
   }
 
-  /**
-   * Opens a part.
-   *
-   * @param file named in errors
-   */
+  /** Opens a part; {@code file} names it in errors. */
   static IndexPart open(String file, ByteBuffer bytes) throws StoreException {
     if (bytes.capacity() < HEADER_LENGTH) {
       throw new DamagedException(file, "it is truncated");
@@ -82,9 +76,7 @@ final class IndexPart {
     return bytes.asReadOnlyBuffer().position(0);
   }
 
-  /**
-   * @param number in this part
-   */
+  /** The number is relative to this part. */
   IndexReader entry(int number) {
     return new IndexReader(bytes, data + bytes.getInt(HEADER_LENGTH + 4 * number));
   }
@@ -102,7 +94,6 @@ final class IndexPart {
     return new IndexReader(bytes, data + bytes.getInt(place));
   }
 
-  /** The versions of this part. */
   List<IndexedVersion> versions() {
     IndexReader reader = new IndexReader(bytes, data + bytes.getInt(VERSIONS_AT));
     List<IndexedVersion> versions = new ArrayList<>();
@@ -112,7 +103,6 @@ final class IndexPart {
     return versions;
   }
 
-  /** What a part is made of. */
   static final class Builder {
     private final ByteArrayOutputStream records = new ByteArrayOutputStream();
     private final BodyWriter entries = new BodyWriter();
@@ -156,9 +146,7 @@ final class IndexPart {
       versions.addAll(part.versions());
     }
 
-    /**
-     * @param before checksum of the part before, or 0
-     */
+    /** Takes the checksum of the previous part, or 0. */
     IndexPart build(long before) {
       BodyWriter last = new BodyWriter();
       versions.forEach(version -> version.write(last));

@@ -22,10 +22,7 @@ final class IndexedEntry {
 
   private IndexedEntry() {}
 
-  /**
-   * @param entry with the SHA-256 of its content where that is known
-   * @param child number of a directory
-   */
+  /** Encodes an entry, with its SHA-256 if known; {@code child} is a directory's number. */
   static byte[] write(DirectoryEntry entry, int child) {
     BodyWriter body = new BodyWriter();
     body.u8(entry.type().ordinal());

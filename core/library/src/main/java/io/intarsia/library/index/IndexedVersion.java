@@ -6,23 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The file systems of a version.
- *
- * @param manifest of its image
- * @param roots in the order in which {@code show} lists them
- */
+/** A version's image manifest and its file systems, in the order of {@code show}. */
 public record IndexedVersion(Fingerprint manifest, List<Root> roots) {
   public IndexedVersion {
     roots = List.copyOf(roots);
   }
 
-  /**
-   * A file system.
-   *
-   * @param partition as paths call it
-   * @param directory number of its root
-   */
+  /** A file system's partition name and the number of its root directory. */
   public record Root(String partition, int directory) {}
 
   void write(BodyWriter body) {

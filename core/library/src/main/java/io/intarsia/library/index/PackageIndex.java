@@ -46,7 +46,7 @@ public final class PackageIndex {
   private final List<InstalledPackage> packages = new ArrayList<>();
   private final Map<Fingerprint, int[]> versions = new HashMap<>();
 
-  /** The index of a store with some versions at least. */
+  /** An index that contains at least these versions. */
   public static PackageIndex of(Workspace workspace, List<VersionFinder.Found> versions)
       throws IOException {
     BlobStore blobs = workspace.store().parts().blobs();
@@ -68,7 +68,6 @@ public final class PackageIndex {
     return Fingerprint.read(version.version().manifest(), 0);
   }
 
-  /** All packages. */
   public List<InstalledPackage> packages() {
     return packages;
   }
@@ -105,7 +104,6 @@ public final class PackageIndex {
         missing, (version, all) -> versions.put(manifest(version), numbering.of(all.packages())));
   }
 
-  /** Gives packages numbers. */
   private final class Numbering {
     private final Map<InstalledPackage, Integer> numbers = new HashMap<>();
 

@@ -17,11 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file in a backing chain.
- *
- * @param format the format recorded in its overlay, or null
- */
+/** A file in a backing chain, with the format recorded in its overlay, if any. */
 record LayerFile(Path file, @Nullable String format) {
   private static final int MAX_LAYERS = 100;
 

@@ -32,8 +32,8 @@ public final class ReadLayers {
   private final List<Layer> layers = new ArrayList<>();
 
   /**
-   * @param request the request for the top image, without a stored backing version; its name,
-   *     message and drop options do not apply to the lower layers
+   * The request is for the top image and has no stored backing version. Its name, message and drop
+   * options do not apply to the lower layers.
    */
   public ReadLayers(Library library, CheckInRequest request, Progress progress) {
     this.library = library;
@@ -49,11 +49,7 @@ public final class ReadLayers {
     }
   }
 
-  /**
-   * Stores the chain, from the lowest file up.
-   *
-   * @return what the check-in of the uppermost image did
-   */
+  /** Stores the chain from the bottom up, and returns the result for the top image. */
   public CheckInResult read() throws IOException {
     Path top = Objects.requireNonNull(request.file(), "a backing chain must begin with a file");
     List<LayerFile> files = LayerFile.chain(top, request.format(), request.allowedBacking());

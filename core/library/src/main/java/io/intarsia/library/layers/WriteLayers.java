@@ -34,9 +34,7 @@ public final class WriteLayers {
   private final Qcow2StreamWriter.Compression compression;
   private final Progress progress;
 
-  /**
-   * @param directory is made where it is missing
-   */
+  /** The directory is created if missing. */
   public WriteLayers(
       Library library,
       Path directory,

@@ -45,11 +45,7 @@ record LiveNames(boolean seesAll, Set<String> known, Set<String> taken) {
         : stored;
   }
 
-  /**
-   * The name in the catalog for a new live image.
-   *
-   * @throws LibraryException if the user has one of that name
-   */
+  /** The catalog name for a new live image; fails if the user already has one of that name. */
   String toStore(String name) throws LibraryException {
     if (known.stream().anyMatch(stored -> shown(stored).equals(name))) {
       throw new LibraryException("the live image '" + name + "' already exists");

@@ -258,7 +258,6 @@ public final class StoredLiveRecords implements LiveRecords {
     throw new LibraryException("the live image '" + live.name() + "' was discarded");
   }
 
-  /** Makes a change, knowing the catalog under the commit lock. */
   @FunctionalInterface
   private interface Change {
     CatalogChange make(Workspace workspace, Catalog catalog) throws IOException;

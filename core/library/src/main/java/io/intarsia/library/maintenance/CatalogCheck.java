@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogCheck {
   private CatalogCheck() {}
 
-  /**
-   * Checks a store's catalog.
-   *
-   * @return what is wrong with it, or with a record that it should be compared with; or null
-   */
+  /** Returns the problem with the catalog or one of its records, or null. */
   public static @Nullable Problem check(Workspace opened) throws IOException {
     String file = opened.catalogName();
     try {
@@ -37,11 +33,7 @@ public final class CatalogCheck {
     }
   }
 
-  /**
-   * What is wrong.
-   *
-   * @param file of the store, relative to it
-   */
+  /** A problem with a file, whose path is relative to the store. */
   public record Problem(String file, String what) {}
 
   private static @Nullable String problem(Workspace opened) throws IOException {

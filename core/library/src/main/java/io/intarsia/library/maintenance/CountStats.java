@@ -11,7 +11,6 @@ import io.intarsia.store.StoreStats;
 import java.io.IOException;
 import java.util.List;
 
-/** Computes the statistics of a library. */
 public final class CountStats {
   private CountStats() {}
 

@@ -40,9 +40,7 @@ final class DamageReport {
   private int files;
   private long leftOut;
 
-  /**
-   * @param catalogProblem what is wrong with the catalog or its records, or null
-   */
+  /** Takes the problem with the catalog or its records, if any. */
   DamageReport(
       io.intarsia.store.verify.VerifyResult checked,
       CatalogCheck.@Nullable Problem catalogProblem) {
@@ -50,7 +48,6 @@ final class DamageReport {
     this.catalogProblem = catalogProblem;
   }
 
-  /** Everything that is damaged, as far as it is listed. */
   List<Damage> damaged() {
     return damaged;
   }
@@ -60,7 +57,6 @@ final class DamageReport {
     return leftOut;
   }
 
-  /** What is to be remembered. */
   DamageMarks marks() {
     return new DamageMarks(packs, loss == null ? Map.of() : loss.versions());
   }

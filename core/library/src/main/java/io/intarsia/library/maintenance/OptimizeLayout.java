@@ -28,12 +28,7 @@ public final class OptimizeLayout {
     this.progress = progress;
   }
 
-  /**
-   * Optimizes.
-   *
-   * @param versions empty for the newest one of each image
-   * @throws io.intarsia.library.error.LibraryException if there is no such version
-   */
+  /** Optimizes these versions, or each image's newest if the list is empty. */
   public OptimizeResult run(List<ImageReference> versions, boolean dryRun) throws IOException {
     versions(versions); // or it is refused before anything is done
     RootsSource roots = new VersionRoots(workspace);

@@ -50,11 +50,7 @@ final class TouchCollector {
     }
   }
 
-  /**
-   * @param walk a completed walk of all versions
-   * @param maxListed the maximum number of lost items whose locations are collected
-   * @param maxPlaces the maximum total number of locations
-   */
+  /** Takes a completed walk, and limits on the lost items listed and on their total locations. */
   TouchCollector(LossWalk walk, int maxListed, int maxPlaces) {
     this.placesLeft = maxPlaces;
     for (Set<Fingerprint> lost : List.of(walk.lostObjects(), walk.lostChunks())) {

@@ -40,12 +40,7 @@ final class VersionLoss {
     this.touches = touches;
   }
 
-  /**
-   * Finds the places of a version that {@code touches} was told of, and the version for each lost
-   * thing.
-   *
-   * @return how many chunks and objects of it are lost
-   */
+  /** Collects a version's affected locations, and returns its number of lost items. */
   int find(Fingerprint manifest) throws IOException {
     lost.addAll(walk.lostBelow(manifest));
     lost.forEach(touches::version);

@@ -25,11 +25,7 @@ final class VersionRoots implements RootsSource {
     this(workspace, Set.of());
   }
 
-  /**
-   * Roots to forecast a removal with.
-   *
-   * @param without versions that are taken for removed
-   */
+  /** Treats the versions {@code without} as removed, to forecast a removal. */
   VersionRoots(Workspace workspace, Set<VersionId> without) {
     this.workspace = workspace;
     this.without = Set.copyOf(without);

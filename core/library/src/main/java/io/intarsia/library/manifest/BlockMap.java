@@ -39,7 +39,6 @@ public final class BlockMap {
     this.nodes = nodes;
   }
 
-  /** How many nodes the map of a disk has. */
   static int nodeCount(long diskSize) {
     return (int) ((diskSize + NODE_BYTES - 1) / NODE_BYTES);
   }
@@ -79,11 +78,7 @@ public final class BlockMap {
     return diskSize;
   }
 
-  /**
-   * The objects of a node's segments, null for those that are all zeros.
-   *
-   * @param number from 0; behind the disk's end are no segments
-   */
+  /** The segment objects of a node (from 0), null where all zeros; none past the disk's end. */
   @Nullable Fingerprint[] segments(int number) throws IOException {
     long bytes = Math.clamp(diskSize - number * NODE_BYTES, 0, NODE_BYTES);
     @Nullable Fingerprint[] segments =
@@ -118,19 +113,10 @@ public final class BlockMap {
   public interface Visitor {
     void zeros(long diskOffset, long length) throws IOException;
 
-    /**
-     * A piece of a content.
-     *
-     * @param content of kind CHUNK or LIST
-     * @param from first byte in the content
-     */
+    /** A piece at offset {@code from} of a content of kind CHUNK or LIST. */
     void place(long diskOffset, ContentId content, long from, long length) throws IOException;
 
-    /**
-     * Gives the combined fingerprint of the next {@code length} bytes of pieces.
-     *
-     * @param fingerprint the fingerprint that these bytes would have as a chunk
-     */
+    /** Gives the fingerprint that the next {@code length} bytes would have as one chunk. */
     default void cell(long diskOffset, long length, Fingerprint fingerprint) throws IOException {}
   }
 
@@ -163,11 +149,7 @@ public final class BlockMap {
 
   /** Takes the pieces of a disk that stand in chunks, in order of the disk. */
   public interface ChunkVisitor {
-    /**
-     * A piece of the disk.
-     *
-     * @param from first byte in the chunk
-     */
+    /** A piece of the disk, at offset {@code from} in a chunk. */
     void chunk(long diskOffset, Fingerprint chunk, int from, int length) throws IOException;
   }
 
@@ -196,14 +178,9 @@ public final class BlockMap {
     }
   }
 
-  /** Takes segments in order of the disk. */
   @FunctionalInterface
   public interface SegmentVisitor {
-    /**
-     * A segment of the map.
-     *
-     * @param object its fingerprint; null where all is zeros
-     */
+    /** Receives a segment's fingerprint; null if it is all zeros. */
     void segment(@Nullable Fingerprint object) throws IOException;
   }
 

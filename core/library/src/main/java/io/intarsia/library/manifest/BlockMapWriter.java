@@ -26,11 +26,7 @@ public final class BlockMapWriter {
   private long mappedBytes;
   private boolean isSegmentEnded;
 
-  /**
-   * Starts a map.
-   *
-   * @param diskSize in bytes
-   */
+  /** The disk size is in bytes. */
   public BlockMapWriter(ObjectSink sink, long diskSize) {
     this.sink = sink;
     this.diskSize = diskSize;
@@ -56,20 +52,12 @@ public final class BlockMapWriter {
     }
   }
 
-  /**
-   * Adds a piece that stands in a chunk.
-   *
-   * @param from first byte in the chunk
-   */
+  /** Adds a piece at offset {@code from} of a chunk. */
   public void chunk(Fingerprint chunk, long from, long length) throws IOException {
     place(ContentId.ofChunk(chunk), from, length);
   }
 
-  /**
-   * Adds a piece that stands in a content.
-   *
-   * @param from first byte in the content
-   */
+  /** Adds a piece at offset {@code from} of a content. */
   public void place(ContentId content, long from, long length) throws IOException {
     mappedBytes += length;
     long done = 0;
@@ -114,10 +102,7 @@ public final class BlockMapWriter {
     }
   }
 
-  /**
-   * Ends the map, which must have reached the disk's size, and returns the nodes; null where all is
-   * zero.
-   */
+  /** Finishes the complete map and returns its nodes, null where all zeros. */
   public List<@Nullable Fingerprint> finish() throws IOException {
     if (pos != diskSize) {
       throw new IllegalStateException("the block map ends at " + pos + " of " + diskSize);

@@ -33,7 +33,6 @@ public final class ContentList {
     this.runsAt = runsAt;
   }
 
-  /** Reads a content's object. */
   public static ContentList open(ObjectSource objects, Fingerprint content) throws IOException {
     StoredObject object = objects.get(content);
     BodyReader body = References.open(object, Kinds.CONTENT);
@@ -63,11 +62,7 @@ public final class ContentList {
 
   /** Takes chunks and holes in order. */
   public interface Visitor {
-    /**
-     * A chunk.
-     *
-     * @param offset of its first byte in the content
-     */
+    /** A chunk at this offset of the content. */
     void chunk(long offset, int length, Fingerprint fingerprint) throws IOException;
 
     void hole(long offset, long length) throws IOException;
@@ -100,23 +95,13 @@ public final class ContentList {
 
   /** Takes what a range of a content consists of, in order. */
   public interface PieceVisitor {
-    /**
-     * A piece of a chunk.
-     *
-     * @param offset of its first byte in the content
-     * @param from first byte in the chunk
-     */
+    /** A piece at {@code offset} of the content and {@code from} of the chunk. */
     void piece(long offset, Fingerprint chunk, int from, int length) throws IOException;
 
     void hole(long offset, long length) throws IOException;
   }
 
-  /**
-   * Visits what {@code [from, to)} consists of, in order: chunks and holes that reach beyond it are
-   * cut there.
-   *
-   * @throws InvalidObjectException when the content ends before {@code to}
-   */
+  /** Visits the chunks and holes of a range inside the content, in order and clipped to it. */
   public void visitPieces(long from, long to, PieceVisitor visitor) throws IOException {
     if (to > size) {
       throw new InvalidObjectException("a block map refers to bytes past the end of a content");

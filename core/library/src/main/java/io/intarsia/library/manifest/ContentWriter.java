@@ -28,11 +28,7 @@ public final class ContentWriter {
   private long holeBytes;
   private long holeParts;
 
-  /**
-   * Starts a content.
-   *
-   * @param size logical size in bytes, positive
-   */
+  /** The logical size is in bytes, and must be positive. */
   public ContentWriter(ObjectSink sink, int chunkSize, long size) {
     this.sink = sink;
     this.chunkSize = chunkSize;

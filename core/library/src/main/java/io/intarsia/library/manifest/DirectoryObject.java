@@ -18,7 +18,6 @@ public final class DirectoryObject {
     void entry(DirectoryEntry entry) throws IOException;
   }
 
-  /** Visits all entries of a directory. */
   public static void read(ObjectSource objects, Fingerprint directory, EntryVisitor visitor)
       throws IOException {
     StoredObject object = objects.get(directory);

@@ -11,12 +11,7 @@ package io.intarsia.library.manifest;
  */
 public record FilePiece(long place, long length, long disk, Packing packing, long plain) {
 
-  /**
-   * The parameters that zlib gets for raw deflate.
-   *
-   * @param windowBits 9 to 15; 0 for bytes that are not compressed
-   * @param memoryLevel 1 to 9, or 0
-   */
+  /** zlib's window bits (9 to 15) and memory level (1 to 9); both 0 if uncompressed. */
   public record Packing(int windowBits, int memoryLevel) {
     public static final Packing NONE = new Packing(0, 0);
 

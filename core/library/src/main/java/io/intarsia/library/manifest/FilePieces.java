@@ -11,11 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Sorted, non-overlapping pieces of an image file.
- *
- * @param pieces at most {@link #MAX}
- */
+/** Up to {@link #MAX} sorted, non-overlapping pieces of an image file. */
 public record FilePieces(List<FilePiece> pieces) {
   /** Pieces of one object. */
   public static final int MAX = 1 << 14;

@@ -29,12 +29,7 @@ public record FileRecipe(
     List<Part> parts) {
   private static final int MAX_PARTS = 500_000;
 
-  /**
-   * Some pieces that follow each other.
-   *
-   * @param start where the first of them begins in the file
-   * @param pieces fingerprint of {@link FilePieces}
-   */
+  /** The fingerprint of some {@link FilePieces}, and the file offset of the first. */
   public record Part(long start, Fingerprint pieces) {}
 
   /** What no piece has, as a disk of the file's size. */

@@ -42,13 +42,11 @@ public final class HardLinks {
     return sink.put(StoredObject.of(Kinds.HARD_LINKS, new ReferenceTable(), body.toByteArray()));
   }
 
-  /** Takes the paths of one group. */
   @FunctionalInterface
   public interface GroupVisitor {
     void group(List<byte[]> paths) throws IOException;
   }
 
-  /** Visits all groups of a table. */
   public static void read(ObjectSource objects, List<Fingerprint> pieces, GroupVisitor visitor)
       throws IOException {
     for (Fingerprint piece : pieces) {

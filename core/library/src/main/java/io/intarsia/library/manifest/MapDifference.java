@@ -22,11 +22,7 @@ public final class MapDifference {
 
   /** A piece of a disk; content null for zeros. */
   private record Part(long start, long end, @Nullable ContentId content, long shift) {
-    /**
-     * Whether both map to the same data where they overlap.
-     *
-     * @param than null for zeros
-     */
+    /** Whether both map to the same data where they overlap; null means zeros. */
     boolean isSame(@Nullable Part than) {
       return than == null
           ? content == null
@@ -44,11 +40,7 @@ public final class MapDifference {
     this.other = other;
   }
 
-  /**
-   * The ranges of {@code [from, to)} that may differ.
-   *
-   * @param from a multiple of {@link BlockMap#SEGMENT_BYTES}, as {@code to} is before the end
-   */
+  /** The ranges that may differ. Bounds are segment-aligned, except at the end of the disk. */
   public RangeList ranges(long from, long to) throws IOException {
     RangeList found = new RangeList();
     long end = Math.min(to, disk.diskSize());

@@ -26,7 +26,6 @@ final class References {
     body.varint(object == null ? 0 : references.object(object) + 1L);
   }
 
-  /** Reads what {@link #writeOptional} wrote. */
   static @Nullable Fingerprint optionalObject(BodyReader body, StoredObject object)
       throws InvalidObjectException {
     int number = body.varintInt(object.objectRefs().size());

@@ -25,18 +25,10 @@ public final class Renaming {
 
     Fingerprint chunk(Fingerprint chunk) throws IOException;
 
-    /**
-     * The SHA-256 of a chunk; null if that is its name there.
-     *
-     * @param chunk its name here
-     */
+    /** The SHA-256 of a local chunk; null if that is its name in the other store. */
     @Nullable Fingerprint sha256(Fingerprint chunk) throws IOException;
 
-    /**
-     * The name of a cell.
-     *
-     * @param offset of its first byte in the segment
-     */
+    /** The name of the cell at an offset in the segment. */
     Fingerprint cell(Fingerprint cell, int offset, int length) throws IOException;
   }
 

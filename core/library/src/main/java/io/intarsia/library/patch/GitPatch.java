@@ -18,12 +18,7 @@ final class GitPatch {
 
   private GitPatch() {}
 
-  /**
-   * A file whose lines were compared.
-   *
-   * @param a null where there was no file
-   * @param b null where there is none
-   */
+  /** The patch of a text file; a side is null where the file does not exist. */
   static FilePatch ofText(
       byte[] path,
       @Nullable DirectoryEntry a,

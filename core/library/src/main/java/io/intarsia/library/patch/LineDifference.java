@@ -35,12 +35,7 @@ final class LineDifference {
   private int middleOfA;
   private int middleOfB;
 
-  /**
-   * Compares lines by their numbers.
-   *
-   * @param removed takes the lines that only the first text has
-   * @param added takes the lines that only the second has
-   */
+  /** Compares texts of line numbers, marking the lines that are only in one of them. */
   static void find(int[] a, int[] b, BitSet removed, BitSet added) {
     LineDifference difference = new LineDifference(a, b, removed, added);
     difference.compare(0, difference.a.length, 0, difference.b.length);
@@ -101,11 +96,7 @@ final class LineDifference {
     compare(splitA, endA, splitB, endB);
   }
 
-  /**
-   * Finds a point on a shortest edit path, searching from both ends.
-   *
-   * @return false if that takes too long
-   */
+  /** Finds a point on a shortest edit path from both ends; false if that takes too long. */
   private boolean findMiddle(int fromA, int toA, int fromB, int toB) {
     int lengthA = toA - fromA;
     int lengthB = toB - fromB;

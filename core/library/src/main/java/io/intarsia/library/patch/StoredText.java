@@ -24,11 +24,7 @@ final class StoredText {
 
   private StoredText() {}
 
-  /**
-   * The lines of a text file, or the target of a symbolic link.
-   *
-   * @return null for a file that is binary, too long, or not known as a content
-   */
+  /** The lines of a text file or link target; null if binary, too long or without content. */
   static @Nullable Lines read(ChunkReader reader, DirectoryEntry entry) throws IOException {
     if (entry.type() == FileType.SYMLINK) {
       return Lines.of(Objects.requireNonNullElse(entry.target(), new byte[0]));

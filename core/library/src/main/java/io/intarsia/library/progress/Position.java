@@ -11,9 +11,6 @@ public final class Position implements io.intarsia.store.Progress, AutoCloseable
   private final String what;
   private final AtomicLong told = new AtomicLong(-1);
 
-  /**
-   * @param what the task description, as for {@link Progress#begin}
-   */
   public Position(Progress progress, String what) {
     this.progress = progress;
     this.what = what;

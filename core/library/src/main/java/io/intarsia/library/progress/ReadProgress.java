@@ -18,12 +18,7 @@ public final class ReadProgress {
     this.left = new AtomicLong(dataBytes);
   }
 
-  /**
-   * The work begins.
-   *
-   * @param what for people, as in {@link Progress#begin}
-   * @param dataBytes of all sources, without their holes
-   */
+  /** Begins the task {@code what}; {@code dataBytes} is the size of all sources without holes. */
   public static ReadProgress begin(Progress progress, String what, long dataBytes) {
     progress.begin(what, dataBytes);
     return new ReadProgress(progress, dataBytes);
@@ -34,7 +29,6 @@ public final class ReadProgress {
     return new Counted(source);
   }
 
-  /** All is done. */
   public void end() {
     read(Long.MAX_VALUE);
     progress.end();

@@ -149,11 +149,7 @@ public final class VersionRecordCodec {
     return first >= LIVE_CREATED ? RecordLog.LIVE_VERSION : RecordLog.VERSION;
   }
 
-  /**
-   * Decodes a record.
-   *
-   * @throws InvalidObjectException if the data is not a valid record
-   */
+  /** Throws {@link InvalidObjectException} if the data is not a valid record. */
   public static VersionRecord decode(byte[] bytes) throws InvalidObjectException {
     try {
       BodyReader body = new BodyReader(bytes);

@@ -17,7 +17,6 @@ public final class NameBytes {
 
   private NameBytes() {}
 
-  /** The string of any bytes. */
   public static String decode(byte[] bytes) {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     ByteBuffer in = ByteBuffer.wrap(bytes);

@@ -19,9 +19,6 @@ final class ContentSearch {
   private final MissingChunks wanted;
   private final int chunkSize;
 
-  /**
-   * @param chunkSize of the store that is repaired
-   */
   ContentSearch(MissingChunks wanted, int chunkSize) {
     this.wanted = wanted;
     this.chunkSize = chunkSize;

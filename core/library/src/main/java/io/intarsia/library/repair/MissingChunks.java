@@ -20,7 +20,6 @@ final class MissingChunks {
     this.missing = new LinkedHashSet<>(missing);
   }
 
-  /** How the store names chunks. */
   Fingerprints fingerprints() {
     return fingerprints;
   }

@@ -24,9 +24,7 @@ final class RecordRepair {
   private final List<String> notes;
   private final List<String> written = new ArrayList<>();
 
-  /**
-   * @param notes receives messages about restored records and failures
-   */
+  /** Reports restored records and failures to {@code notes}. */
   RecordRepair(Workspace workspace, List<String> notes) {
     this.workspace = workspace;
     this.notes = notes;

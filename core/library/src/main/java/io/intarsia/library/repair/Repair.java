@@ -58,10 +58,7 @@ public final class Repair {
   private long lost;
   private long restored;
 
-  /**
-   * @param from stores and image files that may have what is lost
-   * @param fromKeys asked for the key of each of these stores that is encrypted
-   */
+  /** Repairs from these stores and image files; {@code fromKeys} unlocks encrypted stores. */
   public Repair(Workspace workspace, List<Path> from, KeySource fromKeys, Progress progress) {
     this.workspace = workspace;
     this.location = workspace.location();
@@ -70,12 +67,7 @@ public final class Repair {
     this.progress = progress;
   }
 
-  /**
-   * Repairs as much as possible.
-   *
-   * @throws io.intarsia.library.error.LibraryException if a source is unusable; nothing has been
-   *     changed
-   */
+  /** Repairs as much as possible. An unusable source fails before anything is changed. */
   public RepairResult run() throws IOException {
     requireStore();
     try (RepairSources sources = RepairSources.open(workspace.directory(), from, fromKeys)) {

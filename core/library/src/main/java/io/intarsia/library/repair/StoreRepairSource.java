@@ -37,12 +37,7 @@ final class StoreRepairSource implements RepairSource {
     this.store = store;
   }
 
-  /**
-   * Opens a store.
-   *
-   * @param keys asked for its key if it is encrypted
-   * @throws LibraryException if it cannot be read; says why
-   */
+  /** Opens a store, asking for its key if needed; throws {@link LibraryException} if unreadable. */
   static StoreRepairSource open(Path path, KeySource keys) throws IOException {
     try {
       return new StoreRepairSource(

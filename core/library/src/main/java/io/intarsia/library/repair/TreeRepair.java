@@ -26,9 +26,7 @@ final class TreeRepair {
   private final LossWalk walk;
   private final Progress progress;
 
-  /**
-   * @param walk that has met all versions
-   */
+  /** The walk must have visited all versions. */
   TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Progress progress) {
     this.workspace = workspace;
     this.sources = sources;
@@ -37,10 +35,8 @@ final class TreeRepair {
   }
 
   /**
-   * Repairs the versions that a walk found to be affected.
-   *
-   * @param reindexed receives the names of the rebuilt versions
-   * @return the number of restored objects
+   * Repairs the affected versions, adding their names to {@code reindexed}; counts restored
+   * objects.
    */
   long run(List<Root> roots, List<String> reindexed) throws IOException {
     for (Root root : roots) {

@@ -31,11 +31,7 @@ record ScanEntry(
   static final EntryList<ScanEntry> LIST =
       new EntryList<>("findings", ScanEntry::write, ScanEntry::read);
 
-  /**
-   * The entry of a scan that found something.
-   *
-   * @param before of the same image and scanner, or null
-   */
+  /** The entry of a scan with findings, given the previous one of this image and scanner. */
   static ScanEntry of(
       VersionId version,
       String command,

@@ -40,7 +40,6 @@ public final class FileSearch {
     this.glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
   }
 
-  /** Takes hits with their contents. */
   @FunctionalInterface
   public interface ContentVisitor {
     void hit(SearchHit hit, ContentId content) throws IOException;

@@ -13,9 +13,7 @@ public final class Glob {
   private final byte[] pattern;
   private final boolean ignoreCase;
 
-  /**
-   * @param ignoreCase whether letters also match those of the other case, as far as names are UTF-8
-   */
+  /** Ignoring case applies only to names that are valid UTF-8. */
   public Glob(byte[] pattern, boolean ignoreCase) {
     this.pattern = ignoreCase ? folded(pattern) : pattern;
     this.ignoreCase = ignoreCase;
@@ -78,7 +76,6 @@ public final class Glob {
     return b != '*' && b != '?' && b != '[' && b != ']' && b != '\\';
   }
 
-  /** Whether all of a name or path matches. */
   public boolean matches(byte[] name) {
     byte[] text = ignoreCase ? folded(name) : name;
     int p = 0;

@@ -42,11 +42,7 @@ public final class IndexText {
     this.progress = progress;
   }
 
-  /**
-   * Indexes one batch. Progress made before a failure is kept.
-   *
-   * @param maxBytes no new content is started once this many bytes have been read
-   */
+  /** Indexes contents until {@code maxBytes} have been read. Progress survives a failure. */
   public TextIndexed run(long maxBytes) throws IOException {
     TextIndex words = TextIndex.installed();
     Set<Fingerprint> versions = workspace.keptManifests();
@@ -151,7 +147,7 @@ public final class IndexText {
     }
   }
 
-  /** What is damaged has no words, as long as it is. */
+  /** A damaged content is indexed without words. */
   private void add(ChunkReader reader, ContentId content, TextIndex.Update update)
       throws IOException {
     byte[] text;

@@ -27,10 +27,7 @@ final class Matches {
     private final @Nullable FingerprintSet contents;
     private final long owner;
 
-    /**
-     * @param contents that files may have; null for all
-     * @param owner number of the user, -1 for all
-     */
+    /** Null contents and an owner of -1 match everything. */
     Condition(
         SearchQuery query, @Nullable Glob glob, @Nullable FingerprintSet contents, long owner) {
       this.query = query;

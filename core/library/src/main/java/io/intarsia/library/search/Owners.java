@@ -26,9 +26,7 @@ final class Owners {
   private final @Nullable String name;
   private final Map<ContentId, Optional<Long>> known = new HashMap<>();
 
-  /**
-   * @param name of the user, or the number; null for all users
-   */
+  /** Takes a user name or uid; null matches all users. */
   Owners(Workspace workspace, FileIndex index, @Nullable String name) {
     this.workspace = workspace;
     this.index = index;

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** Searches the packages of versions. */
 public final class PackageSearch {
   private final Workspace workspace;
   private final PackageQuery query;

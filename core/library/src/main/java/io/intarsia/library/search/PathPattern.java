@@ -26,19 +26,12 @@ public final class PathPattern {
   private final ObjectSource objects;
   private final VersionTree tree;
 
-  /**
-   * @param tree of the version that the patterns are about
-   */
   public PathPattern(ObjectSource objects, VersionTree tree) {
     this.objects = objects;
     this.tree = tree;
   }
 
-  /**
-   * The paths that match a pattern. A file with exactly that name takes precedence.
-   *
-   * @throws LibraryException if there are no matches or too many
-   */
+  /** The paths that match, or the file with exactly that name; fails for none or too many. */
   public List<PathReference> expand(PathReference pattern) throws IOException {
     int wildcard = firstWildcard(pattern.path());
     if (wildcard < 0 || tree.has(pattern)) {

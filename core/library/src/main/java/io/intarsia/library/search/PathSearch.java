@@ -37,9 +37,7 @@ public final class PathSearch {
 
   private record Candidate(int rank, int versions, byte[] path, int root, int entry) {}
 
-  /**
-   * @param most how many paths to keep
-   */
+  /** Keeps at most {@code most} paths. */
   public PathSearch(Workspace workspace, SearchQuery query, PathRanking ranking, int most) {
     this.workspace = workspace;
     this.query = query;

@@ -12,12 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SearchedVersions {
   private SearchedVersions() {}
 
-  /**
-   * Finds them, image by image.
-   *
-   * @param only the name of the only image, or null
-   * @param allVersions whether not only default versions are meant
-   */
+  /** The default or all versions, of one image or of all if {@code only} is null. */
   static List<VersionFinder.Found> of(
       Workspace workspace, @Nullable String only, boolean allVersions) throws IOException {
     return workspace.read(catalog -> {

@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
  * this module does not depend on a search engine.
  */
 public interface TextIndex {
-  /**
-   * The one that is installed.
-   *
-   * @throws LibraryException if there is none
-   */
+  /** The installed implementation; throws {@link LibraryException} if there is none. */
   static TextIndex installed() throws LibraryException {
     return ifInstalled()
         .orElseThrow(() ->
@@ -46,17 +42,11 @@ public interface TextIndex {
   /** Begins to add contents; waits while another process does. */
   Update update(Store store) throws IOException;
 
-  /** The same if no other process does; else null. */
+  /** Like {@link #update}, but returns null instead of waiting. */
   @Nullable Update tryUpdate(Store store) throws IOException;
 
-  /**
-   * Indexed versions, identified by image manifest.
-   *
-   * @param whole the fully indexed versions
-   * @param begun the fully and partly indexed versions
-   */
+  /** The image manifests that are fully indexed, and those that are at least partly indexed. */
   record ReadVersions(Set<Fingerprint> whole, Set<Fingerprint> begun) {
-    /** None. */
     public static final ReadVersions NONE = new ReadVersions(Set.of(), Set.of());
 
     public ReadVersions {
@@ -67,14 +57,9 @@ public interface TextIndex {
 
   /** Contents that are being added. They are found once this is closed. */
   interface Update extends AutoCloseable {
-    /** Whether a content is in the index. */
     boolean has(Fingerprint content);
 
-    /**
-     * Adds a content. Any thread.
-     *
-     * @param bytes of the file, as many as are to be searched
-     */
+    /** Adds a content, given the bytes to be searched. Thread-safe. */
     void add(Fingerprint content, byte[] bytes) throws IOException;
 
     /** Removes all contents but some. */

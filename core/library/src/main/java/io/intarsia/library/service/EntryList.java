@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Reading<T> reading) {
   private static final int FORMAT_VERSION = 1;
 
-  /** Reads one entry. */
   @FunctionalInterface
   public interface Reading<T> {
     T read(BodyReader body) throws InvalidObjectException;
@@ -36,12 +35,7 @@ public record EntryList<T>(String what, BiConsumer<T, BodyWriter> writer, Readin
         : '"' + Base64.getEncoder().encodeToString(body.toByteArray()) + '"';
   }
 
-  /**
-   * The entries of a file, in a list that may be changed.
-   *
-   * @param text null if there is no such file
-   * @throws DamagedException if the text is no such list
-   */
+  /** Decodes a mutable list, empty for a null text; throws {@link DamagedException} if invalid. */
   public List<T> decode(String name, @Nullable String text) throws IOException {
     List<T> entries = new ArrayList<>();
     if (text == null) {

@@ -95,11 +95,7 @@ public final class CompareContents {
     return system.release() == null ? system.id() : system.id() + " " + system.release();
   }
 
-  /**
-   * What the first groups share with all.
-   *
-   * @param wanted how many groups are asked about
-   */
+  /** What each of the first {@code wanted} groups shares with all groups. */
   private static List<SharedBytes> shared(
       VersionContents contents, List<Group> groups, int wanted) {
     long[] bytes = groups.stream().mapToLong(group -> contents.bytes(group.contents)).toArray();

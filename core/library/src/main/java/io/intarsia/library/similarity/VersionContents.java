@@ -30,7 +30,6 @@ final class VersionContents {
     this.meanings = new int[index.entries()];
   }
 
-  /** Bytes of some contents. */
   long bytes(BitSet contents) {
     return contents.stream().mapToLong(content -> sizes[content]).sum();
   }

@@ -38,19 +38,17 @@ final class ContentSource extends AbstractSource {
     }
   }
 
-  /** Reads something of a store. */
   @FunctionalInterface
   interface Read<T> {
     T read() throws IOException;
   }
 
-  /** Reads something of a store that may not be there. */
   @FunctionalInterface
   interface OptionalRead<T> {
     @Nullable T read() throws IOException;
   }
 
-  /** The same as {@link #lossy} of what may be null. */
+  /** Like {@link #lossy}, for a nullable result. */
   static <T> @Nullable T optional(OptionalRead<T> read) throws IOException {
     return lossy(() -> Optional.ofNullable(read.read())).orElse(null);
   }

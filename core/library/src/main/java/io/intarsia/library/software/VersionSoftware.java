@@ -24,7 +24,6 @@ public final class VersionSoftware {
     this.facts = workspace.facts();
   }
 
-  /** All software of a version. */
   public InstalledSoftware of(VersionFinder.Found found) throws IOException {
     InstalledSoftware all = read(found);
     facts.save();
@@ -57,12 +56,7 @@ public final class VersionSoftware {
     return all;
   }
 
-  /**
-   * Reads the packages of a newly stored version while its data is still cached. Failures are
-   * retried on demand.
-   *
-   * @param imageManifest the version's manifest
-   */
+  /** Reads a new version's packages while its data is cached. Failures are retried on demand. */
   public static void prepare(Workspace workspace, Fingerprint imageManifest) {
     try {
       DerivedFacts facts = workspace.facts();

@@ -20,9 +20,6 @@ final class Cells implements BlockMap.Visitor {
 
   private record Cell(int offset, int length, Fingerprint fingerprint) {}
 
-  /**
-   * @param start of the segment on its disk
-   */
   Cells(long start) {
     this.start = start;
   }

@@ -60,11 +60,7 @@ public final class CheckInElsewhere implements AutoCloseable {
     return new CheckInElsewhere(to, new Workspaces(workspace));
   }
 
-  /**
-   * Omits the data of a version in the destination store.
-   *
-   * @param isBase whether it is the parent of the new version
-   */
+  /** Omits the data of a version at the destination; {@code isBase} marks the parent. */
   public void know(ImageReference version, boolean isBase) throws IOException {
     SentVersion there = to.offer(version).version();
     follow(there.created());
@@ -99,11 +95,7 @@ public final class CheckInElsewhere implements AutoCloseable {
     return !to.known(ids).containsAll(ids);
   }
 
-  /**
-   * Cuts and compresses the image.
-   *
-   * @param image null to open the file that the request names
-   */
+  /** Chunks and compresses the image; if it is null, opens the request's file. */
   public CheckInResult checkIn(
       CheckInRequest request, @Nullable GivenImage image, Progress progress) throws IOException {
     return workspaces.call(workspace -> {
@@ -130,12 +122,7 @@ public final class CheckInElsewhere implements AutoCloseable {
         false);
   }
 
-  /**
-   * Sends what {@link #checkIn} stored. May be repeated after a failure.
-   *
-   * @param stored its result
-   * @return the same, with the version's number there
-   */
+  /** Sends the result of {@link #checkIn} and returns it with the remote number. Retryable. */
   public CheckInResult send(CheckInResult stored, Progress progress) throws IOException {
     ImageReference version = new ImageReference(stored.image(), stored.version());
     Received received = new PushVersion(new Sender(), to, progress).run(version, null).received();

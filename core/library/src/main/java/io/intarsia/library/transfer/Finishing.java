@@ -28,11 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds a version after all its data has been received.
- *
- * @param name the image name in this store
- */
+/** Adds a version, under a local image name, after all its data has been received. */
 record Finishing(
     Workspace workspace, Quarantine quarantine, SharedNames names, SentVersion sent, String name) {
   /** Higher version numbers are reassigned, so that an image never runs out of numbers. */
@@ -43,12 +39,7 @@ record Finishing(
     private static final long serialVersionUID = 1L;
   }
 
-  /**
-   * Adds it, unless the image has it.
-   *
-   * @param manifest its own name here
-   * @param common versions that it builds on, which are sound
-   */
+  /** Adds the version unless it exists, given its local manifest and its intact bases. */
   Received run(Fingerprint manifest, List<Fingerprint> common) throws IOException {
     ImageReference.checkName(name);
     Version there =
@@ -91,12 +82,7 @@ record Finishing(
         "part of the version was not received or has since been garbage-collected: push it again");
   }
 
-  /**
-   * Finds the same version in this image.
-   *
-   * @return null if there is none
-   * @throws LibraryException if this is a different image with the same name
-   */
+  /** The same version in this image, or null; fails if it is another image of the same name. */
   private @Nullable Version find(Catalog catalog, Fingerprint manifest) throws IOException {
     Image image = catalog.image(name);
     workspace.rights().requireCheckIn(name, image);

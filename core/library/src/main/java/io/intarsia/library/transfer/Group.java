@@ -26,7 +26,6 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
   /** So that the names of a group go into one call. */
   static final int MAX_ITEMS = Transfer.MAX_NAMES;
 
-  /** What is in a group. */
   public enum Kind {
     /** Parts of files. */
     CHUNKS,
@@ -35,11 +34,7 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
     OBJECTS
   }
 
-  /**
-   * A chunk or object.
-   *
-   * @param length of its plain bytes
-   */
+  /** A chunk or object with its uncompressed length. */
   public record Item(Fingerprint name, int length) {}
 
   public Group {
@@ -47,7 +42,6 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
     items = List.copyOf(items);
   }
 
-  /** The same with fewer items. */
   Group with(List<Item> left) {
     return new Group(kind, bases, left);
   }
@@ -76,12 +70,7 @@ public record Group(Kind kind, List<Fingerprint> bases, List<Item> items) {
     out.flush();
   }
 
-  /**
-   * Reads the next group.
-   *
-   * @return null after the last
-   * @throws LibraryException if it is none within the limits
-   */
+  /** Reads the next group, or null after the last; rejects groups beyond the limits. */
   public static @Nullable Group read(DataInputStream in) throws IOException {
     int kind = in.readUnsignedByte();
     if (kind == 0) {

@@ -39,11 +39,7 @@ final class Groups {
     this.out = out;
   }
 
-  /**
-   * Adds a chunk or object.
-   *
-   * @param bases what it resembles
-   */
+  /** Adds a chunk or object with its delta bases. */
   void add(Group.Kind kind, Fingerprint name, int length, List<Base> bases) throws IOException {
     if (!open.computeIfAbsent(kind, _ -> new Open()).hasRoom(length)) {
       finish(kind);

@@ -31,7 +31,6 @@ public final class ListedGroups implements AutoCloseable {
     this.key = key;
   }
 
-  /** Writes a list. */
   @FunctionalInterface
   public interface Source {
     void write(OutputStream out) throws IOException;

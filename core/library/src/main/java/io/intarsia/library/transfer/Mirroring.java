@@ -132,7 +132,6 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
     return subjects.stream().map(each -> new AccessGrant(each, wanted.get(each))).toList();
   }
 
-  /** Makes a change of an image. */
   @FunctionalInterface
   private interface Change {
     CatalogChange of(Image image);

@@ -50,11 +50,7 @@ final class Needed {
     this.groups = groups;
   }
 
-  /**
-   * Lists what a version needs.
-   *
-   * @param common versions that the receiver has, the most similar first
-   */
+  /** Lists a version's data beyond the receiver's {@code common} versions, most similar first. */
   static void list(SharedNames names, Fingerprint version, List<Fingerprint> common, Groups groups)
       throws IOException {
     FingerprintSet done = new FingerprintSet();

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a version for its receiver. */
 final class Offering {
   private static final int MAX_SIBLINGS = 100;
   private static final int MAX_ANCESTORS = 16;
@@ -43,11 +42,7 @@ final class Offering {
     this.version = found.version();
   }
 
-  /**
-   * Describes a version.
-   *
-   * @param id the same in all stores
-   */
+  /** Describes a version under its store-independent id. */
   static Offer of(Workspace workspace, SharedNames names, VersionFinder.Found found, Fingerprint id)
       throws IOException {
     return workspace.read(

@@ -14,11 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the data that an older version had at the changed blocks of a disk.
- *
- * @param parts receives the results
- */
+/** Finds an older version's data at the changed blocks of a disk, and adds it to {@code parts}. */
 record OlderBlocks(ObjectSource objects, OlderParts parts) {
   /** Bytes of disks that are compared at a time, so that the list of segments is short. */
   private static final long STEP = 1024 * BlockMap.SEGMENT_BYTES;

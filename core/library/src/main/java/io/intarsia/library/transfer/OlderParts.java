@@ -39,12 +39,7 @@ final class OlderParts {
     this.compares = compares;
   }
 
-  /**
-   * Compares two versions.
-   *
-   * @param before id of the older one; null if there is none
-   * @param now id of the newer one
-   */
+  /** Compares two versions by id; {@code before} is null if there is no older one. */
   static OlderParts of(ObjectSource objects, @Nullable Fingerprint before, Fingerprint now)
       throws IOException {
     OlderParts parts = new OlderParts(before != null);

@@ -36,7 +36,6 @@ public final class Parcel {
     return group;
   }
 
-  /** Packs a group. */
   static Parcel pack(Group group, Bytes bytes, FrameCodec codec) throws IOException {
     byte[] plain = join(group.items().stream().map(Group.Item::name).toList(), false, bytes);
     byte[] into = new byte[bound(plain.length)];
@@ -80,11 +79,7 @@ public final class Parcel {
     return plain;
   }
 
-  /**
-   * Joins chunks or objects.
-   *
-   * @param isPrefix whether a zero comes first, as before all that is compressed after something
-   */
+  /** Concatenates chunks or objects; a compression prefix starts with a zero. */
   private static byte[] join(List<Fingerprint> names, boolean isPrefix, Bytes bytes)
       throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream(Group.MAX_BYTES);

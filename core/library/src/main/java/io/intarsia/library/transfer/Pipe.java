@@ -20,19 +20,16 @@ public final class Pipe {
 
   private Pipe() {}
 
-  /** Writes all that it has. */
   @FunctionalInterface
   public interface Writer {
     void write(OutputStream out) throws IOException;
   }
 
-  /** Reads to the end. */
   @FunctionalInterface
   public interface Reader {
     void read(InputStream in) throws IOException;
   }
 
-  /** Counts what goes through. */
   private static final class Counted extends FilterOutputStream {
     private final LongConsumer listener;
     private long bytes;

@@ -5,11 +5,7 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 
-/**
- * The names of an unencrypted store, which are shared unchanged.
- *
- * @param reader the store's reader
- */
+/** The names of an unencrypted store, which are shared unchanged. */
 record PlainNames(ChunkReader reader) implements SharedNames {
   @Override
   public StoredObject get(Fingerprint name) throws IOException {

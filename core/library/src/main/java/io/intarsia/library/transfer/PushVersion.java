@@ -32,10 +32,6 @@ public final class PushVersion {
   private long sentBytes;
   private long knownChunks;
 
-  /**
-   * @param from the sender
-   * @param to the receiver
-   */
   public PushVersion(Transfer from, Transfer to, Progress progress) {
     this.from = from;
     this.to = to;
@@ -43,10 +39,7 @@ public final class PushVersion {
   }
 
   /**
-   * Runs until the receiver has the version. Run again after an interruption, it sends what is
-   * left.
-   *
-   * @param name of the image at the receiver; null for the name that it has
+   * Sends a version, under {@code name} unless that is null. A rerun resumes after an interruption.
    */
   public PushResult run(ImageReference version, @Nullable String name) throws IOException {
     Offer offer = from.offer(version);

@@ -22,12 +22,7 @@ public final class Reach {
     this.sent = sent;
   }
 
-  /**
-   * The data visible to a workspace's user.
-   *
-   * @param named versions that the user may read
-   * @param sent null for a sender
-   */
+  /** What a user sees through the {@code named} readable versions and, unless null, has sent. */
   static Reach of(
       Workspace workspace, SharedNames names, List<Fingerprint> named, @Nullable SentNames sent)
       throws IOException {
@@ -41,11 +36,7 @@ public final class Reach {
     return new Reach(versions, sent);
   }
 
-  /**
-   * What a user may know of one version, under the names that it has in this store.
-   *
-   * @param manifest of a version that the user may read
-   */
+  /** The local names in one version, which the user must be allowed to read. */
   public static Reach ofVersion(Workspace workspace, Fingerprint manifest) throws IOException {
     return of(workspace, new PlainNames(workspace.store().reader()), List.of(manifest), null);
   }
@@ -56,11 +47,7 @@ public final class Reach {
         || (sent != null && sent.contains(name));
   }
 
-  /**
-   * Checks that all these names are visible to the user.
-   *
-   * @throws LibraryException if not; the message does not reveal whether the store has them
-   */
+  /** Throws unless all names are visible, without revealing whether the store has them. */
   public void requireAll(List<Fingerprint> asked) throws LibraryException {
     for (Fingerprint name : asked) {
       if (!has(name)) {

@@ -35,8 +35,7 @@ final class Receiving {
   private record Opened(Group group, byte[] plain) {}
 
   /**
-   * @param reach the data that the sender may refer to
-   * @param keepsAttributes whether to trust object attributes that their names do not verify
+   * The sender may refer to {@code reach}; {@code keepsAttributes} trusts unverifiable attributes.
    */
   Receiving(SharedNames names, Reach reach, Inserter inserter, boolean keepsAttributes) {
     this.names = names;
@@ -45,11 +44,7 @@ final class Receiving {
     this.keepsAttributes = keepsAttributes;
   }
 
-  /**
-   * Stores all parcels that come whole.
-   *
-   * @return why the last did not; null if all did
-   */
+  /** Stores all complete parcels; returns why the last was incomplete, or null. */
   @Nullable IOException receive(DataInputStream in) throws IOException {
     int processors = Runtime.getRuntime().availableProcessors();
     ExecutorService threads = Threads.start("receive", processors);
@@ -78,7 +73,6 @@ final class Receiving {
     }
   }
 
-  /** What was stored. */
   List<SentNames.Entry> entries() {
     return entries;
   }

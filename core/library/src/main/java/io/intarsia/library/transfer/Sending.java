@@ -19,7 +19,7 @@ public final class Sending {
     send(names::chunk, name -> names.get(name).encode(), groups, out);
   }
 
-  /** The same, of any source of bytes. */
+  /** Sends from any source of bytes. */
   public static void send(
       Parcel.Bytes chunks, Parcel.Bytes objects, List<Group> groups, DataOutputStream out)
       throws IOException {

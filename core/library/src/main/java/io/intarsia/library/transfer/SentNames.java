@@ -39,11 +39,7 @@ final class SentNames {
   /** Names of objects in a store with keys. */
   private final Map<Fingerprint, Fingerprint> ownObjects = new ConcurrentHashMap<>();
 
-  /**
-   * A chunk or object that was stored.
-   *
-   * @param own its name in this store
-   */
+  /** A stored chunk or object, by its shared and local names. */
   record Entry(Fingerprint name, Fingerprint own) {}
 
   private SentNames(String user) {

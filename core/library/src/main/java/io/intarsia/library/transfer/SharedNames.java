@@ -15,7 +15,6 @@ interface SharedNames extends ObjectSource {
   @Override
   StoredObject get(Fingerprint name) throws IOException;
 
-  /** The bytes of a chunk. */
   byte[] chunk(Fingerprint name) throws IOException;
 
   /** Bytes of a chunk. */
@@ -27,26 +26,13 @@ interface SharedNames extends ObjectSource {
   /** The name that an object has in this store; null if that is not known. */
   @Nullable Fingerprint ownObject(Fingerprint name) throws IOException;
 
-  /**
-   * The shared name of an object of this store; null if that is not known yet.
-   *
-   * @param own its name in this store
-   */
+  /** The shared name of a local object; null if it is not known yet. */
   @Nullable Fingerprint shared(Fingerprint own) throws IOException;
 
-  /**
-   * Remembers the name that an object has in this store.
-   *
-   * @param object with shared names
-   */
+  /** Records the local name of an object, which is given with shared names. */
   void learn(Fingerprint name, StoredObject object, Fingerprint own);
 
-  /**
-   * Makes the objects of a version known by their shared names.
-   *
-   * @param manifest its own name
-   * @return its shared name
-   */
+  /** Makes a version's objects known by their shared names, and returns the manifest's. */
   Fingerprint open(Fingerprint manifest) throws IOException;
 
   /** Keeps what was learned for the next time. */

@@ -56,11 +56,7 @@ public final class SharedVersions {
     return versions.getOrDefault(id, List.of());
   }
 
-  /**
-   * Checks that there are such versions, and makes their objects known.
-   *
-   * @throws NoSuchVersionException if the user may not read one, as if it did not exist
-   */
+  /** Makes these versions' objects known. Forbidden versions are reported as missing. */
   List<Fingerprint> require(List<String> ids, SharedNames names) throws IOException {
     List<Fingerprint> found = new ArrayList<>();
     for (String text : ids.subList(0, Math.min(ids.size(), Transfer.MAX_COMMON))) {
@@ -78,7 +74,6 @@ public final class SharedVersions {
     return new NoSuchVersionException("the store has no version with the id " + id);
   }
 
-  /** Reads an id. */
   public static Fingerprint parse(String id) throws NoSuchVersionException {
     try {
       return Fingerprint.parse(id);

@@ -49,9 +49,7 @@ final class VersionCheck {
   /** Names in and below directories. */
   private final Map<Fingerprint, Long> counts = new HashMap<>();
 
-  /**
-   * @param sound names, as this store has them, of what needs no check
-   */
+  /** The local names in {@code sound} need no check. */
   VersionCheck(ChunkReader reader, IndexView index, List<NameSet> sound) {
     this.reader = reader;
     this.index = index;
@@ -59,12 +57,7 @@ final class VersionCheck {
     this.sound = sound;
   }
 
-  /**
-   * Checks a version.
-   *
-   * @return bytes of its disks
-   * @throws LibraryException if it is none
-   */
+  /** Validates a version and returns the size of its disks; throws {@link LibraryException}. */
   long check(Fingerprint manifest) throws IOException {
     try {
       checkReferences(manifest);

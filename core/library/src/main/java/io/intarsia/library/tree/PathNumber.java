@@ -12,7 +12,6 @@ public final class PathNumber {
 
   private PathNumber() {}
 
-  /** The number of a name in a directory. */
   public static long child(long directory, byte[] name) {
     long number = mix(directory + name.length);
     for (int i = 0; i < name.length; i += Long.BYTES) {
@@ -25,7 +24,6 @@ public final class PathNumber {
     return number;
   }
 
-  /** The number of an absolute path. */
   static long of(byte[] path) {
     long number = ROOT;
     for (byte[] name : EntryNames.split(path)) {

@@ -22,12 +22,7 @@ final class StoredFile extends AbstractSource {
   private final ContentId content;
   private final int chunkSize;
 
-  /**
-   * Opens a file.
-   *
-   * @param use ends when the file is closed
-   * @throws LibraryException when its bytes are not known as a content
-   */
+  /** Opens a file whose content is known; closing it ends {@code use}. */
   StoredFile(String description, DiskSession.Use use, TreeCache cache, ContentId content, long size)
       throws IOException {
     super(description, size);

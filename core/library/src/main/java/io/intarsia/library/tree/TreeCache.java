@@ -41,11 +41,7 @@ final class TreeCache {
   /** Entries in ascending order of their names' bytes. */
   record Entries(List<DirectoryEntry> list, long bytes) implements Part {}
 
-  /**
-   * The parts of a large directory.
-   *
-   * @param first name of each part, null until it was needed
-   */
+  /** The parts of a large directory, with their lazily loaded first names. */
   record Split(List<Fingerprint> parts, byte[] @Nullable [] first) implements Part {
     @Override
     public long bytes() {
@@ -55,12 +51,7 @@ final class TreeCache {
 
   private record WindowKey(Fingerprint content, long start) {}
 
-  /**
-   * Some chunks of a content.
-   *
-   * @param start offset of the first one in the content
-   * @param chunks null for holes
-   */
+  /** The chunks of a content from offset {@code start}; null for holes. */
   record Window(long start, int chunkSize, @Nullable Fingerprint[] chunks) {}
 
   Part directory(ObjectSource objects, Fingerprint directory) throws IOException {
@@ -84,11 +75,7 @@ final class TreeCache {
         : links.get(table, () -> LinkedPaths.read(objects, table));
   }
 
-  /**
-   * The chunks around an offset.
-   *
-   * @param chunkSize of the content
-   */
+  /** The chunks around an offset of a content. */
   Window window(ObjectSource objects, Fingerprint content, int chunkSize, long offset)
       throws IOException {
     long length = (long) WINDOW_CHUNKS * chunkSize;

@@ -27,11 +27,7 @@ public final class ContentBytes {
     void zeros(long length) throws IOException;
   }
 
-  /**
-   * Visits all bytes of a content.
-   *
-   * @throws LibraryException when its bytes are not known as a content
-   */
+  /** Visits all bytes of a content; throws {@link LibraryException} if it is unknown. */
   public static void visit(ChunkReader reader, ContentId content, Visitor visitor)
       throws IOException {
     switch (content.kind()) {
@@ -69,7 +65,6 @@ public final class ContentBytes {
             + "; the disk itself is stored completely";
   }
 
-  /** Writes all bytes of a content. */
   public static void copy(ChunkReader reader, ContentId content, OutputStream out)
       throws IOException {
     visit(
@@ -91,11 +86,7 @@ public final class ContentBytes {
         });
   }
 
-  /**
-   * Reads a small regular file as UTF-8.
-   *
-   * @throws LibraryException if it is not such a file, or its contents are not available
-   */
+  /** Reads a small regular file as UTF-8, or throws {@link LibraryException}. */
   static String text(ChunkReader reader, DirectoryEntry file, int maxBytes) throws IOException {
     if (file.type() != FileType.FILE || file.size() > maxBytes) {
       throw new LibraryException("not a regular file of at most " + maxBytes + " bytes");

@@ -42,9 +42,7 @@ public final class DiskNames {
   }
 
   /**
-   * Translates {@code vdb/p1} to the name that {@code show} lists; returns other names unchanged.
-   *
-   * @param targets in the order of the disks; empty if they have none
+   * Translates {@code vdb/p1} to the name in {@code show}, given the targets in disk order, if any.
    */
   static String partition(List<String> targets, String name) {
     int slash = name.indexOf('/');

@@ -36,11 +36,7 @@ public final class FileView extends AbstractSource {
   private final long firstPage = (long) OPENED.incrementAndGet() << Integer.SIZE;
   private final Object[] making = new Object[16];
 
-  /**
-   * Opens a file.
-   *
-   * @param disk the image's first, closed with this
-   */
+  /** Opens a file. Takes ownership of {@code disk}, the image's first. */
   public FileView(String description, ChunkReader reader, FileRecipe recipe, ByteSource disk) {
     super(description, recipe.size());
     this.disk = disk;

@@ -33,10 +33,7 @@ public final class Fstab {
   private Fstab() {}
 
   /**
-   * What a system mounts.
-   *
-   * @param device a path in {@code /dev}, or {@code UUID=X} and the like
-   * @param directory absolute, without a slash at its end
+   * An entry: a device path or tag such as {@code UUID=X}, and a directory without a final slash.
    */
   public record Line(String device, String directory, String type, List<String> options) {
 
@@ -138,11 +135,7 @@ public final class Fstab {
     return new String(plain.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
-  /**
-   * Paths of subvolumes by mount point, both absolute.
-   *
-   * @param uuid of the file system; lines of others are left out, as far as they name a UUID
-   */
+  /** Maps mount points to subvolume paths, skipping entries that name another UUID. */
   static Map<String, String> subvolumes(String text, @Nullable String uuid) {
     Map<String, String> mounts = new HashMap<>();
     for (Line line : read(text)) {

@@ -25,9 +25,7 @@ final class FstabDevices {
   private final String rootDevice;
   private @Nullable List<String> defined;
 
-  /**
-   * @param rootDevice as fstab names it; empty if it has no entry for {@code /}
-   */
+  /** The root device is as fstab names it; empty if there is no entry for {@code /}. */
   FstabDevices(
       ChunkReader reader,
       StoredImage image,

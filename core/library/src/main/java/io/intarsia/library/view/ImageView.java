@@ -32,9 +32,7 @@ public final class ImageView extends AbstractSource {
     this(description, reader, map, true);
   }
 
-  /**
-   * @param inOrder whether sequential reads imply that the whole disk will be read
-   */
+  /** With {@code inOrder}, sequential reads imply that the whole disk will be read. */
   ImageView(String description, ChunkReader reader, BlockMap map, boolean inOrder) {
     super(description, map.diskSize());
     this.reader = reader;

@@ -14,11 +14,7 @@ public final class MountedPath {
   private final MountTable mounts;
   private final @Nullable String problem;
 
-  /**
-   * A mount point whose files are not shown.
-   *
-   * @param reason a complete clause
-   */
+  /** A mount point whose files are not shown, with the reason as a complete clause. */
   public record Problem(byte[] path, String reason) {}
 
   MountedPath(TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {

@@ -79,11 +79,7 @@ public final class MountedSystem {
     return root;
   }
 
-  /**
-   * Resolves a path, following symbolic links.
-   *
-   * @return null if it does not exist, or has a loop of links
-   */
+  /** Resolves a path, following symbolic links; null if it is missing or the links loop. */
   public @Nullable TreePath find(String path) throws IOException {
     MountedPath found = find(root, path);
     return found == null ? null : found.path();
@@ -181,12 +177,7 @@ public final class MountedSystem {
     return source;
   }
 
-  /**
-   * What an entry mounts.
-   *
-   * @return null to leave the mount point as it is
-   * @throws LibraryException with the reason why it cannot be mounted
-   */
+  /** The source of an entry, or null to skip it; throws with the reason if it cannot be mounted. */
   private @Nullable MountedPath source(Fstab.Line line, FstabDevices devices, byte[] point)
       throws IOException {
     List<StoredPlace> places = devices.find(line);

@@ -12,11 +12,7 @@ enum NameRule {
 
   private static final Set<String> OF_WINDOWS = Set.of("ntfs", "exfat", "vfat");
 
-  /**
-   * The rule of a file system.
-   *
-   * @param type as {@code blkid} names it
-   */
+  /** The rule of a file system type, as {@code blkid} names it. */
   static NameRule of(String type) {
     return OF_WINDOWS.contains(type) ? WITHOUT_CASE : EXACT;
   }

@@ -40,10 +40,8 @@ public final class OpenDisk extends ForwardingSource {
   }
 
   /**
-   * Opens a disk. The session starts before the version is looked up, because gc keeps the data of
-   * any version that exists during a session.
-   *
-   * @param number the disk number, starting at 0
+   * Opens a disk, numbered from 0. The session starts before the version is looked up, because gc
+   * keeps the data of any version that exists during a session.
    */
   public static OpenDisk open(
       Workspace library, DiskSession session, ImageReference image, int number) throws IOException {
@@ -85,11 +83,7 @@ public final class OpenDisk extends ForwardingSource {
         });
   }
 
-  /**
-   * Opens the image file that a version came in.
-   *
-   * @throws LibraryException when it was not kept
-   */
+  /** Opens a version's original image file; throws {@link LibraryException} if it was not kept. */
   public static OpenDisk openFile(Workspace library, DiskSession session, ImageReference image)
       throws IOException {
     return open(

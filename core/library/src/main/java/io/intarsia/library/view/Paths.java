@@ -2,7 +2,6 @@ package io.intarsia.library.view;
 
 import java.util.Arrays;
 
-/** Operations on raw paths. */
 public final class Paths {
   private Paths() {}
 

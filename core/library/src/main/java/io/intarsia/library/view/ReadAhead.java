@@ -50,16 +50,12 @@ final class ReadAhead implements AutoCloseable {
   /** Each load holds it shared; closing takes it exclusively and never releases it. */
   private final StampedLock loading = new StampedLock();
 
-  /** Loads what a part of the disk needs. */
   @FunctionalInterface
   interface Loader {
     void load(long from, long to) throws IOException;
   }
 
-  /**
-   * @param size the disk size in bytes
-   * @param fewest the number of consecutive recently read steps that starts prefetching; below 64
-   */
+  /** Prefetching starts after {@code fewest} (below 64) consecutive, recently read steps. */
   ReadAhead(long size, int fewest, Loader loader) {
     this.size = size;
     this.fewest = fewest;

@@ -24,7 +24,6 @@ final class RenewedReader implements ChunkReader {
   private final FrameCache frames;
   private volatile Period period;
 
-  /** One session. */
   private static final class Period {
     private final Workspace workspace;
     private final ChunkReader reader;
@@ -48,22 +47,13 @@ final class RenewedReader implements ChunkReader {
     T by(ChunkReader reader) throws IOException;
   }
 
-  /**
-   * Starts the first session.
-   *
-   * @param first is closed with its session
-   * @param frames outlives the sessions
-   */
+  /** Starts the first session, which closes {@code first}. The cache outlives the sessions. */
   RenewedReader(Workspace first, FrameCache frames) throws IOException {
     this.frames = frames;
     this.period = new Period(first, frames);
   }
 
-  /**
-   * Switches to a new session.
-   *
-   * @return closing it ends the previous session after its last read
-   */
+  /** Switches to a new session. Closing the result ends the old one after its last read. */
   Closeable renew(Workspace next) throws IOException {
     Period last = period;
     period = new Period(next, frames);

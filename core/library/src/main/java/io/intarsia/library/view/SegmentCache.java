@@ -29,11 +29,7 @@ final class SegmentCache {
     }
   }
 
-  /**
-   * A segment, loaded by one thread at a time.
-   *
-   * @param start of the segment on the disk
-   */
+  /** The segment that starts at a disk offset, loaded by one thread at a time. */
   SegmentPlaces get(long start) throws IOException {
     int slot = (int) (start / BlockMap.SEGMENT_BYTES % segments.length());
     SegmentPlaces known = known(slot, start);

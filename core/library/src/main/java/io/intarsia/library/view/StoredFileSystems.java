@@ -46,18 +46,10 @@ public final class StoredFileSystems {
   private boolean searched;
   private volatile @Nullable List<String> targets;
 
-  /**
-   * A file system and its place's name.
-   *
-   * @param partition as paths call it
-   */
+  /** A file system and the name of its place in paths. */
   public record Named(String partition, FileSystemManifest fileSystem) {}
 
-  /**
-   * The root file system.
-   *
-   * @param system where the Linux in it has its root; null when it has none
-   */
+  /** The root file system, and the root of its Linux system if it has one. */
   public record Root(Named named, @Nullable SystemRoot system) {}
 
   /** Looks for the root by names alone. */
@@ -182,12 +174,7 @@ public final class StoredFileSystems {
     return inside;
   }
 
-  /**
-   * The file system that a path means.
-   *
-   * @param partition as {@code show} lists it, or null for the root file system
-   * @throws LibraryException when there is none; the message says which there are
-   */
+  /** The file system of a partition, or the root one for null; errors list the available ones. */
   public Named require(@Nullable String partition) throws IOException {
     if (partition == null) {
       Named root = root();

@@ -28,7 +28,6 @@ public record StoredImage(
     places = List.copyOf(places);
   }
 
-  /** Reads the manifests of an image. */
   public static StoredImage of(ObjectSource objects, Fingerprint imageManifest) throws IOException {
     ImageManifest image = ImageManifest.get(objects, imageManifest);
     List<StoredDisk> disks = new ArrayList<>();
@@ -49,7 +48,6 @@ public record StoredImage(
     return new StoredImage(disks, places, fileSystem(objects, image.attachments()));
   }
 
-  /** The place of that name, or null. */
   public @Nullable StoredPlace place(String name) {
     for (StoredPlace place : places) {
       if (place.name().equals(name)) {
@@ -59,12 +57,7 @@ public record StoredImage(
     return null;
   }
 
-  /**
-   * A disk by its number, from 0.
-   *
-   * @param imageName for the message
-   * @throws LibraryException when the image has no such disk
-   */
+  /** A disk, numbered from 0; throws {@link LibraryException} if the image has no such disk. */
   public StoredDisk disk(String imageName, int number) throws LibraryException {
     if (number < 0 || number >= disks.size()) {
       throw new NotFoundException(

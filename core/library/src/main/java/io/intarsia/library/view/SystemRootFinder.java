@@ -34,9 +34,7 @@ final class SystemRootFinder {
   private final @Nullable ChunkReader reader;
   private final FileSystemManifest fs;
 
-  /**
-   * @param reader reads file contents; null to decide by names only
-   */
+  /** Without a reader, decides by names only. */
   SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, FileSystemManifest fs) {
     this.objects = objects;
     this.reader = reader;

@@ -22,11 +22,7 @@ public final class VersionDigest {
     this.workspace = workspace;
   }
 
-  /**
-   * The digest of one disk in hexadecimal.
-   *
-   * @param number of the disk, from 0
-   */
+  /** The hexadecimal digest of a disk, numbered from 0. */
   public String digest(VersionFinder.Found found, int number, Progress progress)
       throws IOException {
     try {

@@ -48,11 +48,7 @@ public final class VersionTree {
     return find(path, false) != null;
   }
 
-  /**
-   * What a path leads to.
-   *
-   * @throws LibraryException when nothing is there
-   */
+  /** Resolves a path; throws {@link LibraryException} if it does not exist. */
   public MountedPath require(PathReference path, boolean followLast) throws IOException {
     MountedPath there = find(path, followLast);
     if (there == null) {
@@ -157,11 +153,7 @@ public final class VersionTree {
     }
   }
 
-  /**
-   * The regular file that a path leads to, links followed.
-   *
-   * @throws LibraryException when there is none
-   */
+  /** Resolves a path, following links; throws {@link LibraryException} unless it is a file. */
   public DirectoryEntry requireFile(PathReference path) throws IOException {
     DirectoryEntry entry = require(path, true).entry();
     if (entry.type() != FileType.FILE) {

@@ -11,11 +11,7 @@ import java.io.IOException;
 public final class CatchUp {
   private CatchUp() {}
 
-  /**
-   * Applies all records, for callers that rely on the catalog being complete.
-   *
-   * @throws DamagedException if a record is missing
-   */
+  /** Applies all records; throws {@link DamagedException} if one is missing. */
   public static void whole(Catalog catalog, RecordLog records) throws IOException {
     run(catalog, records);
     records.requireNoGap(catalog.lastRecord());
@@ -26,11 +22,7 @@ public final class CatchUp {
     run(catalog, records, Long.MAX_VALUE);
   }
 
-  /**
-   * The same.
-   *
-   * @param last record that is applied
-   */
+  /** Applies the pending records up to {@code last}. */
   public static void run(Catalog catalog, RecordLog records, long last) throws IOException {
     long first = catalog.lastRecord() + 1;
     long end = first;

@@ -12,9 +12,7 @@ final class OpenedKeys {
   private final KeySource source;
   private @Nullable StoreKeys keys;
 
-  /**
-   * @param keys those that are open already, or null
-   */
+  /** Takes the keys if they are already open. */
   OpenedKeys(StoreLocation location, KeySource source, @Nullable StoreKeys keys) {
     this.location = location;
     this.source = source;

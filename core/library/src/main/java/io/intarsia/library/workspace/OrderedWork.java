@@ -19,27 +19,19 @@ public final class OrderedWork<T> implements AutoCloseable {
   private final Taker<T> taker;
   private final ArrayDeque<Future<T>> underWay = new ArrayDeque<>();
 
-  /** Takes what was made, in order. */
   @FunctionalInterface
   public interface Taker<T> {
     void take(T made) throws IOException;
   }
 
-  /**
-   * @param maxUnderWay pieces of work, at least 1
-   */
+  /** Allows {@code maxUnderWay} concurrent tasks, at least 1. */
   public OrderedWork(ExecutorService threads, int maxUnderWay, Taker<T> taker) {
     this.threads = threads;
     this.maxUnderWay = maxUnderWay;
     this.taker = taker;
   }
 
-  /**
-   * The number of concurrent tasks to allow if each needs a buffer.
-   *
-   * @param wanted the number that the CPUs could use
-   * @param bufferBytes the size of one buffer, at most 64 MiB
-   */
+  /** Limits the {@code wanted} concurrency so that buffers of up to 64 MiB each fit in memory. */
   public static int withBuffers(int wanted, int bufferBytes) {
     return Math.min(wanted, MAX_BUFFER_BYTES / bufferBytes);
   }

@@ -32,7 +32,6 @@ public final class StoreCatalog {
 
   private @Nullable CatalogCipher cipher;
 
-  /** Where the keys of the store come from, opened at first use. */
   @FunctionalInterface
   interface Keys {
     StoreKeys open() throws IOException;
@@ -73,7 +72,6 @@ public final class StoreCatalog {
     return cipher;
   }
 
-  /** What reports call it. */
   String name() throws IOException {
     return catalogs.name(epoch());
   }

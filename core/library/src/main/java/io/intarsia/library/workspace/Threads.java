@@ -14,11 +14,7 @@ import java.util.concurrent.Future;
 public final class Threads {
   private Threads() {}
 
-  /**
-   * Waits for a result.
-   *
-   * @throws IOException the work's own, or when this thread is interrupted
-   */
+  /** Waits for a result; throws the work's {@link IOException}, or one if interrupted. */
   public static <T> T await(Future<T> future) throws IOException {
     try {
       return future.get();
@@ -52,7 +48,7 @@ public final class Threads {
     return start(name, Runtime.getRuntime().availableProcessors());
   }
 
-  /** The same, as many as are asked for. */
+  /** Starts a given number of threads. */
   public static ExecutorService start(String name, int count) {
     return Executors.newFixedThreadPool(
         count, Thread.ofPlatform().daemon().name(name + "-", 0).factory());

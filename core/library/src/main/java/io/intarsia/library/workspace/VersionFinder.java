@@ -30,11 +30,7 @@ public final class VersionFinder {
     }
   }
 
-  /**
-   * Finds an image by name.
-   *
-   * @throws NoSuchVersionException when there is none with a version
-   */
+  /** Throws {@link NoSuchVersionException} unless the image exists and has a version. */
   public static Image image(ImageRights rights, Catalog catalog, String name) throws IOException {
     Image image = catalog.image(name);
     if (image == null || image.versionCount() == 0 || !rights.mayRead(image)) {
@@ -62,11 +58,7 @@ public final class VersionFinder {
             + (meant.isEmpty() ? "; run 'intarsia list' to see all images" : meant));
   }
 
-  /**
-   * Checks that the user may read what an image manifest names.
-   *
-   * @throws NoSuchVersionException if not, as if there were no such manifest
-   */
+  /** Throws {@link NoSuchVersionException}, as if it were missing, for a forbidden manifest. */
   public static void requireReadable(Workspace workspace, Fingerprint manifest) throws IOException {
     byte[] bytes = manifest.toBytes();
     if (!workspace.read(catalog -> workspace.rights().mayRead(catalog, bytes))) {
@@ -74,7 +66,6 @@ public final class VersionFinder {
     }
   }
 
-  /** Says that the store has no such manifest. */
   public static NoSuchVersionException missing(Fingerprint manifest) {
     return new NoSuchVersionException("the store has no version with the id " + manifest.toHex());
   }
@@ -145,11 +136,7 @@ public final class VersionFinder {
     return workspace.read(catalog -> version(workspace, catalog, reference));
   }
 
-  /**
-   * The only version that a reference means.
-   *
-   * @throws LibraryException if it is an id that several versions have
-   */
+  /** The version that a reference names; fails for an id that several versions have. */
   public static Found onlyVersion(Workspace workspace, Catalog catalog, ImageReference reference)
       throws IOException {
     if (isId(workspace.rights(), catalog, reference)) {
@@ -166,11 +153,7 @@ public final class VersionFinder {
     return version(workspace, catalog, reference);
   }
 
-  /**
-   * The versions that a user may read, by the names of their images and by number.
-   *
-   * @param defaultOnly whether only the default version of each image is wanted
-   */
+  /** The readable versions, or only the default ones, by image name and number. */
   public static List<Found> readable(ImageRights rights, Catalog catalog, boolean defaultOnly)
       throws IOException {
     Map<Long, List<Version>> byImage =

@@ -50,12 +50,7 @@ final class VersionIds {
     return !reference.hasVersion() && DIGITS.matcher(reference.name()).matches();
   }
 
-  /**
-   * The versions with an id or disk that begins with the digits: several if they are equal.
-   *
-   * @return empty if there are none
-   * @throws LibraryException if it is the beginning of several
-   */
+  /** The versions whose id or disk digest has this prefix; fails if the prefix is ambiguous. */
   static List<VersionFinder.Found> find(Workspace workspace, Catalog catalog, String digits)
       throws IOException {
     VersionIds ids = new VersionIds(workspace, catalog, digits);

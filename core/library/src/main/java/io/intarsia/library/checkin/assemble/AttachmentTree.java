@@ -39,7 +39,7 @@ final class AttachmentTree {
     return newBytes;
   }
 
-  /** Stores files; of several with one name the last counts. */
+  /** Stores files; of several with the same name, the last wins. */
   void add(List<Attachment> attachments) throws IOException {
     for (Attachment attachment : attachments) {
       byte[] name = attachment.name().getBytes(StandardCharsets.UTF_8);

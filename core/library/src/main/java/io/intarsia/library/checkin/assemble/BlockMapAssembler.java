@@ -57,9 +57,7 @@ final class BlockMapAssembler {
   }
 
   /**
-   * Adds the next skeleton pieces. The contents that own earlier bytes must be complete.
-   *
-   * @param base the disk offset of any block boundary in this range
+   * Adds skeleton pieces once earlier contents are complete; {@code base} is any block boundary.
    */
   void pieces(List<Piece> pieces, byte[] buffer, long base) throws IOException {
     for (Piece piece : pieces) {
@@ -84,13 +82,13 @@ final class BlockMapAssembler {
     }
   }
 
-  /** Takes the next range of the skeleton from the stored disk, which is the same there. */
+  /** Reuses the next skeleton range from the stored disk, where it is unchanged. */
   void known(BaseDisk base, long from, long length) throws IOException {
     placeOwned(from);
     base.visitBlocks(from, from + length, new Copy());
   }
 
-  /** Takes the next segments of the stored disk's map as they are. */
+  /** Reuses the next segments of the stored disk's map. */
   void kept(BaseDisk base, long from, long length) throws IOException {
     placeOwned(from);
     base.visitSegments(from, from + length, map::segment);

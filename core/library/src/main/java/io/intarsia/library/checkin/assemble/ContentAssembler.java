@@ -51,7 +51,7 @@ final class ContentAssembler {
     return newBytes;
   }
 
-  /** Takes a content that is stored as a whole. */
+  /** Adds a content that is already stored. */
   void known(int content, ContentId id) {
     ids.set(content, id);
   }

@@ -4,7 +4,6 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.store.chunk.Fingerprint;
 import org.jspecify.annotations.Nullable;
 
-/** Maps content numbers to content ids. */
 final class ContentIds {
   private final byte[] kinds;
   private final @Nullable Fingerprint[] fingerprints;

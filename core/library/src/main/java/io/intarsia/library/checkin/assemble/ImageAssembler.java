@@ -31,9 +31,7 @@ public final class ImageAssembler {
   private final AttachmentTree attachments;
   private final List<PlacePlan> places = new ArrayList<>();
 
-  /**
-   * @param base where batches take what did not change; null when they have nothing of that kind
-   */
+  /** The base supplies unchanged data; it is null if no batch refers to any. */
   public ImageAssembler(
       Inserter inserter, ImagePlan plan, Guides guides, @Nullable BaseDisk base, int chunkSize) {
     this.base = base;
@@ -44,7 +42,6 @@ public final class ImageAssembler {
     this.attachments = new AttachmentTree(inserter, chunkSize);
   }
 
-  /** Takes the next batch. */
   public void take(CutBatch cut) throws IOException {
     for (int i = 0; i < cut.pieces().size(); i++) {
       List<Piece> pieces = cut.pieces().get(i);
@@ -64,16 +61,11 @@ public final class ImageAssembler {
     }
   }
 
-  /** Stores files that come with the image. */
   public void attach(List<Attachment> files) throws IOException {
     attachments.add(files);
   }
 
-  /**
-   * Writes trees, block maps and manifests; returns the image manifest's fingerprint.
-   *
-   * @param file recipe of the image file, or null
-   */
+  /** Writes trees, block maps and manifests, with the file's recipe if any; returns the root. */
   public Fingerprint finish(@Nullable Fingerprint file) throws IOException {
     List<List<@Nullable Fingerprint>> nodes = map.finish();
     List<@Nullable Fingerprint> fileSystems = new ArrayList<>();

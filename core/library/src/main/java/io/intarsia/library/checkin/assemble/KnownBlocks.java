@@ -41,10 +41,7 @@ final class KnownBlocks {
   }
 
   /**
-   * Stores a piece that matches no existing chunk.
-   *
-   * @param base the disk offset of any block boundary
-   * @return the uncompressed size of the new chunks
+   * Stores an unmatched piece and returns its new plain bytes; {@code base} is any block boundary.
    */
   long put(Piece piece, Fingerprint fingerprint, byte[] buffer, long base, BlockMapWriter map)
       throws IOException {

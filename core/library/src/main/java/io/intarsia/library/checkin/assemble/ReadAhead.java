@@ -39,10 +39,8 @@ final class ReadAhead implements AutoCloseable {
   }
 
   /**
-   * The next steps: an entry of the directory that was entered last, or null where that directory
-   * ends. A directory is entered with its entry. An empty list is the end of the tree.
-   *
-   * @throws IOException the reader's own, or when this thread is interrupted
+   * The next entries in depth-first order, with null at the end of each directory. An empty list
+   * ends the tree.
    */
   List<TreeReader.@Nullable Step> next() throws IOException {
     try {

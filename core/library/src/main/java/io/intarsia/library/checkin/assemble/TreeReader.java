@@ -41,12 +41,7 @@ final class TreeReader {
   /** Receives the steps; may block to throttle the reader. */
   @FunctionalInterface
   interface Visitor {
-    /**
-     * The next step.
-     *
-     * @param step an entry; after a directory's come its entries. Null ends the directory that was
-     *     entered last
-     */
+    /** Receives an entry in depth-first order; null ends the innermost directory. */
     void step(@Nullable Step step) throws IOException;
   }
 
@@ -71,12 +66,7 @@ final class TreeReader {
     }
   }
 
-  /**
-   * A name with all that its inode says.
-   *
-   * @param name empty for the root
-   * @param target of a symbolic link, else null
-   */
+  /** An entry with its inode data. The root's name is empty; only links have a target. */
   record Found(byte[] name, Inode inode, List<Xattr> xattrs, byte @Nullable [] target)
       implements Step {
     @Override
@@ -112,16 +102,13 @@ final class TreeReader {
   private final ArrayDeque<OpenDirectory> open = new ArrayDeque<>();
   private long nameBytes;
 
-  /**
-   * @param kept entries that are known, or null
-   */
+  /** Reuses the {@code kept} entries, if any. */
   TreeReader(FileSystem fs, @Nullable KeptFiles kept, Problems problems) {
     this.fs = fs;
     this.kept = kept;
     this.problems = problems;
   }
 
-  /** Walks all of it. */
   void read(Visitor visitor) throws IOException {
     Inode root = fs.root();
     visited.add(root.number());

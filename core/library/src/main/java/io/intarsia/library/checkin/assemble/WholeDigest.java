@@ -86,10 +86,7 @@ final class WholeDigest {
     }
   }
 
-  /**
-   * The digest of a content of that size, all of which has been passed; null when its holes are
-   * past the budget.
-   */
+  /** The digest of the complete content; null if its holes exceed the budget. */
   byte @Nullable [] finish(long size) throws IOException {
     if (given) {
       return null;

@@ -46,11 +46,7 @@ final class BaseChunks {
     this.chunkSize = chunkSize;
   }
 
-  /**
-   * The next chunks of a content, null for each that has to be read.
-   *
-   * @param from a multiple of the chunk size inside the content
-   */
+  /** The next chunks from a chunk boundary in a content; null for each that must be read. */
   List<@Nullable Fingerprint> find(int content, long from) throws IOException {
     long size = contents.size(content);
     long to = Math.min(size, from + (long) CHUNKS_AHEAD * chunkSize);
@@ -106,7 +102,7 @@ final class BaseChunks {
       }
     }
 
-    /** Where these stand in a chunk, that has zeros there too, or is another one. */
+    /** A hole inside a chunk matches only if the chunk has zeros there. */
     @Override
     public void zeros(long diskOffset, long bytes) {}
 

@@ -24,9 +24,7 @@ final class BaseContents {
   private final ChunkReader reader;
   private final FileGuide files;
 
-  /**
-   * @param files know the SHA-256 of contents where fingerprints are keyed
-   */
+  /** With keyed fingerprints, {@code files} supplies the SHA-256 of contents. */
   BaseContents(
       Contents contents,
       SameRanges ranges,

@@ -34,10 +34,7 @@ public final class BaseDisk {
   private final BaseChunks chunks;
   private final Known known;
 
-  /**
-   * @param maps of the stored disks
-   * @param files of the version that has them
-   */
+  /** Takes the maps of the stored disks and the files of their version. */
   public BaseDisk(
       BaseMaps maps,
       SameRanges ranges,
@@ -55,7 +52,7 @@ public final class BaseDisk {
     this.known = known;
   }
 
-  /** Where the disk is the same. */
+  /** The unchanged ranges. */
   public SameRanges ranges() {
     return ranges;
   }
@@ -106,11 +103,7 @@ public final class BaseDisk {
     maps.at(0).map().visitSegments(from, to, visitor);
   }
 
-  /**
-   * The next chunks of a content, null for each that has to be read.
-   *
-   * @param from a multiple of the chunk size inside the content
-   */
+  /** The next chunks from a chunk boundary in a content; null for each that must be read. */
   public List<@Nullable Fingerprint> chunks(int content, long from) throws IOException {
     try {
       return chunks.find(content, from);

@@ -40,7 +40,6 @@ public final class BaseMaps {
     return Objects.requireNonNull(maps.floorEntry(offset)).getValue();
   }
 
-  /** Whether a byte lies in one of the disks. */
   boolean has(long offset) {
     return maps.floorKey(offset) != null && offset < at(offset).end();
   }

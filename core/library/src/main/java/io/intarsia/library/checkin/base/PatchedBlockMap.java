@@ -24,9 +24,7 @@ public final class PatchedBlockMap implements BlockMap.Visitor {
   private final BlockMapWriter map;
   private final byte[] buffer;
 
-  /**
-   * @param inserter must allow references to lost data
-   */
+  /** The inserter must allow references to lost data. */
   public PatchedBlockMap(ByteSource disk, Inserter inserter, int chunkSize) {
     this.disk = disk;
     this.inserter = inserter;
@@ -34,12 +32,7 @@ public final class PatchedBlockMap implements BlockMap.Visitor {
     this.buffer = new byte[chunkSize];
   }
 
-  /**
-   * Writes the map and returns its nodes.
-   *
-   * @param changed finds the next byte that may differ from the base
-   * @param same finds the next byte that does not
-   */
+  /** Writes the map and returns its nodes; the searches find the next changed or unchanged byte. */
   public List<@Nullable Fingerprint> write(
       BlockMap base, ObjectSource objects, SameRanges.Search changed, SameRanges.Search same)
       throws IOException {

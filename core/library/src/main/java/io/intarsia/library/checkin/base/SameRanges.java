@@ -25,10 +25,7 @@ public final class SameRanges {
   private long changedTo;
 
   /**
-   * @param changed finds bytes that may differ
-   * @param same finds bytes that do not
-   * @param plan of the disk; what it drops differs
-   * @param storedBytes where the last stored disk ends; what lies behind it differs
+   * Ranges that the plan drops, and all bytes beyond {@code storedBytes}, also count as changed.
    */
   public SameRanges(Search changed, Search same, ImagePlan plan, long storedBytes) {
     this.changed = changed;

@@ -53,9 +53,7 @@ public final class BatchPlanner {
     this(plan, guide, null, chunkSize, batchBytes, consumer);
   }
 
-  /**
-   * @param base the stored disks from which those of the plan differ only in parts, or null
-   */
+  /** The base, if any, holds stored disks that differ only in parts. */
   public BatchPlanner(
       ImagePlan plan,
       Guide guide,
@@ -72,7 +70,6 @@ public final class BatchPlanner {
     this.consumer = consumer;
   }
 
-  /** Produces all batches. */
   public void run() throws IOException {
     OwnedRanges owned = plan.owned();
     long pos = 0;

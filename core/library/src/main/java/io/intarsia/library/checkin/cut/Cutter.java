@@ -30,9 +30,8 @@ public final class Cutter {
   }
 
   /**
-   * Reads and cuts a batch. A content's run that its file system cannot read has no pieces.
-   *
-   * @param buffer at least as long as the runs' {@link Run#bufferBytes} together
+   * Chunks a batch into a buffer of at least the runs' total {@link Run#bufferBytes}. An unreadable
+   * content run yields no pieces.
    */
   public CutBatch cut(Batch batch, byte[] buffer) throws IOException {
     readDisk(batch, buffer);

@@ -5,11 +5,8 @@ import io.intarsia.library.checkin.base.SameRanges;
 import java.io.IOException;
 
 /**
- * Distinguishes skeleton cells that are reused from the stored disk from those that must be read. A
+ * A run of skeleton cells up to {@code end} that are either reused from the stored disk or read. A
  * cell with any change is read whole, so that it is chunked as in a full check-in.
- *
- * @param end the end of these cells
- * @param known whether they are reused
  */
 record KnownCells(long end, boolean known) {
 

@@ -36,7 +36,6 @@ public record Piece(
     return new Piece(offset, length, fingerprint, 0, bufferOffset, length, null, null);
   }
 
-  /** A chunk that is stored, and was not read. */
   static Piece known(long offset, int length, Fingerprint fingerprint) {
     return new Piece(offset, length, fingerprint, 0, NOT_READ, length, null, null);
   }

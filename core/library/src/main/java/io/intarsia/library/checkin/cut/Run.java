@@ -11,13 +11,7 @@ public sealed interface Run {
   /** Bytes of buffer that reading it takes. */
   int bufferBytes();
 
-  /**
-   * Chunks of a content.
-   *
-   * @param content its number in the plan
-   * @param offset a multiple of the chunk size
-   * @param length ends at a multiple of the chunk size or at the content's end
-   */
+  /** Chunks of a content by plan number. Both ends are chunk boundaries or the content's end. */
   record ContentRun(int content, long offset, int length) implements Run {
     @Override
     public int bufferBytes() {
@@ -33,11 +27,7 @@ public sealed interface Run {
     }
   }
 
-  /**
-   * Skeleton, cut on a grid.
-   *
-   * @param disk first byte on the disk
-   */
+  /** A skeleton range at offset {@code disk}, chunked on a grid. */
   record GapRun(long disk, int length, Grid grid) implements Run {
     @Override
     public int bufferBytes() {
@@ -77,12 +67,7 @@ public sealed interface Run {
     }
   }
 
-  /**
-   * Chunks of a content that the stored disk has.
-   *
-   * @param offset a multiple of the chunk size
-   * @param length ends as a {@link ContentRun} does
-   */
+  /** Stored chunks of a content, aligned like a {@link ContentRun}. */
   record KnownChunks(int content, long offset, long length, List<Fingerprint> chunks)
       implements Run {
     @Override
@@ -107,12 +92,7 @@ public sealed interface Run {
     }
   }
 
-  /**
-   * A cutting grid.
-   *
-   * @param base disk offset of one of its lines
-   * @param cell distance of its lines in bytes
-   */
+  /** Chunk boundaries every {@code cell} bytes, one of which is at disk offset {@code base}. */
   record Grid(long base, int cell) {
     /** The last line that is not after the disk offset. */
     long lineAtOrBefore(long disk) {

@@ -68,11 +68,7 @@ public final class FileGuide {
   }
 
   /**
-   * A version as a guide.
-   *
-   * @param names of the image's contents
-   * @param roots fingerprints of the version's root directories, by the number in {@code names} of
-   *     the image's own
+   * Uses a version as a guide; {@code roots} maps root numbers in {@code names} to its directories.
    */
   public FileGuide(
       ObjectSource objects, FileNames names, Map<Integer, Fingerprint> roots, int chunkSize) {
@@ -82,7 +78,6 @@ public final class FileGuide {
     this.chunkSize = chunkSize;
   }
 
-  /** A guide without hints. */
   public static FileGuide none() {
     return new FileGuide(
         fingerprint -> {
@@ -93,11 +88,7 @@ public final class FileGuide {
         1);
   }
 
-  /**
-   * The chunk that a content's bytes from an offset on resemble; null if none is known.
-   *
-   * @param offset a multiple of the chunk size
-   */
+  /** A chunk similar to a content's data at a chunk boundary; null if none is known. */
   public @Nullable Fingerprint resembled(int content, long offset) throws IOException {
     if (givenUp || roots.isEmpty()) {
       return null;

@@ -11,25 +11,14 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Guide {
 
-  /**
-   * The first chunk that touches {@code [from, to)}, or null. It may begin before {@code from} and
-   * end after {@code to}.
-   *
-   * @param from not less than in the call before
-   */
+  /** The first chunk that overlaps the range, or null. {@code from} must never decrease. */
   @Nullable GuideChunk next(long from, long to) throws IOException;
 
-  /**
-   * The chunk parts, in order, that made up data that was not a chunk itself; null if unknown. Only
-   * cells near the most recent queries are remembered.
-   *
-   * @param fingerprint the fingerprint that this data would have as a chunk
-   */
+  /** The parts of a recently queried cell with this fingerprint, in order; null if unknown. */
   default @Nullable List<GuidePart> parts(Fingerprint fingerprint) {
     return null;
   }
 
-  /** A guide without hints. */
   static Guide none() {
     return (from, to) -> null;
   }

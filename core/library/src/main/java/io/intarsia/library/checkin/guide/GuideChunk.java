@@ -2,10 +2,5 @@ package io.intarsia.library.checkin.guide;
 
 import io.intarsia.store.chunk.Fingerprint;
 
-/**
- * A chunk that is contiguous on another version's disk.
- *
- * @param disk its offset on the disk
- * @param length its length, at most the chunk size
- */
+/** A chunk that is contiguous at offset {@code disk} of another version's disk. */
 public record GuideChunk(long disk, int length, Fingerprint fingerprint) {}

@@ -10,17 +10,10 @@ public final class JoinedGuide implements Guide {
   private final List<Part> parts;
   private int current;
 
-  /**
-   * A disk's guide.
-   *
-   * @param start where the disk begins in the address space of all
-   * @param end where it ends
-   */
+  /** The guide of the disk at {@code [start, end)} in the joint address space. */
   public record Part(long start, long end, Guide guide) {}
 
-  /**
-   * @param parts in order; where there is none nothing is known
-   */
+  /** The parts are in order; gaps have no hints. */
   public JoinedGuide(List<Part> parts) {
     this.parts = List.copyOf(parts);
   }

@@ -30,11 +30,7 @@ public final class VersionGuide implements Guide {
   private long contentDisk;
   private long contentLength;
 
-  /**
-   * Makes a guide of a block map.
-   *
-   * @param gridCell chunks of exactly this many bytes at a multiple of it are left to the grid
-   */
+  /** Leaves aligned chunks of exactly {@code gridCell} bytes to the grid. */
   public VersionGuide(ObjectSource objects, BlockMap map, int gridCell) {
     this.objects = objects;
     this.map = map;

@@ -45,11 +45,7 @@ public final class KeptDisk implements Keeping {
   /** The previous ranges of changed files. */
   private final RangeGathering old = new RangeGathering();
 
-  /**
-   * @param manifest of the stored disk; all its places are partitions
-   * @param stored its bytes; closed with the comparison
-   * @param changed ranges in which the new one may differ
-   */
+  /** All places of the manifest must be partitions. The comparison closes {@code stored}. */
   public KeptDisk(
       ObjectSource objects, DiskManifest manifest, ByteSource stored, RangeList changed) {
     this.objects = objects;

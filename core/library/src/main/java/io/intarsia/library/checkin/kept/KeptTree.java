@@ -60,11 +60,7 @@ final class KeptTree {
     this.directories = stored.directories();
   }
 
-  /**
-   * Finds the unchanged entries.
-   *
-   * @return null if there are too many, or if hard links make the result uncertain
-   */
+  /** Finds the unchanged entries; null if there are too many or hard links make it uncertain. */
   @Nullable KeptFiles find() throws IOException {
     enter(new Both(now.root(), before.root(), stored.root().requireDirectory()));
     while (!common.isEmpty()) {

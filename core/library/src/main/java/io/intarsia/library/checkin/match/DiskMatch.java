@@ -27,7 +27,6 @@ public final class DiskMatch {
   private final ChunkReader reader;
   private final int batchBytes;
 
-  /** Takes the stretches of a batch that have other bytes on the disk, in order. */
   @FunctionalInterface
   private interface DifferenceTaker {
     void take(List<Stretch> different) throws IOException;
@@ -42,10 +41,6 @@ public final class DiskMatch {
     }
   }
 
-  /**
-   * @param map of a disk of the same size
-   * @param chunkSize bytes up to which chunks are cut, mostly
-   */
   public DiskMatch(ByteSource disk, BlockMap map, ChunkReader reader, int chunkSize) {
     if (disk.size() != map.diskSize()) {
       throw new IllegalArgumentException(disk.size() + " bytes and " + map.diskSize());
@@ -56,12 +51,7 @@ public final class DiskMatch {
     this.batchBytes = Math.max(BATCH_BYTES, chunkSize);
   }
 
-  /**
-   * Compares the first run at or after an offset. If the offset's segment has none, that counts as
-   * a match.
-   *
-   * @throws io.intarsia.store.error.StoreException if the stored disk cannot be read there
-   */
+  /** Compares the first run at or after an offset; a segment without one counts as a match. */
   public boolean matchesAt(long offset) throws IOException {
     List<Stretch.Run> found = new ArrayList<>(1);
     Stretches stretches =
@@ -85,11 +75,7 @@ public final class DiskMatch {
     return differences(List.of(first), new byte[(int) first.length()], true).isEmpty();
   }
 
-  /**
-   * Compares everything, on several threads.
-   *
-   * @throws io.intarsia.store.error.StoreException when the stored disk cannot be read
-   */
+  /** Compares everything on several threads; throws if the stored disk is unreadable. */
   public boolean matches(ExecutorService threads) throws IOException {
     try {
       compare(
@@ -153,10 +139,8 @@ public final class DiskMatch {
   }
 
   /**
-   * Compares stretches, in order, and returns those that differ.
-   *
-   * @param buffer at least as long as they are together
-   * @param readsChunks whether chunks are read of which only a part is on the disk
+   * Returns the stretches that differ, using a buffer that holds them all. Partly used chunks are
+   * read only with {@code readsChunks}.
    */
   private List<Stretch> differences(List<Stretch> stretches, byte[] buffer, boolean readsChunks)
       throws IOException {
@@ -245,9 +229,7 @@ public final class DiskMatch {
     private List<Stretch> batch = new ArrayList<>();
     private int bytes;
 
-    /**
-     * @param buffer free again, or null where it was not one of those
-     */
+    /** The differing stretches, and the pooled buffer to reuse, if any. */
     private record Compared(List<Stretch> different, byte @Nullable [] buffer) {}
 
     Comparison(ExecutorService threads, boolean readsChunks, DifferenceTaker taker) {

@@ -18,23 +18,12 @@ sealed interface Stretch {
     }
   }
 
-  /** Zeros. */
   record Zeros(long disk, long length) implements Run {}
 
-  /**
-   * Bytes that are known by their hash.
-   *
-   * @param length at most 4 MiB
-   * @param fingerprint that a chunk of these bytes has
-   */
+  /** Up to 4 MiB, identified by the fingerprint that they would have as a chunk. */
   record Hashed(long disk, long length, Fingerprint fingerprint) implements Run {}
 
-  /**
-   * Pieces of one chunk.
-   *
-   * @param chunkLength of all the chunk, at most 4 MiB
-   * @param pieces in order of the chunk and of the disk, without overlaps
-   */
+  /** Disjoint pieces, in chunk and disk order, of one chunk of at most 4 MiB. */
   record Parts(Fingerprint chunk, int chunkLength, List<Piece> pieces) implements Stretch {
     public Parts {
       pieces = List.copyOf(pieces);
@@ -46,11 +35,6 @@ sealed interface Stretch {
     }
   }
 
-  /**
-   * A piece of a chunk.
-   *
-   * @param disk first byte on the disk
-   * @param from first byte in the chunk
-   */
+  /** A piece at offset {@code disk} of the disk and {@code from} of the chunk. */
   record Piece(long disk, int from, int length) {}
 }

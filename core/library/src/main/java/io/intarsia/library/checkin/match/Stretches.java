@@ -27,7 +27,6 @@ final class Stretches implements BlockMap.Visitor {
   private @Nullable Fingerprint chunk;
   private final List<Stretch.Piece> pieces = new ArrayList<>();
 
-  /** Takes the next stretch. */
   @FunctionalInterface
   interface Taker {
     void take(Stretch stretch) throws IOException;
@@ -134,9 +133,7 @@ final class Stretches implements BlockMap.Visitor {
   private final class Shifted implements ContentList.PieceVisitor {
     private final long shift;
 
-    /**
-     * @param shift from offsets in the content to those on the disk
-     */
+    /** The shift converts content offsets to disk offsets. */
     Shifted(long shift) {
       this.shift = shift;
     }

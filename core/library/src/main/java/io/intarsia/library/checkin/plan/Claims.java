@@ -52,7 +52,6 @@ final class Claims {
     return disk[a] == disk[b] && file[a] == file[b] && length[a] == length[b];
   }
 
-  /** Forgets the claims from the given one on. */
   void truncate(int newSize) {
     size = newSize;
   }

@@ -52,18 +52,12 @@ public final class Contents {
     return names;
   }
 
-  /** Adds a file system; returns its number. */
   int addFileSystem(FileSystem newFileSystem) {
     fileSystems.add(newFileSystem);
     return fileSystems.size() - 1;
   }
 
-  /**
-   * Adds a content whose claims have just been added.
-   *
-   * @param firstClaimIndex its first claim
-   * @param readElsewhere whether its bytes come from the file system's reader instead of the claims
-   */
+  /** Adds a content whose claims were just added; {@code readElsewhere} reads it by file system. */
   int add(int fs, long inodeNumber, long sizeBytes, int firstClaimIndex, boolean readElsewhere) {
     if (count == inode.length) {
       inode = Arrays.copyOf(inode, count * 2);
@@ -85,8 +79,7 @@ public final class Contents {
   }
 
   /**
-   * A content that consists of the same bytes of the disks as the claims from the given one on
-   * (files that share their blocks), or {@link ContentOfInode#NONE}.
+   * A content with the same claims as those just added (a reflink), or {@link ContentOfInode#NONE}.
    */
   int sameAs(long sizeBytes, int firstClaimIndex) {
     int claimCount = claims.size() - firstClaimIndex;
@@ -143,10 +136,7 @@ public final class Contents {
     return elsewhere[content];
   }
 
-  /**
-   * The first offset at or after the given one that is not known to be a hole; the content's size
-   * when there is none.
-   */
+  /** The next offset that is not known to be a hole, else the content's size. */
   public long nextClaimed(int content, long offset) throws IOException {
     if (elsewhere[content]) {
       return nextElsewhere(content, offset);
@@ -192,10 +182,7 @@ public final class Contents {
     reads.finish();
   }
 
-  /**
-   * The same for a content that is not {@linkplain #isElsewhere elsewhere}, together with what else
-   * is read.
-   */
+  /** Queues a read of a content that is not {@linkplain #isElsewhere elsewhere}. */
   public void read(int content, long offset, DiskReads reads, int targetOffset, int length)
       throws IOException {
     long end = offset + length;

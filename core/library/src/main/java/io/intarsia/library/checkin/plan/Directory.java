@@ -5,12 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A directory visited by a walk.
- *
- * @param parent null for the root
- * @param number its number in {@link FileNames}
- */
+/** A directory in a walk, with its parent (null for the root) and number in {@link FileNames}. */
 record Directory(@Nullable Directory parent, byte[] name, Inode inode, int number) {
 
   boolean isRoot() {

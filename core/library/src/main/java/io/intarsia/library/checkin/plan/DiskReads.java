@@ -36,7 +36,6 @@ public final class DiskReads {
     Arrays.fill(buffer, from, to, (byte) 0);
   }
 
-  /** Reads all pending ranges. */
   public void finish() throws IOException {
     int length = pendingLength;
     pendingLength = 0;

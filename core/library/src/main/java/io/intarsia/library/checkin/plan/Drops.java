@@ -32,9 +32,7 @@ final class Drops {
     void hide() throws IOException;
   }
 
-  /**
-   * @param places updated with the reason whenever data cannot be dropped
-   */
+  /** Records in {@code places} why any data cannot be dropped. */
   Drops(
       ByteSource disk,
       List<PlacePlan> places,

@@ -19,7 +19,6 @@ public final class FileNames {
   private int[] hashOf = new int[0];
   private int[] kinOf = new int[0];
 
-  /** The hash of a name. */
   public static int hash(byte[] name) {
     return Arrays.hashCode(name);
   }
@@ -38,11 +37,7 @@ public final class FileNames {
     return hash;
   }
 
-  /**
-   * Adds a directory; returns its number.
-   *
-   * @param inDirectory {@link #NONE} for a root
-   */
+  /** Adds a directory, in {@link #NONE} for a root, and returns its number. */
   int addDirectory(int inDirectory, byte[] name) {
     if (directories == parent.length) {
       parent = Arrays.copyOf(parent, directories * 2);
@@ -75,12 +70,10 @@ public final class FileNames {
     return content < directoryOf.length ? directoryOf[content] : NONE;
   }
 
-  /** {@link #hash} of a content's name. */
   public int hashOf(int content) {
     return hashOf[content];
   }
 
-  /** {@link #kin} of a content's name. */
   public int kinOf(int content) {
     return kinOf[content];
   }
@@ -90,12 +83,10 @@ public final class FileNames {
     return parent[directory];
   }
 
-  /** {@link #hash} of a directory's name. */
   public int directoryHash(int directory) {
     return directoryHash[directory];
   }
 
-  /** {@link #kin} of a directory's name. */
   public int directoryKin(int directory) {
     return directoryKin[directory];
   }

@@ -43,10 +43,7 @@ final class FileSystemWalk {
   private long claimedBytes;
   private long madeBytes;
 
-  /**
-   * @param kept what need not be listed, or null
-   * @param readers read inodes
-   */
+  /** Skips the {@code kept} files, if any, and reads inodes on {@code readers}. */
   FileSystemWalk(
       FileSystem fs,
       Place place,
@@ -161,11 +158,7 @@ final class FileSystemWalk {
     }
   }
 
-  /**
-   * Returns the file's content, or {@link ContentOfInode#NONE}.
-   *
-   * @throws AbsentDataException when the file system cannot give its bytes
-   */
+  /** Returns the file's content or {@link ContentOfInode#NONE}; throws if its data is absent. */
   private int claim(ReadInode read) throws IOException {
     Inode file = read.inode();
     if (file.size() > PlanLimits.MAX_CONTENT_BYTES) {

@@ -69,10 +69,7 @@ final class HiddenRanges {
     }
   }
 
-  /**
-   * Number of the first settled range that ends after the offset; {@link #size()} when there is
-   * none.
-   */
+  /** The index of the first settled range that ends after the offset, else {@link #size()}. */
   int firstEndingAfter(long offset) {
     return BinarySearch.first(0, size, i -> end[i] > offset);
   }

@@ -55,12 +55,7 @@ public record ImagePlan(
     return new ImagePlan(bytes, sized, places, contents, owned, dropped, droppedBytes, renewed);
   }
 
-  /**
-   * A disk.
-   *
-   * @param start where it begins in the address space
-   * @param sectorBytes see {@link io.intarsia.library.manifest.DiskManifest}
-   */
+  /** A disk at {@code start} in the address space; {@code sectorBytes} is as in its manifest. */
   public record Disk(long start, long size, PartitionTable table, int sectorBytes) {
     public long end() {
       return start + size;

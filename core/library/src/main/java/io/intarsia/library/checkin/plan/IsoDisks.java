@@ -43,10 +43,7 @@ final class IsoDisks {
         table.scheme(), partitions, table.problems(), table.sectorBytes(), table.neededBytes());
   }
 
-  /**
-   * Whether a partition holds the ISO 9660 that was read from its disk: programs write the same
-   * time of creation, to the hundredth of a second, into all descriptors of an image.
-   */
+  /** Whether a partition shows its disk's ISO 9660 volume, judging by the creation time. */
   static boolean isSameVolume(FileSystem ofDisk, ByteSource partition) throws IOException {
     Optional<FileSystemReader> reader = FileSystems.recognise(partition);
     if (!ofDisk.type().equals(ISO) || reader.isEmpty() || !ISO.equals(Signatures.name(partition))) {

@@ -8,18 +8,9 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Keeping {
 
-  /**
-   * What is kept.
-   *
-   * @param files of each place, null where all of them are to be listed
-   * @param renewed where the disk is mapped anew
-   */
+  /** The kept files of each place (null to list all), and the ranges that are mapped again. */
   record Kept(List<@Nullable KeptFiles> files, Renewed renewed) {}
 
-  /**
-   * Compares the places of a disk with those of the stored one.
-   *
-   * @return null when all is to be planned
-   */
+  /** Compares a disk's places with the stored ones; null if everything must be planned. */
   @Nullable Kept of(List<PlacePlan> places) throws IOException;
 }

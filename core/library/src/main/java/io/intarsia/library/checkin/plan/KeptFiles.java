@@ -28,11 +28,7 @@ public final class KeptFiles {
     return new KeptFiles(null);
   }
 
-  /**
-   * A file system that did not change.
-   *
-   * @param manifest fingerprint of its {@link io.intarsia.library.manifest.FileSystemManifest}
-   */
+  /** An unchanged file system, given the fingerprint of its manifest. */
   public static KeptFiles all(Fingerprint manifest, long contents) {
     KeptFiles all = new KeptFiles(manifest);
     all.contents = contents;
@@ -57,13 +53,7 @@ public final class KeptFiles {
     return kept == null ? null : kept.get(ByteBuffer.wrap(name));
   }
 
-  /**
-   * Sets the counts of kept entries.
-   *
-   * @param fileNames names of regular files
-   * @param directoryCount directories
-   * @param linked the paths of kept files with several hard links
-   */
+  /** Sets the counts of kept file names and directories, and the kept hard link groups. */
   public void count(long fileNames, long directoryCount, List<List<byte[]>> linked) {
     files = fileNames;
     directories = directoryCount;

@@ -29,7 +29,6 @@ public final class LongIntMap {
     }
   }
 
-  /** Gives a key a value, in place of the one it has. */
   public void put(long key, int value) {
     if (!putIfAbsent(key, value)) {
       int i = slot(key);

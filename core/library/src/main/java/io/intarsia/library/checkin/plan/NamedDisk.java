@@ -6,10 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A disk described by its name in the image, not by its host path. Problems are stored in the
- * manifest, so a host path in them would make identical images differ.
- *
- * @param description {@code d0} for the first disk
+ * A disk named as in the image ({@code d0}), not by host path. Problems are stored in the manifest,
+ * so a host path in them would make identical images differ.
  */
 record NamedDisk(String description, ByteSource disk) implements ByteSource {
   static List<ByteSource> all(List<ByteSource> disks) {

@@ -20,11 +20,7 @@ public sealed interface Place {
   /** Where its bytes lie on the disks, one after the other; null when they cannot be told. */
   @Nullable VolumeMap map();
 
-  /**
-   * A partition: {@code p1}, {@code d1/p2}.
-   *
-   * @param diskStart where its disk begins in the address space of all disks
-   */
+  /** A partition such as {@code d1/p2}, whose disk is at {@code diskStart} in the address space. */
   record OfPartition(int disk, long diskStart, Partition partition) implements Place {
     @Override
     public String name() {
@@ -60,11 +56,7 @@ public sealed interface Place {
     }
   }
 
-  /**
-   * A file that holds a file system: {@code p1/live/filesystem.squashfs}.
-   *
-   * @param path absolute path in the file system of the place around it
-   */
+  /** A file system in a file, such as {@code p1/live/filesystem.squashfs}; the path is absolute. */
   record OfFile(Place around, byte[] path, long length) implements Place {
     @Override
     public String name() {

@@ -27,7 +27,6 @@ public record PlacePlan(
       ContentOfInode contentOf,
       long fileCount,
       @Nullable KeptFiles kept) {
-    /** One of which all files are listed. */
     public FilePlan(
         FileSystem fileSystem, String readerVersion, ContentOfInode contentOf, long fileCount) {
       this(fileSystem, readerVersion, contentOf, fileCount, null);
@@ -39,7 +38,6 @@ public record PlacePlan(
     return files == null ? null : files.fileSystem().uuid();
   }
 
-  /** This, with what else is wrong. */
   public PlacePlan withProblem(@Nullable String another) {
     if (another == null) {
       return this;

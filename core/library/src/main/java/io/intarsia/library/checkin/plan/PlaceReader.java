@@ -87,10 +87,7 @@ final class PlaceReader {
   }
 
   /**
-   * Lists the files of what was opened, and claims their bytes.
-   *
-   * @param kept what need not be listed, or null
-   * @param readers read inodes
+   * Lists the files except {@code kept}, reading inodes on {@code readers}, and claims their bytes.
    */
   PlacePlan walk(PlacePlan opened, @Nullable KeptFiles kept, ExecutorService readers)
       throws IOException {

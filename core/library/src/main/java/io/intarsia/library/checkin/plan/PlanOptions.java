@@ -2,13 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import java.util.Set;
 
-/**
- * Options for planning.
- *
- * @param index whether to look for file systems
- * @param dropFreeSpace whether to store free blocks as zeros
- * @param dropJunk additional data to store as zeros
- */
+/** Whether to look for file systems, and which free space and junk to store as zeros. */
 public record PlanOptions(boolean index, boolean dropFreeSpace, Set<Junk> dropJunk) {
   public PlanOptions {
     dropJunk = Set.copyOf(dropJunk);

@@ -29,7 +29,6 @@ final class PlanTotals {
     }
   }
 
-  /** Counts an inode. */
   void inode(String type) throws IOException {
     requireWanted();
     if (++inodes > PlanLimits.MAX_INODES) {

@@ -43,7 +43,6 @@ public final class Planner {
   private final PlanTotals totals;
   private final PlaceReader reader;
 
-  /** Begins a plan of an image's disks. */
   public Planner(List<ByteSource> disks, PlanOptions options) {
     this.sources = NamedDisk.all(disks);
     this.space = JoinedDisks.of(sources);
@@ -54,23 +53,14 @@ public final class Planner {
     this.reader = new PlaceReader(new PlanState(contents, claims, totals), options.dropJunk());
   }
 
-  /**
-   * Plans an image's disks.
-   *
-   * @throws IOException when a disk's medium cannot be read
-   */
+  /** Plans an image's disks; throws only if a disk cannot be read. */
   public static ImagePlan plan(List<ByteSource> disks, PlanOptions options) throws IOException {
     Planner planner = new Planner(disks, options);
     planner.survey();
     return planner.plan();
   }
 
-  /**
-   * Identifies the partitions, volumes and their file systems without listing files, so file
-   * systems inside files are not found yet. Call it once, before planning.
-   *
-   * @throws IOException if a disk cannot be read
-   */
+  /** Identifies partitions, volumes and their file systems, without listing files. Call it once. */
   public List<PlacePlan> survey() throws IOException {
     long start = 0;
     for (ByteSource source : sources) {
@@ -84,21 +74,12 @@ public final class Planner {
     return List.copyOf(places);
   }
 
-  /**
-   * Plans what the survey found. Call it once, after {@link #survey}.
-   *
-   * @throws IOException if a disk cannot be read
-   * @throws PlanStoppedException if planning was stopped
-   */
+  /** Plans once, after {@link #survey}; throws {@link PlanStoppedException} if stopped. */
   public ImagePlan plan() throws IOException {
     return plan(_ -> null);
   }
 
-  /**
-   * Like {@link #plan()}, but skips files that need not be listed.
-   *
-   * @param keeping consulted only if nothing is dropped
-   */
+  /** Skips the files that {@code keeping} finds, unless something is dropped. */
   public ImagePlan plan(Keeping keeping) throws IOException {
     Keeping.Kept kept = options.equals(PlanOptions.exact()) ? keeping.of(places) : null;
     try (ExecutorService readers = Threads.start("inodes", 1)) {

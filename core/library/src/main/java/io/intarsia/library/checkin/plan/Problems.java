@@ -19,7 +19,6 @@ public final class Problems {
     }
   }
 
-  /** Adds what another has counted. */
   public void addAll(Problems others) {
     count += others.count;
     first = first == null ? others.first : first;

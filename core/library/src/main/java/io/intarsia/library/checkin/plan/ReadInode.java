@@ -20,7 +20,6 @@ final class ReadInode {
   private boolean manyExtents;
   private @Nullable Exception problem;
 
-  /** An entry of a directory. */
   record Entry(Directory directory, byte[] name, long number) {}
 
   /** Ends the reading of extents. */
@@ -60,11 +59,7 @@ final class ReadInode {
     return entry;
   }
 
-  /**
-   * The inode.
-   *
-   * @throws IOException if reading it failed
-   */
+  /** The inode; rethrows any failure to read it. */
   Inode inode() throws IOException {
     Inode known = inode;
     if (known == null) {
@@ -74,11 +69,7 @@ final class ReadInode {
     return known;
   }
 
-  /**
-   * Visits the extents, as {@link FileSystem#extents} does.
-   *
-   * @throws IOException if reading failed, after visiting the extents read until then
-   */
+  /** Visits the extents that were read, and then rethrows any failure. */
   void extents(FileSystem fs, FileSystem.ExtentVisitor visitor) throws IOException {
     if (manyExtents) {
       fs.extents(inode(), visitor);

@@ -40,17 +40,10 @@ final class SpecialFiles {
   /** A file that holds a file system. */
   record Nested(FileSystem around, Inode inode, Place.OfFile place) {}
 
-  /**
-   * A file that may be dropped.
-   *
-   * @param kept bytes at its start that stay
-   */
+  /** A file that may be dropped, except for its first {@code kept} bytes. */
   record JunkFile(Junk kind, Place place, byte[] path, int content, int kept) {}
 
-  /**
-   * @param wanted junk that is to be dropped
-   * @param nest whether files that hold a file system are looked for
-   */
+  /** Looks for the {@code wanted} junk and, with {@code nest}, for file systems in files. */
   SpecialFiles(Place place, Set<Junk> wanted, boolean nest) {
     this.place = place;
     this.wanted = wanted;
