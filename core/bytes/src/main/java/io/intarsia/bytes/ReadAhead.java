@@ -9,9 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
-/**
- * A block cache for high-latency sources, whose read-ahead grows on sequential reads. Thread-safe.
- */
+/** A block cache for slow sources, whose read-ahead grows on sequential reads. Thread-safe. */
 public final class ReadAhead {
   /** Bytes that one request asks for at most. */
   public static final int MAX_REQUEST = 1 << 20;

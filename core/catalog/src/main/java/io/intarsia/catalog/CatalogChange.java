@@ -70,9 +70,7 @@ public sealed interface CatalogChange {
     }
   }
 
-  /**
-   * A version was re-analyzed: same disk, new sizes and manifest (32 bytes, not to be modified).
-   */
+  /** A version was reindexed: same disk, new sizes and manifest (32 bytes, not to be modified). */
   record VersionReplaced(
       VersionId id, byte[] manifest, VersionSizes sizes, List<VersionFileSystem> fileSystems)
       implements CatalogChange {

@@ -33,9 +33,7 @@ final class ClusterBlobs implements BlobStore {
   private final Path temporary;
   private final String session;
 
-  /**
-   * Blobs are staged in {@code temporary}; {@code session} names the writer, or is {@code none}.
-   */
+  /** Stages blobs in {@code temporary}; {@code session} names the writer, or is {@code none}. */
   ClusterBlobs(
       Values values,
       BlobRows rows,

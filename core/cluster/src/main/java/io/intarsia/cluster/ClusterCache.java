@@ -8,9 +8,7 @@ import io.intarsia.store.blob.BlobStore;
 import java.io.IOException;
 import java.util.function.Function;
 
-/**
- * A host's cache as a target for prefilling; {@code blobs} gives the store's files for a source.
- */
+/** A host's cache as a prefill target; {@code blobs} gives the store's files for a source. */
 record ClusterCache(
     RangeCache cache, Bucket bucket, long cacheBytes, Function<RangeCache.Source, BlobStore> blobs)
     implements HostCache {

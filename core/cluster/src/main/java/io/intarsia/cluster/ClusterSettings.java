@@ -79,10 +79,7 @@ public record ClusterSettings(
   private static final long DEFAULT_CACHE_BYTES = 10L << 30;
   private static final long DEFAULT_TIMEOUT_SECONDS = 60;
 
-  /**
-   * Reads a cluster file; missing secrets come from the environment, unknown settings are warned
-   * of.
-   */
+  /** Reads a cluster file, taking missing secrets from the environment. Warns of unknown keys. */
   public static ClusterSettings read(
       Path file, Map<String, String> environment, Consumer<String> warnings) throws IOException {
     TomlParseResult toml = Toml.parse(WrittenText.read(file));

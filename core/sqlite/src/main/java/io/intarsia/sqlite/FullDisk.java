@@ -22,10 +22,7 @@ public final class FullDisk {
 
   private FullDisk() {}
 
-  /**
-   * Whether a primary error code is due to lack of space, which SQLite misreports for the WAL
-   * index.
-   */
+  /** Whether a primary error code means no space, which SQLite misreports for the WAL index. */
   public static boolean isReason(String file, int code) {
     return code == SQLiteErrorCode.SQLITE_FULL.code
         || ((code == SQLiteErrorCode.SQLITE_IOERR.code

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the state of live images from their files, which is too slow for long lists. Thread-safe.
- */
+/** Reads live images' files, so long lists should query only the rows shown. Thread-safe. */
 public final class LiveStates {
   private final Library library;
   private final LiveDirectory directory;

@@ -26,9 +26,7 @@ public final class LibraryExports implements Exports {
   private final boolean readOnly;
   private final boolean single;
 
-  /**
-   * Exports {@code only} these, or all if empty; {@code single} allows one client per live image.
-   */
+  /** Exports {@code only} these (all if empty); {@code single} allows one client per live image. */
   public LibraryExports(
       Library library, LiveImages live, List<String> only, boolean readOnly, boolean single) {
     this.library = library;

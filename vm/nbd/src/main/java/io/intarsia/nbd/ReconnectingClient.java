@@ -25,9 +25,7 @@ final class ReconnectingClient implements Closeable {
   private volatile ClientConnection connection;
   private volatile @Nullable IOException gone;
 
-  /**
-   * The timeouts for a reply ({@code silence}) and for reconnecting ({@code restart}; 0: never).
-   */
+  /** The timeouts for a reply ({@code silence}) and for reconnecting (zero: do not reconnect). */
   record Timeout(Duration silence, Duration restart) {
     static final Timeout USUAL = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
     static final Timeout ONE_CONNECTION = new Timeout(USUAL.silence, Duration.ZERO);

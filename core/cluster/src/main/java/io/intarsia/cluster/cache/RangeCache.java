@@ -169,9 +169,7 @@ public final class RangeCache {
     }
   }
 
-  /**
-   * Lists ranges as {@code OBJECT-POSITION-LENGTH}, with dashes for slashes; returns their size.
-   */
+  /** Lists ranges as {@code OBJECT-POSITION-LENGTH} (dashes for slashes); returns their size. */
   public long list(Consumer<String> names) throws IOException {
     return room.list(names);
   }

@@ -92,9 +92,7 @@ public final class Node implements AutoCloseable {
     return location;
   }
 
-  /**
-   * Updates the mirror; throws {@link ClusterException} if it is empty and the database is down.
-   */
+  /** Updates the mirror; fails if it is empty and the database is down. */
   private void refresh() throws IOException {
     if (known.isEmpty()) {
       cluster.upgrade();

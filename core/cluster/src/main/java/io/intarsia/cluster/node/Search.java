@@ -13,9 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A hedged search for one range: slow steps overlap, and the first answer wins. Not thread-safe.
- */
+/** A hedged search for a range: slow steps overlap, and the first answer wins. Not thread-safe. */
 final class Search {
   private final BlockingQueue<Outcome> outcomes = new LinkedBlockingQueue<>();
   private int open;

@@ -43,9 +43,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/**
- * Objects in an S3 bucket. Names are never reused, so eventual consistency is safe. Thread-safe.
- */
+/** Objects in an S3 bucket. Unique names make eventual consistency safe. Thread-safe. */
 public final class Bucket implements AutoCloseable {
   private static final int ATTEMPTS = 2;
   private static final int SLOWEST_BYTES_PER_MILLI = 256;
@@ -86,10 +84,7 @@ public final class Bucket implements AutoCloseable {
     this.outages = outages;
   }
 
-  /**
-   * Connects on first use, never with the AWS default credential chain. See {@code
-   * ClusterSettings}.
-   */
+  /** Connects lazily, never with AWS's default credentials. See {@code ClusterSettings}. */
   public static Bucket of(
       @Nullable URI endpoint,
       boolean pathStyle,
@@ -238,9 +233,7 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
-  /**
-   * Throws {@link NoSuchFileException} if the object is missing, {@link EOFException} if too short.
-   */
+  /** Throws {@link NoSuchFileException} if it is missing, {@link EOFException} if too short. */
   public byte[] read(String object, long position, int length) throws IOException {
     byte[] bytes = new byte[length];
     int read =

@@ -87,9 +87,7 @@ public final class Peers {
     neighbours = List.copyOf(chosen);
   }
 
-  /**
-   * Sets the unreachable members. They keep their positions and are asked only as a last resort.
-   */
+  /** Sets the unreachable members, which keep their positions but are only a last resort. */
   public void ill(Set<String> ids) {
     ill = Set.copyOf(ids);
   }

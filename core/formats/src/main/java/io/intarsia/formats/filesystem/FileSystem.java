@@ -50,9 +50,7 @@ public interface FileSystem {
   /** Visits all entries but {@code .} and {@code ..} in disk order; damage can cause duplicates. */
   void list(Inode directory, EntryVisitor visitor) throws IOException;
 
-  /**
-   * The {@link Extent}s of a regular file; throws {@link AbsentDataException} if it has no data.
-   */
+  /** Visits a regular file's extents; throws {@link AbsentDataException} if its data is absent. */
   void extents(Inode file, ExtentVisitor visitor) throws IOException;
 
   /** Opens a regular file, with its holes; throws {@link AbsentDataException} if it has no data. */

@@ -6,9 +6,7 @@ import java.io.IOException;
 /** Recognises and opens one family of file systems. */
 public interface FileSystemReader {
 
-  /**
-   * The reader's name and revision, such as {@code ext4/1}. Increment it when the output changes.
-   */
+  /** The name and revision, such as {@code ext4/1}. Increment it when the output changes. */
   String version();
 
   /** Whether the source has this family's signature. Reads at most a few sectors. */

@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An image from the archive or compressed file {@code packed}, whose other contents are {@code
- * around}.
- */
+/** An image from an archive or compressed file, whose other contents are {@code around}. */
 record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) implements DiskImage {
 
   @Override

@@ -17,9 +17,7 @@ public final class VolumeSource extends AbstractSource {
     this.map = map;
   }
 
-  /**
-   * Opens a volume, whose map must lie within {@code space}. Closing it leaves {@code space} open.
-   */
+  /** Opens a volume, whose map must lie within {@code space}. Does not own {@code space}. */
   public static ByteSource open(ByteSource space, String name, VolumeMap map) throws IOException {
     for (VolumeMap.Segment segment : map.segments()) {
       for (long area : segment.areas()) {

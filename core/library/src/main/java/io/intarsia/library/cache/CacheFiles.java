@@ -47,9 +47,7 @@ public final class CacheFiles {
     this.blobs = keys.blobs(raw);
   }
 
-  /**
-   * Creates the private directory and locks it against other fillers until the result is closed.
-   */
+  /** Creates the private directory, and locks out other fillers until the result is closed. */
   Closeable lock() throws IOException {
     Files.createDirectories(Objects.requireNonNull(root.toAbsolutePath().getParent()));
     Path temporary = root.resolve("tmp");

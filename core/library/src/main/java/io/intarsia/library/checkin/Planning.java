@@ -33,9 +33,7 @@ final class Planning implements AutoCloseable {
     this(disks, options, _ -> null, () -> DataBytes.of(disks));
   }
 
-  /**
-   * {@code keeping} finds what need not be planned; {@code dataBytes} counts the bytes to be read.
-   */
+  /** Skips what {@code keeping} finds; {@code dataBytes} counts the bytes to be read. */
   Planning(List<ByteSource> disks, PlanOptions options, Keeping keeping, Callable<Long> dataBytes) {
     this.disks = disks;
     this.options = options;

@@ -94,9 +94,7 @@ public final class Reindex {
     store(plan, attachments());
   }
 
-  /**
-   * Imports possibly identical disks; keeps the result only if it restores {@code lost} objects.
-   */
+  /** Imports possibly identical disks, and keeps the result only if it restores lost objects. */
   public boolean rebuildFrom(List<ByteSource> disks, Set<Fingerprint> lost) throws IOException {
     ImagePlan plan = Planner.plan(disks, PlanOptions.exact());
     try {

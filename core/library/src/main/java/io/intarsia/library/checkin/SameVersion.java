@@ -93,9 +93,7 @@ record SameVersion(Version version, StoredImage image) {
     private final Progress progress;
     private final ChunkReader reader;
 
-    /**
-     * Takes the sector sizes to record; stops {@code planning} once it is unlikely to be needed.
-     */
+    /** Takes the sector sizes to record; stops the planning once it is unlikely to be needed. */
     Search(
         Workspace workspace,
         List<ByteSource> disks,

@@ -84,9 +84,7 @@ record VersionCommit(
     void require(Catalog catalog) throws IOException;
   }
 
-  /**
-   * Commits a sealed inserter; null if nothing was inserted and the condition guarantees the data.
-   */
+  /** The inserter is sealed, or null if nothing is new and the condition guarantees the data. */
   CheckInResult commit(@Nullable Inserter inserter, Stored stored, Condition condition)
       throws IOException {
     long lost = quarantine.lost(stored.manifest());

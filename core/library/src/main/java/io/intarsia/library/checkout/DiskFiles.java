@@ -28,10 +28,7 @@ final class DiskFiles {
     this.progress = progress;
   }
 
-  /**
-   * Writes the named version, as overlays if {@code backing} is given; to {@code out} without a
-   * file.
-   */
+  /** Writes a version, as overlays if {@code backing} is given; to {@code out} without a file. */
   CheckOutResult write(
       String name,
       List<? extends OutgoingDisk> disks,

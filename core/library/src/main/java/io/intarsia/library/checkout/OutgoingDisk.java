@@ -33,9 +33,7 @@ interface OutgoingDisk {
   /** Adds the blocks that are to hold data. */
   void addTo(DataBlocks data) throws IOException;
 
-  /**
-   * Writes the disk in any order; returns the data bytes. {@code begin} first receives the total.
-   */
+  /** Writes the disk in any order; returns the data bytes. {@code begin} first gets the total. */
   long copy(DiskSink sink, LongConsumer begin) throws IOException;
 
   /** Writes all of it in order, zeros too. */

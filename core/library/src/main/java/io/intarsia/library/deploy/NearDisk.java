@@ -24,9 +24,7 @@ final class NearDisk implements Closeable {
   private final FileChannel to;
   private long copied;
 
-  /**
-   * {@code difference} compares the deployed disk with this one; {@code target} is the output file.
-   */
+  /** Takes the deployed disk's difference from this one, and the output file. */
   NearDisk(NearDisks.Candidate candidate, MapDifference difference, Path target)
       throws IOException {
     this.note = candidate.note();

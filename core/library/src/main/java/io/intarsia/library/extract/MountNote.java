@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A guest mount that was left out; {@code isFailure} if that left the requested directory empty.
- */
+/** A guest mount that was left out; a failure if that left the requested directory empty. */
 record MountNote(byte[] path, String reason, boolean isFailure) {
 
   /** The notes for extracting a path. */

@@ -30,9 +30,7 @@ final class TarHeader {
 
   private TarHeader() {}
 
-  /**
-   * An entry's headers. Directory names end in a slash; {@code link} is empty unless hard-linked.
-   */
+  /** An entry's headers. Directory names end in a slash; only hard links have a {@code link}. */
   static byte[] of(byte[] name, DirectoryEntry entry, byte[] link) {
     TarHeader header = new TarHeader();
     boolean isLink = link.length > 0;

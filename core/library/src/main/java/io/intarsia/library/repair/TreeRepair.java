@@ -34,10 +34,7 @@ final class TreeRepair {
     this.progress = progress;
   }
 
-  /**
-   * Repairs the affected versions, adding their names to {@code reindexed}; counts restored
-   * objects.
-   */
+  /** Repairs affected versions, listing them in {@code reindexed}; counts restored objects. */
   long run(List<Root> roots, List<String> reindexed) throws IOException {
     for (Root root : roots) {
       Fingerprint manifest = Fingerprint.read(root.manifest(), 0);

@@ -38,9 +38,7 @@ public final class PushVersion {
     this.progress = progress;
   }
 
-  /**
-   * Sends a version, under {@code name} unless that is null. A rerun resumes after an interruption.
-   */
+  /** Sends a version, renamed unless {@code name} is null. A rerun resumes the transfer. */
   public PushResult run(ImageReference version, @Nullable String name) throws IOException {
     Offer offer = from.offer(version);
     SentVersion sent = offer.version();

@@ -34,9 +34,7 @@ final class Receiving {
   /** Plain bytes whose names are right. */
   private record Opened(Group group, byte[] plain) {}
 
-  /**
-   * The sender may refer to {@code reach}; {@code keepsAttributes} trusts unverifiable attributes.
-   */
+  /** The sender may refer to {@code reach}; kept attributes are trusted without verification. */
   Receiving(SharedNames names, Reach reach, Inserter inserter, boolean keepsAttributes) {
     this.names = names;
     this.reach = reach;

@@ -41,9 +41,7 @@ public final class DiskNames {
     return NUMBER.matcher(name).matches() ? Integer.valueOf(name.replace("d", "")) : null;
   }
 
-  /**
-   * Translates {@code vdb/p1} to the name in {@code show}, given the targets in disk order, if any.
-   */
+  /** Translates {@code vdb/p1} to the name in {@code show}, given the targets in disk order. */
   static String partition(List<String> targets, String name) {
     int slash = name.indexOf('/');
     String disk = name.substring(0, Math.max(0, slash));

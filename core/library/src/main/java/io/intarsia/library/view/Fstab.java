@@ -32,9 +32,7 @@ public final class Fstab {
 
   private Fstab() {}
 
-  /**
-   * An entry: a device path or tag such as {@code UUID=X}, and a directory without a final slash.
-   */
+  /** An entry: a device path or a tag like {@code UUID=X}, and a directory without final slash. */
   public record Line(String device, String directory, String type, List<String> options) {
 
     /** Whether it is mounted at boot, or on first access. */

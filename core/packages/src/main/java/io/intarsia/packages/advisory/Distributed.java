@@ -7,9 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Finds language packages that the distribution ships, and patches without changing the version.
- */
+/** Finds language packages that the distribution ships and patches without a new version. */
 final class Distributed {
   private static final Set<String> SYSTEM = Set.of("dpkg", "rpm", "apk", "pacman");
   private static final Set<String> PATCHED_BY_DISTRIBUTION = Set.of("python", "node", "ruby");

@@ -23,9 +23,7 @@ public final class PythonOrder {
     return first.compareTo(second);
   }
 
-  /**
-   * The stage orders {@code dev} alone, a, b, rc, final. A null post sorts first, a null dev last.
-   */
+  /** Stages sort as {@code dev} alone, a, b, rc, final. A null post is first, a null dev last. */
   private record Version(
       String epoch,
       List<String> release,

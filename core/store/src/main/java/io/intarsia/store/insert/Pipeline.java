@@ -32,9 +32,7 @@ public final class Pipeline {
   /** Frames of objects are smaller, since single objects are read. */
   private static final int MAX_OBJECT_FRAME = 256 << 10;
 
-  /**
-   * Bounds the bytes in flight, so that many processors or large frames cannot exhaust the heap.
-   */
+  /** Bounds the bytes in flight, so that many CPUs or large frames cannot exhaust the heap. */
   private static final int MAX_IN_FLIGHT_BYTES = 96 << 20;
 
   /** Plain, compressed and delta-compressed. */

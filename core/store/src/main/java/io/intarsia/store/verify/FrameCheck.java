@@ -97,10 +97,7 @@ final class FrameCheck {
     }
   }
 
-  /**
-   * False if a missing base is not damage: the index is damaged, or the pack unpublished or
-   * retired.
-   */
+  /** False if a base may be missing: the index is damaged, or the pack unpublished or retired. */
   private boolean canBeRead(Stored stored) throws IOException {
     FrameId id = stored.id;
     boolean needsBases =

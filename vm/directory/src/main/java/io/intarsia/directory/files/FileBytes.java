@@ -21,9 +21,7 @@ public final class FileBytes {
   /** The same limit as ext4. */
   public static final long MAX_BYTES = 1L << 44;
 
-  /**
-   * The default overlay capacity. An overlay needs one file per TiB, and most files are smaller.
-   */
+  /** The default overlay capacity. Each TiB takes a host file, and most files are smaller. */
   private static final long USUAL_ROOM = 1L << 40;
 
   /** Files up to this size get the default capacity. */

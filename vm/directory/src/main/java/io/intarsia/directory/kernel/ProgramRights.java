@@ -16,9 +16,7 @@ final class ProgramRights {
     this.attributes = attributes;
   }
 
-  /**
-   * Call before a write or truncation. {@code bits} also clears setuid and setgid (not for root).
-   */
+  /** Call before a write or truncation; {@code bits} (non-root) also clears setuid and setgid. */
   void written(long node, boolean bits) throws IOException {
     // first, so that a change of the rights meanwhile is seen
     if (without.add(node) && !attributes.withdrawRights(node, bits)) {

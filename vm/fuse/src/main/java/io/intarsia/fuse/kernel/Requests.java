@@ -7,9 +7,7 @@ import java.util.Set;
 /** Answers what the kernel asks of a mount. Called by several threads. */
 public interface Requests extends Closeable {
 
-  /**
-   * Writes the reply, or returns false if there is none. A {@code Refusal} replies with an errno.
-   */
+  /** Writes the reply, or returns false if there is none. A {@code Refusal} sends an errno. */
   boolean answer(Message message) throws IOException;
 
   /** What it does in place of the kernel. */

@@ -68,9 +68,7 @@ public final class ServerProcess {
     }
   }
 
-  /**
-   * Detaches from the terminal. Standard error is kept only if it is a file, as a pipe would block.
-   */
+  /** Detaches from the terminal. Keeps standard error only if it is a file: a pipe would hang. */
   public static void detach() throws IOException {
     try (Native system = new Native()) {
       system.call(Native.function("setsid"));

@@ -1,8 +1,6 @@
 package io.intarsia.fuse.kernel;
 
-/**
- * A node's {@code stat} data; {@code blockBytes} is the preferred I/O size, or 0 for the default.
- */
+/** A node's {@code stat} data; {@code blockBytes} is the preferred I/O size (0: default). */
 public record Status(
     long id,
     int mode,

@@ -153,9 +153,7 @@ public final class LibraryFolder {
     return new FixedDirectory(nodes);
   }
 
-  /**
-   * A version's trees, nested at the slashes in their names; {@code around} is "" or ends in one.
-   */
+  /** A version's trees, nested by the slashes in their names; {@code around} is "" or "dir/". */
   private static Node trees(Place place, StoredVersion version, List<String> names, String around)
       throws IOException {
     Map<String, Node> nodes = new LinkedHashMap<>();

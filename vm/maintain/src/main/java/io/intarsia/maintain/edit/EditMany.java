@@ -13,9 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Edits several images in turn. A failure leaves that image unchanged and does not stop the rest.
- */
+/** Edits images in turn. A failure leaves that image unchanged and does not stop the rest. */
 public final class EditMany {
   private final Library library;
   private final EditImage edit;
@@ -34,9 +32,7 @@ public final class EditMany {
     return library.list().stream().map(image -> new ImageReference(image.name(), null)).toList();
   }
 
-  /**
-   * The images whose default version descends from {@code base} (any version, if it names none).
-   */
+  /** The images whose default version descends from {@code base} (any version, if unnumbered). */
   public List<ImageReference> derivedFrom(ImageReference base) throws IOException {
     VersionSummary from = library.show(base).summary();
     Set<ImageReference> derived = new HashSet<>();

@@ -61,10 +61,7 @@ public final class MountedImage implements AutoCloseable {
     return open(library, images, live, null);
   }
 
-  /**
-   * Mounts only {@code part}, as {@code show} lists it, unless null. On failure nothing stays
-   * mounted.
-   */
+  /** Mounts one {@code part}, or the system if it is null. On failure nothing stays mounted. */
   public static MountedImage open(
       Library library, LiveImages images, String live, @Nullable String part) throws IOException {
     return open(library, images, live, part, null, mounter(false));
@@ -218,9 +215,7 @@ public final class MountedImage implements AutoCloseable {
     ReplacedFile.of(root(), path).write(content);
   }
 
-  /**
-   * Whether anything was written after mounting. Always true without root, as writes are cached.
-   */
+  /** Whether anything was written since mounting. Always true without root: writes are cached. */
   public boolean isChanged() throws IOException {
     system.sync();
     return use.writes() != writesAtFirst || !HostUser.isRoot();

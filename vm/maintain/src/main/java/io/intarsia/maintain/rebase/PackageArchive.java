@@ -25,9 +25,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rebuilds uncompressed {@code .deb} archives and an apt index from a system's installed packages.
- */
+/** Rebuilds uncompressed {@code .deb} archives and an apt index from installed packages. */
 final class PackageArchive {
   private static final String MAGIC = "!<arch>\n";
   private static final int MEMBER_HEADER = 60;

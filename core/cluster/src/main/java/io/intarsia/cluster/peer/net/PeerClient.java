@@ -77,9 +77,7 @@ public final class PeerClient {
     return new PeerServer.Filter(number, filter);
   }
 
-  /**
-   * Asks a node whether it reaches {@code peer} (empty for itself); throws if it does not reply.
-   */
+  /** Asks a node whether it reaches {@code peer} (empty for itself); throws without a reply. */
   public boolean reaches(String address, String peer) throws IOException {
     int silence = peer.isEmpty() ? SHORT_SILENCE_MILLIS : 2 * SHORT_SILENCE_MILLIS;
     return ask(address, new PeerRequest.ForHealth(peer), 0, silence) != null;

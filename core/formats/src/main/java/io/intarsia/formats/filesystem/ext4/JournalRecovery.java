@@ -27,9 +27,7 @@ final class JournalRecovery {
   private final Map<Long, Integer> revoked = new HashMap<>();
   private final SortedMap<Long, Overlay.Replacement> replaced = new TreeMap<>();
 
-  /**
-   * Rejects logs that Linux would not replay, are too large, or exceed {@code fileSystemBlocks}.
-   */
+  /** Rejects logs that Linux would not replay, are too large, or write past the file system. */
   JournalRecovery(ByteSource journal, JournalSuperblock superblock, long fileSystemBlocks)
       throws IOException {
     this.journal = journal;

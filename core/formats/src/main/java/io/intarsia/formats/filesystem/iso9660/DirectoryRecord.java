@@ -5,9 +5,7 @@ import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 import io.intarsia.bytes.LittleEndian;
 import java.util.Arrays;
 
-/**
- * A directory record (ECMA-119, 9.1) at disk offset {@code position}, and {@code at} in its block.
- */
+/** A directory record (ECMA-119, 9.1) at {@code position} on disk and {@code at} in its block. */
 record DirectoryRecord(long position, byte[] bytes, int at) {
   int length() {
     return bytes[at + DR_LENGTH] & 0xFF;

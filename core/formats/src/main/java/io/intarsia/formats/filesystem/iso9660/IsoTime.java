@@ -9,9 +9,7 @@ final class IsoTime {
 
   private IsoTime() {}
 
-  /**
-   * Leniently parses year since 1900, month, day, hour, minute, second and zone (in 15 minutes).
-   */
+  /** Leniently parses year since 1900, month, day, hour, minute, second, zone (quarter hours). */
   static long ofShort(byte[] bytes, int at) {
     return seconds(
         1900 + (bytes[at] & 0xFF),

@@ -32,9 +32,7 @@ final class FileKinds {
       return wof ? point : null;
     }
 
-    /**
-     * A regular file's data, or null if it has none; throws {@link AbsentDataException} if absent.
-     */
+    /** A regular file's data, if any; throws {@link AbsentDataException} if it was moved away. */
     @Nullable Stream data() throws IOException {
       Stream data = record.stream(TYPE_DATA, Attribute.NO_NAME);
       Absence absence =

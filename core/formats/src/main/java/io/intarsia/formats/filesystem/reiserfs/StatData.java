@@ -13,9 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * An object's inode. Format 3.5 ({@code old}) has no xattrs; generations distinguish reused ids.
- */
+/** An inode. Format 3.5 ({@code old}) has no xattrs; generations distinguish reused ids. */
 record StatData(Inode inode, boolean old, int generation) {
   private static final int MODE = 0;
 

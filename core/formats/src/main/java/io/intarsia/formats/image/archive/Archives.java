@@ -39,9 +39,7 @@ public final class Archives {
     return last.startsWith("._") || last.equals(".DS_Store") || name.startsWith("__MACOSX/");
   }
 
-  /**
-   * The only disk in an archive; otherwise throws {@link UnsupportedException} listing the files.
-   */
+  /** The only disk in an archive; otherwise the exception lists the files. */
   public static Member disk(String where, List<Member> members) throws IOException {
     List<Member> descriptors = new ArrayList<>();
     List<Member> disks = new ArrayList<>();

@@ -11,8 +11,6 @@ public interface PackedBlocks {
   void read(long place, long diskOffset, byte[] target, int targetOffset, int length)
       throws IOException;
 
-  /**
-   * Reports the file position of the block that starts at {@code diskOffset}, if it is deflated.
-   */
+  /** Reports the file position of the block at {@code diskOffset}, if it is deflated. */
   default void visit(long place, long diskOffset, FileRuns runs) throws IOException {}
 }

@@ -34,9 +34,7 @@ record VmdkDescriptor(
       Pattern.compile(
           "(RW|RDONLY|NOACCESS)\\s+(\\d{1,18})\\s+(\\w+)(?:\\s+\"([^\"]*)\"(?:\\s+(\\d{1,18}))?)?.*");
 
-  /**
-   * An extent of a type such as {@code FLAT}, starting at sector {@code place} of its file, if any.
-   */
+  /** An extent of a type such as {@code FLAT}, starting at sector {@code place} of its file. */
   record Extent(String access, long sectors, String type, String name, long place) {}
 
   /** Parses the text up to the first zero, in any encoding. */

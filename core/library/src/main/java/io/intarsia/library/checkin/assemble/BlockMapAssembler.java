@@ -56,9 +56,7 @@ final class BlockMapAssembler {
     return blocks;
   }
 
-  /**
-   * Adds skeleton pieces once earlier contents are complete; {@code base} is any block boundary.
-   */
+  /** Adds skeleton pieces after earlier contents are done; {@code base} is any block boundary. */
   void pieces(List<Piece> pieces, byte[] buffer, long base) throws IOException {
     for (Piece piece : pieces) {
       placeOwned(piece.offset());

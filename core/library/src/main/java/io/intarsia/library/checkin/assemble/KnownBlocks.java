@@ -40,9 +40,7 @@ final class KnownBlocks {
         && piece.length() >= Anchor.BLOCK;
   }
 
-  /**
-   * Stores an unmatched piece and returns its new plain bytes; {@code base} is any block boundary.
-   */
+  /** Stores an unmatched piece; returns its new plain bytes. {@code base} is a block boundary. */
   long put(Piece piece, Fingerprint fingerprint, byte[] buffer, long base, BlockMapWriter map)
       throws IOException {
     List<GuidePart> parts = guide.parts(fingerprint);

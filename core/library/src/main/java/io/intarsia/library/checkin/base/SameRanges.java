@@ -24,9 +24,7 @@ public final class SameRanges {
   private long changedFrom;
   private long changedTo;
 
-  /**
-   * Ranges that the plan drops, and all bytes beyond {@code storedBytes}, also count as changed.
-   */
+  /** Dropped ranges, and all bytes beyond {@code storedBytes}, also count as changed. */
   public SameRanges(Search changed, Search same, ImagePlan plan, long storedBytes) {
     this.changed = changed;
     this.same = same;

@@ -67,9 +67,7 @@ public final class FileGuide {
     }
   }
 
-  /**
-   * Uses a version as a guide; {@code roots} maps root numbers in {@code names} to its directories.
-   */
+  /** Takes the version's root directories, keyed by the root numbers in {@code names}. */
   public FileGuide(
       ObjectSource objects, FileNames names, Map<Integer, Fingerprint> roots, int chunkSize) {
     this.objects = objects;

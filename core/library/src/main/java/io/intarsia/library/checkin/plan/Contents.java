@@ -78,9 +78,7 @@ public final class Contents {
     return count++;
   }
 
-  /**
-   * A content with the same claims as those just added (a reflink), or {@link ContentOfInode#NONE}.
-   */
+  /** A content with the claims just added (a reflink), or {@link ContentOfInode#NONE}. */
   int sameAs(long sizeBytes, int firstClaimIndex) {
     int claimCount = claims.size() - firstClaimIndex;
     int known = claimCount == 0 ? LongIntMap.ABSENT : atPlace.get(claims.disk(firstClaimIndex));

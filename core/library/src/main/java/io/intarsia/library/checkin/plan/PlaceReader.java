@@ -86,9 +86,7 @@ final class PlaceReader {
     }
   }
 
-  /**
-   * Lists the files except {@code kept}, reading inodes on {@code readers}, and claims their bytes.
-   */
+  /** Lists all files that are not {@code kept}, and claims their bytes. */
   PlacePlan walk(PlacePlan opened, @Nullable KeptFiles kept, ExecutorService readers)
       throws IOException {
     PlacePlan.FilePlan files = opened.files();

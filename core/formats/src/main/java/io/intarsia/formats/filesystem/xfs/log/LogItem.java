@@ -18,10 +18,7 @@ final class LogItem {
   /** Place and length of each piece, one after the other: a region may go on in other records. */
   private final List<long[]> regions = new ArrayList<>(2);
 
-  /**
-   * The first {@link LogLayout#ITEM_HEADER_SIZE} bytes of the item are at {@code at} in {@code
-   * head}.
-   */
+  /** The item's {@link LogLayout#ITEM_HEADER_SIZE} header bytes are at offset {@code at}. */
   LogItem(LogBytes log, byte[] head, int at) {
     this.log = log;
     this.type = LittleEndian.u16(head, at);
