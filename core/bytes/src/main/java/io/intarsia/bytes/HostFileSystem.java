@@ -19,7 +19,7 @@ public final class HostFileSystem {
   private static final int FUSE = 0x65735546;
   private static final int ZFS = 0x2FC12FC1;
 
-  /** What other hosts can write to at the same time. */
+  /** File systems that other hosts can write to concurrently. */
   private static final Map<Integer, String> SHARED =
       Map.ofEntries(
           Map.entry(NFS, "NFS"),

@@ -32,7 +32,7 @@ public final class OpenForWriting {
   /** QEMU's {@code block/file-posix.c}: 100 plus the number of the permission that is held. */
   private static final int[] QEMU_WRITER_BYTES = {101, 103};
 
-  /** Those of all permissions, and of all that a program does not share with others. */
+  /** The range of QEMU's locks for all held and all unshared permissions. */
   private static final int QEMU_FIRST_BYTE = 100;
 
   private static final int QEMU_BYTES = 200;

@@ -25,7 +25,6 @@ public final class RangeGathering {
     list.visit(0, Long.MAX_VALUE, this::add);
   }
 
-  /** What was added, in order. */
   public RangeList list() {
     List<Range> sorted = new ArrayList<>(ranges);
     sorted.sort(Comparator.comparingLong(Range::from));

@@ -58,7 +58,7 @@ public final class RangeList {
     }
   }
 
-  /** What lies here and not in another list. */
+  /** The ranges of this list minus those of another. */
   public RangeList without(RangeList other) {
     RangeList rest = new RangeList();
     for (int i = 0; i < length; i += 2) {
@@ -103,7 +103,7 @@ public final class RangeList {
     return rangeBehind(offset) / 2;
   }
 
-  /** What lies in {@code [from, to)}, counted from there. */
+  /** The part in {@code [from, to)}, with offsets relative to {@code from}. */
   public RangeList slice(long from, long to) {
     RangeList inside = new RangeList();
     for (int i = rangeBehind(from); i < length && bounds[i] < to; i += 2) {

@@ -1,6 +1,6 @@
 package io.intarsia.bytes;
 
-/** Sizes for people: IEC units. */
+/** Formats and parses human-readable sizes in IEC units. */
 public final class SizeText {
   private static final String UNITS = "KMGTPE";
 

@@ -108,7 +108,7 @@ public sealed interface CatalogChange {
       }
     }
 
-    /** An image is unlocked, or locked by nobody in particular. */
+    /** Unlocks an image, or locks it without a holder. */
     public ImageLocked(long imageId, boolean locked) {
       this(imageId, locked, null);
     }

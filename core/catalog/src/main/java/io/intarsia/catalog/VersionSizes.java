@@ -1,14 +1,14 @@
 package io.intarsia.catalog;
 
 /**
- * What a check-in measured. All are bytes, 0 or more.
+ * The sizes that a check-in measured, as non-negative byte counts.
  *
- * @param virtualBytes size of the disks as the guest sees them
- * @param dataBytes bytes of them that were read, holes left out
- * @param newFileBytes plain bytes of file chunks that were not stored before
- * @param newSkeletonBytes plain bytes of skeleton chunks that were not stored before
- * @param metadataBytes manifests, trees and maps written
- * @param storedBytes bytes that the check-in wrote to the store in all
+ * @param virtualBytes the size of the disks as the guest sees them
+ * @param dataBytes bytes read, excluding holes
+ * @param newFileBytes uncompressed bytes of new file chunks
+ * @param newSkeletonBytes uncompressed bytes of new skeleton chunks
+ * @param metadataBytes bytes of manifests, trees and maps written
+ * @param storedBytes total bytes written to the store
  */
 public record VersionSizes(
     long virtualBytes,

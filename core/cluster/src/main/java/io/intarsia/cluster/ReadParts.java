@@ -86,7 +86,7 @@ final class ReadParts implements AutoCloseable {
     }
   }
 
-  /** What cannot be kept, as on a full disk, is fetched again the next time. */
+  /** Best effort: a part that cannot be cached, as on a full disk, is fetched again. */
   private static void keep(Kept now, long part, ByteBuffer bytes) {
     try {
       while (bytes.hasRemaining()) {

@@ -1,6 +1,4 @@
-/**
- * What all readers of formats share: the two ways in which something that was read can be wrong.
- */
+/** The two exceptions that all format readers share. */
 @NullMarked
 package io.intarsia.formats;
 

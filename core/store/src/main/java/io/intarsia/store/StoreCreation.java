@@ -12,7 +12,6 @@ import java.io.IOException;
 final class StoreCreation {
   private StoreCreation() {}
 
-  /** What a new store needs before its header. */
   @FunctionalInterface
   private interface Preparation {
     void run(BlobStore raw) throws IOException;

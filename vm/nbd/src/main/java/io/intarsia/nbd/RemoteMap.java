@@ -93,7 +93,7 @@ record RemoteMap(RangeList data, RangeList dirty) {
     }
   }
 
-  /** What has to be fetched: the dirty bytes that may be other than zeros. */
+  /** The ranges to fetch: dirty and possibly non-zero. */
   RangeList wanted() {
     return dirty.without(dirty.without(data));
   }

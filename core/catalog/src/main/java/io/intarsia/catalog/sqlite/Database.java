@@ -162,7 +162,6 @@ final class Database implements AutoCloseable {
     return failure(name, e);
   }
 
-  /** What an error of the database means for the catalog. */
   static CatalogException failure(String name, SQLException e) {
     int code = primaryCode(e);
     String message = "the catalog " + name;

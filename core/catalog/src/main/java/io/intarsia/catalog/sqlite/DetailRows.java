@@ -33,7 +33,7 @@ final class DetailRows {
 
   private DetailRows() {}
 
-  /** What was said about one image, or about all. */
+  /** The details of one image, or of all. */
   static Map<Long, ImageDetails> select(Database database, @Nullable Long imageId)
       throws CatalogException {
     Map<Long, ImageDetails> details = new HashMap<>();

@@ -172,7 +172,7 @@ final class Opening {
     }
   }
 
-  /** As a URI, in which any bytes may stand in the file's name. */
+  /** Uses a URI, so that the file name may contain any bytes. */
   private static String url(Path file, String options) {
     return "jdbc:sqlite:file:" + file.toUri().getRawPath() + "?" + options;
   }

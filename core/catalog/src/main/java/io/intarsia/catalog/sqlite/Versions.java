@@ -27,7 +27,7 @@ final class Versions {
 
   private Versions() {}
 
-  /** What stands in the columns of the sizes. */
+  /** The values for the size columns. */
   private static long[] columns(Database database, VersionSizes sizes) {
     return database.cipher().isPlain() ? numbers(sizes) : new long[SIZES];
   }
@@ -59,7 +59,7 @@ final class Versions {
     return found.isEmpty() ? null : found.getFirst();
   }
 
-  /** Of each image the chosen default version, or else the newest. */
+  /** Each image's pinned default version, or else its newest. */
   static List<Version> defaults(Database database) throws CatalogException {
     return select(
         database,

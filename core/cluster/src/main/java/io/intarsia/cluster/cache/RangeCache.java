@@ -143,7 +143,7 @@ public final class RangeCache {
     }
   }
 
-  /** What cannot be kept, as on a full disk, is read again the next time. */
+  /** Best effort: a range that cannot be cached, as on a full disk, is read again. */
   private void keep(String name, byte[] read) {
     ByteBuffer all = ByteBuffer.allocate(read.length + CHECKSUM_BYTES);
     all.order(ByteOrder.LITTLE_ENDIAN).put(read).putLong(TwinCrc.of(read, 0, read.length));

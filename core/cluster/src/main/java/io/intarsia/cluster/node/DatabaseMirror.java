@@ -51,7 +51,7 @@ final class DatabaseMirror implements Closeable {
     try {
       file.change(() -> old.read(file));
     } catch (IOException e) {
-      return; // there are none, or they are damaged: all is fetched anew
+      return; // missing or damaged, so everything is fetched again
     }
     read();
     old.delete();

@@ -156,7 +156,6 @@ public final class Node implements AutoCloseable {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /** What this node has for others. */
   private final class Holdings implements PeerServer.Holdings {
     @Override
     public byte @Nullable [] get(ObjectRange range, boolean fetches) throws IOException {

@@ -27,11 +27,7 @@ final class NodeId {
     return Long.parseUnsignedLong(name, 16);
   }
 
-  /**
-   * Has this process be the only node with a host's directory, until the result is closed.
-   *
-   * @throws ClusterException if there is another one
-   */
+  /** Claims a host's directory until the result is closed; fails if another node has it. */
   static Closeable claim(Path directory) throws IOException {
     FileChannel file =
         FileChannel.open(

@@ -68,7 +68,7 @@ final class OldLists {
     }
   }
 
-  /** What has changed since a list was written. */
+  /** Reads the changes made since a list was written. */
   private static void readChanges(DataInputStream in, MirrorFile into, Changes.Taker taker)
       throws IOException {
     for (int left = in.readInt(); left > 0; left--) {

@@ -64,7 +64,7 @@ final class PeerFetch implements Ranges.Fetching {
     }
   }
 
-  /** Where a peer is asked; null if it is none any more. */
+  /** A peer's address; null if it is no longer a peer. */
   @Nullable String address(String peer) {
     return addresses.get(peer);
   }

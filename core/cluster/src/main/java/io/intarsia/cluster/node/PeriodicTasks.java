@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** What a node does again and again, each thing on a thread of its own. Thread-safe. */
+/** Runs a node's periodic tasks, each on its own thread. Thread-safe. */
 final class PeriodicTasks implements AutoCloseable {
   private static final Duration BETWEEN = Duration.ofSeconds(1);
 

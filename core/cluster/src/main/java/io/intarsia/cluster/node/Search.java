@@ -24,7 +24,7 @@ final class Search {
     byte @Nullable [] run() throws IOException;
   }
 
-  /** What came of a step: bytes, or a failure, or neither where the range is not there. */
+  /** A step's bytes or its failure; neither if the peer lacks the range. */
   private record Outcome(Step step, byte @Nullable [] bytes, @Nullable Exception failure) {}
 
   /** Starts a step and waits until it ends or is slow; returns any step's result so far. */

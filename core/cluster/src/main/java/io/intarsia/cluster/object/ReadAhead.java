@@ -143,7 +143,7 @@ public final class ReadAhead {
     return null;
   }
 
-  /** Begins to fetch a window; null if others take all the room. */
+  /** Starts fetching a window; null if all windows are in use. */
   private @Nullable Window begin(String object, long size, long position) {
     long now = System.nanoTime();
     windows.removeIf(window ->

@@ -62,7 +62,7 @@ public record PeerHistory(
     return new PeerHistory(meanNanos, deviationNanos, fewer(), failures + 1, true, now + rest);
   }
 
-  /** It does not have the range, or nobody waits for it any more. */
+  /** The peer lacks the range, or the request was abandoned. */
   public PeerHistory dropped() {
     return new PeerHistory(meanNanos, deviationNanos, fewer(), failures, resting, restsUntil);
   }
@@ -97,7 +97,7 @@ public record PeerHistory(
     return meanNanos * (underWay + 1);
   }
 
-  /** Of 1 MiB. Each request costs some time, whatever its size. */
+  /** The cost in MiB units; each request has a minimum cost regardless of its size. */
   private static double parts(int length) {
     return (length + REQUEST_BYTES) / (double) (1 << 20);
   }

@@ -50,7 +50,7 @@ public final class Peers {
   private final Map<String, PeerHistory> histories = new ConcurrentHashMap<>();
   private final Receivers receivers = new Receivers();
 
-  /** Of all peers together: an answer is slow when it takes longer than others usually do. */
+  /** The history of all peers combined, which defines when an answer is slow. */
   private volatile PeerHistory usual = PeerHistory.NONE;
 
   private volatile RendezvousOwner owners;
@@ -114,7 +114,7 @@ public final class Peers {
     }
   }
 
-  /** Begins anew with filters of another shape. */
+  /** Starts over with filters of a different shape. */
   public synchronized void shape(FilterShape shape) {
     filters = new PeerFilters(shape);
   }

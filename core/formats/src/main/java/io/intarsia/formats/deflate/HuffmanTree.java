@@ -20,7 +20,7 @@ final class HuffmanTree {
 
   private final int[] counts;
 
-  /** Of nodes their parent at first, then the length of their code. */
+  /** Holds each node's parent at first, and later its code length. */
   private final int[] lengths;
 
   private final int[] depths;
@@ -123,7 +123,7 @@ final class HuffmanTree {
     return bits;
   }
 
-  /** The same with the code that needs no description. */
+  /** The number of bits with the fixed Huffman code. */
   long staticBits() {
     return staticBits;
   }

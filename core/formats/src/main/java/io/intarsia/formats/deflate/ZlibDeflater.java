@@ -27,7 +27,7 @@ public final class ZlibDeflater {
   private final int[] previous;
   private final DeflateBlocks blocks;
 
-  /** The bytes, and behind them room that no comparison leaves. */
+  /** The input, padded so that comparisons stay in bounds. */
   private byte[] bytes = {};
 
   private int size;

@@ -22,7 +22,7 @@ public final class AllowedBackingFiles implements BackingFiles {
   /** QEMU opens {@code file:base.qcow2} as {@code base.qcow2}. */
   private static final String FILE_PROTOCOL = "file:";
 
-  /** What QEMU reads by a protocol: {@code nbd://host/disk}, {@code json:{...}}; no drive C. */
+  /** QEMU protocol names such as {@code nbd://host/disk} or {@code json:{...}}, but not drives. */
   private static final Pattern NO_FILE = Pattern.compile("(?!file:)[a-z][a-z0-9+-]+:");
 
   private final Path image;
@@ -112,7 +112,7 @@ public final class AllowedBackingFiles implements BackingFiles {
     return null;
   }
 
-  /** The same for what a file below this image names, whatever is allowed. */
+  /** An opener for the files that a backing file names, whatever is allowed. */
   AllowedBackingFiles below(Path file) {
     return new AllowedBackingFiles(file, allowed, chain);
   }

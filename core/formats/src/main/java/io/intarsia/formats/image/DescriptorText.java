@@ -36,7 +36,7 @@ public final class DescriptorText {
         : strict(bytes, stated(new String(bytes, StandardCharsets.ISO_8859_1)));
   }
 
-  /** What stands before the first character that no text has. */
+  /** The text before the first non-text character. */
   static String beginning(byte[] bytes) {
     String text = decode(bytes);
     int end = 0;

@@ -29,13 +29,10 @@ public interface DiskImage extends AutoCloseable {
     return List.of();
   }
 
-  /**
-   * What the container holds beside the disk and is therefore not kept, one phrase each; empty for
-   * most.
-   */
+  /** Describes the container's other contents, which are not kept; usually empty. */
   List<String> leftOut();
 
-  /** What people should know of the image although it reads, one sentence each; empty for most. */
+  /** Warnings for the user; usually empty. */
   default List<String> notes() {
     return List.of();
   }

@@ -42,7 +42,7 @@ public final class DiskImages {
   /** Reading goes down a chain by recursion. */
   private static final int MAX_DEPTH = 100;
 
-  /** Each file in another file may take room of its own. */
+  /** Each level of nesting may need its own temporary space. */
   private static final int MAX_NESTED = 8;
 
   private static final int PACKED_DEPTH = MAX_DEPTH / MAX_NESTED;
@@ -180,7 +180,7 @@ public final class DiskImages {
     }
   }
 
-  /** What the disk in an archive did not need. */
+  /** The archive members that the disk does not use. */
   private static List<String> leftOut(ArchiveFiles files) {
     return files.members().stream()
         .filter(member -> !files.opened().contains(member.name()))

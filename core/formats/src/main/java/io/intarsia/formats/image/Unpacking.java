@@ -12,7 +12,7 @@ public interface Unpacking {
   /** Reads a stream to its end, leaving it open. Closing the result deletes the data. */
   ByteSource unpack(InputStream in, String description) throws IOException;
 
-  /** Refuses, for callers that have no room. */
+  /** Rejects all streams, for callers without temporary space. */
   static Unpacking none() {
     return (_, description) -> {
       throw new UnsupportedException(description, "it is compressed; decompress it first");

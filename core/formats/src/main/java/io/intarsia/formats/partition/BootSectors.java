@@ -23,7 +23,7 @@ final class BootSectors {
     return Arrays.equals(sector, OEM_NAME, OEM_NAME + name.length, name, 0, name.length);
   }
 
-  /** A sound BIOS parameter block, as the kernel's FAT driver wants it. */
+  /** Whether the BIOS parameter block is valid by the rules of the kernel's FAT driver. */
   private static boolean isFat(byte[] sector) {
     int bytesPerSector = LittleEndian.u16(sector, 11);
     int sectorsPerCluster = sector[13] & 0xFF;

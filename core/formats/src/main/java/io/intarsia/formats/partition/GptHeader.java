@@ -35,7 +35,7 @@ record GptHeader(
   /** 32 times what is usual. */
   private static final int MAX_ENTRIES = 4096;
 
-  /** Whether a header begins at that block, sound or not. */
+  /** Whether a header, valid or not, begins at this block. */
   static boolean isAt(ByteSource disk, long block, int sectorSize) throws IOException {
     return block >= 1
         && block <= disk.size() / sectorSize - 1

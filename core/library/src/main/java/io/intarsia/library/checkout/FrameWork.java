@@ -9,11 +9,8 @@ import java.util.List;
 /** The pieces that one window needs from one frame. */
 public final class FrameWork {
   /**
-   * A piece of the disk and where it stands in the plain frame.
-   *
-   * @param chunkOffset first byte of the chunk in the frame
-   * @param from first byte of the piece in the chunk
-   * @param zeros that follow it up to the end of a block
+   * A disk piece at {@code from} in the chunk at {@code chunkOffset} of the frame, followed by
+   * {@code zeros} up to a block boundary.
    */
   public record Piece(
       long disk,

@@ -119,7 +119,7 @@ final class Qcow2Stream {
     reached = offset;
   }
 
-  /** Those that touch some ranges, read in runs. */
+  /** The clusters that overlap these ranges, read in runs. */
   private List<Cluster> clusters(long start, int length, RangeList ranges) throws IOException {
     List<Cluster> clusters = new ArrayList<>();
     long end = start + length;

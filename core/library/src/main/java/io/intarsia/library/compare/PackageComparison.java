@@ -37,7 +37,7 @@ public record PackageComparison(
     }
   }
 
-  /** What only one of two versions has of one name. */
+  /** The packages of one name that only one of the two versions has. */
   private record Both(List<InstalledPackage> before, List<InstalledPackage> after) {
     Both() {
       this(new ArrayList<>(), new ArrayList<>());

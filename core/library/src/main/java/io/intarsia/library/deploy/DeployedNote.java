@@ -45,7 +45,7 @@ public record DeployedNote(
   public enum Kind {
     /** The bytes of the disk. */
     DISK("intarsia deployed disk 1"),
-    /** A qcow2 image, which may stand on another one. */
+    /** A qcow2 image, possibly with a backing file. */
     LAYER("intarsia layer 1");
 
     private final String firstLine;

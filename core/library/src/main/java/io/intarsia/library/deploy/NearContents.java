@@ -24,7 +24,7 @@ final class NearContents {
     this.keys = keys;
   }
 
-  /** Those of a cache; null if it has none that this user may read. */
+  /** Opens a cache's contents; null if it has none that this user may read. */
   static @Nullable NearContents of(Path cache, Origin origin, Progress progress)
       throws IOException {
     CacheFiles files = new CacheFiles(cache, origin.keys());

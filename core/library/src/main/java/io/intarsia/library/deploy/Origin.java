@@ -31,7 +31,7 @@ interface Origin {
 
   GuestSectors sectors() throws IOException;
 
-  /** The keys under which a cache of this store lies. */
+  /** The keys that encrypt a cache of this store. */
   StoreKeys keys() throws IOException;
 
   /** Whether some bytes are those of a chunk, as far as this machine can tell. */

@@ -48,7 +48,7 @@ final class ServerOrigin implements Origin {
   private long objectBytes;
   private final Head head;
 
-  /** What comes before the objects of a map. */
+  /** The header that precedes the objects of a map. */
   private record Head(boolean isKeyed, int sectorBytes) {}
 
   ServerOrigin(Server server, DeployRequest request) throws IOException {

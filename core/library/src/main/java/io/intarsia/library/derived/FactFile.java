@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Specified in docs/internals/formats/search.md.
  */
 final class FactFile {
-  /** What is larger is not kept. */
+  /** Larger facts are not stored. */
   static final int MAX_FACT_BYTES = 64 << 20;
 
   private static final String MAGIC = "INTFACT\n";

@@ -239,7 +239,7 @@ final class Posix implements AutoCloseable {
     return (int) call(FSYNC, descriptor, 0, 0, 0, 0);
   }
 
-  /** What an error number means, for people. */
+  /** The message for an error number. */
   String message(int error) {
     long text = call(STRERROR, error, 0, 0, 0, 0);
     return text <= 0

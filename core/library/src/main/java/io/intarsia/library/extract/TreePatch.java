@@ -99,7 +99,7 @@ public final class TreePatch implements AutoCloseable {
     replace(directory, path, name);
   }
 
-  /** Has a path lead to the same file as another one. */
+  /** Creates a hard link to an existing path. */
   public void link(byte[] path, byte[] existing) throws IOException {
     byte[] oldName = HostPath.lastName(existing);
     int old =

@@ -60,7 +60,7 @@ final class FilePlan implements FileRuns {
     }
   }
 
-  /** The same pieces with the lengths that compressed ones really have. */
+  /** The pieces, with the actual lengths of the compressed ones. */
   private static List<FilePiece> measured(
       List<FilePiece> pieces, ByteSource file, ExecutorService threads) throws IOException {
     if (pieces.stream().allMatch(piece -> piece.packing().isNone())) {

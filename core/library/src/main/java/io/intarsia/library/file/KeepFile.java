@@ -113,7 +113,7 @@ public final class KeepFile {
     }
   }
 
-  /** What was stored for the file alone. */
+  /** The data stored only for the file. */
   public InsertCounts counts() {
     return counts;
   }

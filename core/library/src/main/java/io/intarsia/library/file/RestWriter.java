@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * at multiples of the chunk size, so that similar files produce the same chunks.
  */
 final class RestWriter {
-  /** With fewer bytes a chunk goes on behind the next multiple. */
+  /** A chunk that is less than 1/n full continues past the next boundary. */
   private static final int MIN_FILL_DIVISOR = 4;
 
   /** Parts that wait for their chunk. */

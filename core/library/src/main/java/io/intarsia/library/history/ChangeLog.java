@@ -148,7 +148,6 @@ public final class ChangeLog {
     }
   }
 
-  /** What a record is about. */
   private record Event(
       String action, String image, @Nullable Long version, @Nullable String detail) {}
 

@@ -53,7 +53,7 @@ public final class OutdatedImages {
     return search.found();
   }
 
-  /** The same, once each version was visited. */
+  /** The outdated images, once all versions have been visited. */
   public List<OutdatedImage> found() {
     List<OutdatedImage> outdated = new ArrayList<>();
     for (Image image : images.values()) {

@@ -32,7 +32,7 @@ public final class VersionLists {
     return summaries;
   }
 
-  /** The same as the catalog has them, without their versions. */
+  /** The readable images as catalog entries, without their versions. */
   public static Map<String, Image> readable(ImageRights rights, Catalog catalog)
       throws IOException {
     Map<String, Image> images = new LinkedHashMap<>();

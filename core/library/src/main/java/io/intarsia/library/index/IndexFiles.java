@@ -122,7 +122,7 @@ public final class IndexFiles {
         before = part.checksum();
       }
     } catch (NoSuchFileException | StoreException e) {
-      return new FileIndex(parts); // what follows is made anew
+      return new FileIndex(parts); // the following parts are rebuilt
     }
     return new FileIndex(parts);
   }

@@ -131,7 +131,7 @@ final class IndexPart {
       versions.add(version);
     }
 
-    /** Adds all of a part that goes on from here. */
+    /** Appends the part that follows this one. */
     void append(IndexPart part) {
       int shift = records.size();
       for (int i = 0; i < part.entryCount; i++) {

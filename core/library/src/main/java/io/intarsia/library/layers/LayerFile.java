@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 record LayerFile(Path file, @Nullable String format) {
   private static final int MAX_LAYERS = 100;
 
-  /** What a note beside it says that it is. */
+  /** The kind of sidecar file that describes it. */
   DeployedNote.Kind kind() {
     return "raw".equals(format) ? DeployedNote.Kind.DISK : DeployedNote.Kind.LAYER;
   }

@@ -33,7 +33,7 @@ final class LiveHomes {
     this.here = workspace.location().host();
   }
 
-  /** What a host that has a live image open says that it uses. */
+  /** The path that a host advertises while it has a live image open. */
   static String use(long id) {
     return "live/" + id;
   }

@@ -24,7 +24,7 @@ final class LiveList {
   private final Catalog catalog;
   private final LiveHomes homes;
 
-  /** What the user calls the images that were read so far, by id. */
+  /** The user-visible names of the images read so far, by id. */
   private final Map<Long, String> images = new HashMap<>();
 
   LiveList(Workspace workspace, Catalog catalog) {
@@ -33,7 +33,7 @@ final class LiveList {
     this.homes = new LiveHomes(workspace, catalog);
   }
 
-  /** Those with such a name, by name. */
+  /** The live images whose names match, sorted by name. */
   List<LiveRecord> named(Predicate<String> wanted) throws IOException {
     List<LiveEntry> all = catalog.liveImages();
     LiveNames names = LiveNames.of(rights, all);

@@ -33,7 +33,7 @@ record LiveNames(boolean seesAll, Set<String> known, Set<String> taken) {
         all.stream().map(LiveEntry::name).collect(Collectors.toSet()));
   }
 
-  /** What the user calls a live image. */
+  /** The user-visible name of a live image. */
   String shown(LiveEntry live) {
     return shown(live.name());
   }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Live images in the records of a store. */
 public final class StoredLiveRecords implements LiveRecords {
-  /** Of AES-XTS-256. */
+  /** The key length of AES-XTS-256. */
   private static final int KEY_BYTES = 64;
 
   private final Workspaces workspaces;
@@ -118,7 +118,6 @@ public final class StoredLiveRecords implements LiveRecords {
     create(name, preparation, (workspace, catalog) -> new Beginning(virtualBytes, null));
   }
 
-  /** What a live image is at first. */
   private record Beginning(long virtualBytes, @Nullable LiveBase base) {}
 
   @FunctionalInterface
@@ -146,7 +145,7 @@ public final class StoredLiveRecords implements LiveRecords {
     });
   }
 
-  /** Of an overlay; empty where the store is not encrypted. */
+  /** A new overlay key; empty if the store is not encrypted. */
   static byte[] newKey(Workspace workspace) throws IOException {
     byte[] key = new byte[workspace.keys() instanceof KeyRing ? KEY_BYTES : 0];
     new SecureRandom().nextBytes(key);

@@ -49,7 +49,7 @@ public final class CatalogCheck {
       catalog.checkIntegrity();
       return compare(catalog, workspace.records(), workspace.catalogCipher());
     } catch (CatalogFullException e) {
-      return null; // the disk has no room for looking at it, which is no damage
+      return null; // the disk is too full to check it, which is not damage
     } catch (CatalogException e) {
       return e.getMessage();
     }

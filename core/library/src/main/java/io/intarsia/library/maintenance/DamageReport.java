@@ -129,7 +129,7 @@ final class DamageReport {
     return any;
   }
 
-  /** What versions need and no pack has, damaged or not. */
+  /** Adds the needed data that is in no pack, not even a damaged one. */
   private void addMissing(TouchedVersions.Loss found, Set<Fingerprint> reported) {
     addMissing(found.walk().lostObjects(), true, found.touches(), reported);
     addMissing(found.walk().lostChunks(), false, found.touches(), reported);

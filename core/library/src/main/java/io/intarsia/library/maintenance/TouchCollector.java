@@ -63,7 +63,7 @@ final class TouchCollector {
     }
   }
 
-  /** What comes now is about that version. */
+  /** Starts collecting for this version. */
   void begin(String imageName, int versionNumber) {
     image = imageName;
     version = versionNumber;

@@ -26,7 +26,7 @@ public final class BlockMap {
   /** Used in place of a content kind; {@link ContentId.Kind#UNKNOWN} never occurs in a map. */
   static final int ZEROS = 0;
 
-  /** Stands where a content kind would, and is none. */
+  /** Marks a cell, in place of a content kind. */
   static final int CELL = 4;
 
   private final ObjectSource objects;

@@ -62,7 +62,7 @@ public record ContentId(
     return new ContentId(Kind.LIST, object, null, null);
   }
 
-  /** Of a file whose bytes are not in its file system, or only encrypted. */
+  /** The id of a file whose data is absent from its file system, or encrypted. */
   public static ContentId absent(Absence absence) {
     return new ContentId(Kind.UNKNOWN, null, null, absence);
   }

@@ -32,7 +32,7 @@ public record FileRecipe(
   /** The fingerprint of some {@link FilePieces}, and the file offset of the first. */
   public record Part(long start, Fingerprint pieces) {}
 
-  /** What no piece has, as a disk of the file's size. */
+  /** The bytes that no piece covers, as a disk of the file's size. */
   public BlockMap restMap(ObjectSource objects) {
     return new BlockMap(objects, size, rest);
   }

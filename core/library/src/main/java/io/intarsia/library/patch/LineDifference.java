@@ -52,7 +52,7 @@ final class LineDifference {
     backward = new int[forward.length];
   }
 
-  /** The lines of a text that stand in the other one too, somewhere; the rest differs. */
+  /** The lines of a text that also occur in the other; the rest are marked as different. */
   private static int[] linesInBoth(int[] text, int[] other, BitSet differing) {
     BitSet numbers = new BitSet();
     Arrays.stream(other).forEach(numbers::set);

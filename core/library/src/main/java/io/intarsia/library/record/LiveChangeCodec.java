@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes the fields of records about live images. */
 final class LiveChangeCodec {
-  /** Of AES-XTS-256. */
+  /** The key length of AES-XTS-256. */
   private static final int KEY_BYTES = 64;
 
   private LiveChangeCodec() {}
@@ -42,7 +42,7 @@ final class LiveChangeCodec {
     return new LiveCreated(name, owner, time, size, key, base);
   }
 
-  /** Of a live image that one of many hosts has. */
+  /** Writes a live image of a shared store. */
   static void write(BodyWriter body, LiveCreated created, LiveHost host) {
     write(body, created);
     write(body, host);

@@ -51,7 +51,7 @@ public record VersionRecord(
     this(change, leftOut, notes, droppedBytes, dropped, null);
   }
 
-  /** The same record, made by somebody. */
+  /** A copy of this record with an author. */
   public VersionRecord by(RecordAuthor maker) {
     return new VersionRecord(change, leftOut, notes, droppedBytes, dropped, maker, keepsFile);
   }

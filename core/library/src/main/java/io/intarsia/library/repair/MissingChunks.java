@@ -49,7 +49,7 @@ final class MissingChunks {
     return take(fingerprints.ofChunk(bytes, offset, length), bytes, offset, length);
   }
 
-  /** The same of bytes whose fingerprint was computed. */
+  /** Like {@link #offer}, with the fingerprint already computed. */
   boolean take(Fingerprint fingerprint, byte[] bytes, int offset, int length) throws IOException {
     if (!missing.remove(fingerprint)) {
       return false;

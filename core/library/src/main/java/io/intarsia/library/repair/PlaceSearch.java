@@ -41,7 +41,7 @@ final class PlaceSearch {
         note(DiskManifest.get(objects, disk).blockMap(objects));
       }
     } catch (StoreException e) {
-      // without its manifests nobody knows where the version has what
+      // without its manifests, the version's offsets are unknown
     }
   }
 

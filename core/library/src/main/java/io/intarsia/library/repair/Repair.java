@@ -119,7 +119,7 @@ public final class Repair {
     }
   }
 
-  /** What a check-in left behind is no damage, but may be needed. */
+  /** Leftovers of a check-in are not damage, but may be needed. */
   private static void note(
       io.intarsia.store.verify.VerifyResult found, Set<String> files, Set<PackId> packs) {
     for (var damage : found.damaged()) {

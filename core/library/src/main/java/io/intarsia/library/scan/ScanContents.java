@@ -47,7 +47,7 @@ public final class ScanContents {
   private final String kind;
   private final List<String> notes = new ArrayList<>();
 
-  /** What was found, by content. */
+  /** The findings by content. */
   private final Map<Fingerprint, String> findings = new HashMap<>();
 
   /** Why something could not be scanned, by content. */
@@ -64,9 +64,8 @@ public final class ScanContents {
   }
 
   /**
-   * Scans what is not known yet, then visits each file with a finding, version by version.
-   *
-   * @param temporary where up to 256 MiB of files lie at a time, or one file that is larger
+   * Scans new contents, then visits each file with a finding, version by version. The temporary
+   * directory holds up to 256 MiB at a time, or one larger file.
    */
   public ScanResult run(List<ImageReference> versions, Path temporary, ScanVisitor visitor)
       throws IOException {

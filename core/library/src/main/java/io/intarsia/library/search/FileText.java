@@ -9,7 +9,7 @@ import java.util.Arrays;
 
 /** Reads the beginning of a content as long as it looks like text. */
 final class FileText implements ContentList.PieceVisitor {
-  /** What is behind is not searched. */
+  /** Text beyond this size is not searched. */
   static final int MAX_BYTES = 16 << 20;
 
   private final ChunkReader reader;

@@ -20,7 +20,6 @@ final class Matches {
   /** For each entry the number of its directory, or -1. Thousands of directories list the same. */
   private final int[] children;
 
-  /** What an entry must be. */
   static final class Condition {
     private final @Nullable Glob glob;
     private final SearchQuery query;
@@ -83,7 +82,7 @@ final class Matches {
     }
   }
 
-  /** Those below a directory come before it. */
+  /** Subdirectories are numbered before their parents. */
   private void markDirectories() {
     for (int directory = 0; directory < index.directories(); directory++) {
       for (int entry : index.list(directory)) {

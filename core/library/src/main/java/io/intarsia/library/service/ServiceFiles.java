@@ -64,7 +64,7 @@ public final class ServiceFiles {
     return workspaces.call(workspace -> Optional.ofNullable(read(workspace, name))).orElse(null);
   }
 
-  /** The same within a call. */
+  /** Reads a text within a running call. */
   public static @Nullable String read(Workspace workspace, String name) throws IOException {
     return read(workspace.store().parts().blobs(), key(name));
   }
@@ -90,7 +90,7 @@ public final class ServiceFiles {
     return workspaces.call(workspace -> list(workspace, folder));
   }
 
-  /** The same within a call. */
+  /** Lists a folder within a running call. */
   public static List<String> list(Workspace workspace, String folder) throws IOException {
     return workspace.store().parts().blobs().list(FOLDER + folder).stream()
         .map(key -> key.substring(FOLDER.length(), key.length() - END.length()))
@@ -102,7 +102,7 @@ public final class ServiceFiles {
     workspaces.run(workspace -> change(workspace, name, change));
   }
 
-  /** The same within a call. */
+  /** Changes a text within a running call. */
   public static void change(Workspace workspace, String name, Change change) throws IOException {
     change(workspace, name, change, false);
   }
@@ -112,7 +112,7 @@ public final class ServiceFiles {
     workspaces.run(workspace -> changeOrBeginAnew(workspace, name, change));
   }
 
-  /** The same within a call. */
+  /** The variant for use within a running call. */
   public static void changeOrBeginAnew(Workspace workspace, String name, Change change)
       throws IOException {
     change(workspace, name, change, true);

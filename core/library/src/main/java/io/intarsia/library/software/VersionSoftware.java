@@ -30,7 +30,7 @@ public final class VersionSoftware {
     return all;
   }
 
-  /** The same of many versions; what is found is saved in batches. */
+  /** Processes many versions, saving the results in batches. */
   public void each(
       List<VersionFinder.Found> versions, BiConsumer<VersionFinder.Found, InstalledSoftware> taker)
       throws IOException {

@@ -153,7 +153,7 @@ public final class LocalTransfer implements Transfer {
     });
   }
 
-  /** What the calls of a receiver begin with. */
+  /** The context that each of a receiver's calls starts with. */
   private record Receiver(
       SharedNames names, List<Fingerprint> common, @Nullable SentNames sent, Reach reach) {
     static Receiver of(Workspace workspace, List<String> ids) throws IOException {

@@ -43,13 +43,13 @@ public record MirroredImage(
     }
   }
 
-  /** The same image as long as it takes new versions. */
+  /** A copy without the lock, so that it accepts new versions. */
   MirroredImage unlocked() {
     return new MirroredImage(
         name, owner, versions, chosenDefault, false, null, description, labels, access);
   }
 
-  /** The same image of another owner. */
+  /** A copy with a different owner. */
   MirroredImage ownedBy(String other) {
     return new MirroredImage(
         name, other, versions, chosenDefault, locked, lock, description, labels, access);
@@ -64,7 +64,7 @@ public record MirroredImage(
         && access.isEmpty();
   }
 
-  /** What is said about the image. */
+  /** A copy with only the image's details. */
   MirroredImage withoutVersions() {
     return new MirroredImage(
         name, owner, List.of(), chosenDefault, locked, lock, description, labels, access);

@@ -104,7 +104,7 @@ final class Needed {
     levels.push(new Level(name, object, inDiskOrder(name, object)));
   }
 
-  /** What an object references; of a disk, the map of its blocks first. */
+  /** An object's references; for a disk, its block map comes first. */
   private List<Fingerprint> inDiskOrder(Fingerprint name, StoredObject object) throws IOException {
     if (object.kind() != (byte) Kinds.DISK) {
       return object.objectRefs();

@@ -91,7 +91,7 @@ public final class Pipe {
     }
   }
 
-  /** What fails here is remembered before the reader meets the end. */
+  /** A failure is recorded before the reader sees the end of the stream. */
   private static void write(
       Writer writer, OutputStream out, AtomicReference<@Nullable Exception> first)
       throws IOException {

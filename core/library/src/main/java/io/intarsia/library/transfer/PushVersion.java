@@ -138,7 +138,7 @@ public final class PushVersion {
     DataOutputStream out = new DataOutputStream(wanted);
     boolean isAny = false;
     for (Group group : groups) {
-      // a name that stands in two groups is sent once
+      // a name that occurs in two groups is sent once
       List<Group.Item> items =
           group.items().stream().filter(item -> missing.remove(item.name())).toList();
       if (group.kind() != Group.Kind.OBJECTS) {

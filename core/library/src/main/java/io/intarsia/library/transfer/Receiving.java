@@ -115,7 +115,7 @@ final class Receiving {
     arrived(item.name(), item.name());
   }
 
-  /** Bases stand in the order of what resembles them. */
+  /** Bases are listed in the order of the items that resemble them. */
   private @Nullable Resembled resembled(Group group, int number, byte[] plain, int at) {
     int count = group.bases().size();
     if (count == 0) {

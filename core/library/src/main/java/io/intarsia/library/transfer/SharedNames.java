@@ -38,6 +38,6 @@ interface SharedNames extends ObjectSource {
   /** Keeps what was learned for the next time. */
   void save() throws IOException;
 
-  /** The same object as this store keeps it. */
+  /** Converts an object to this store's names. */
   StoredObject toOwn(StoredObject object) throws IOException;
 }

@@ -41,7 +41,7 @@ final class VersionCheck {
   private final IndexView index;
   private final ObjectSource objects;
 
-  /** What the versions have that were there before. */
+  /** The data of the versions that already existed. */
   private final List<NameSet> sound;
 
   private final NameSet checked = new NameSet();

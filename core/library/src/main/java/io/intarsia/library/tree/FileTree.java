@@ -59,7 +59,7 @@ public final class FileTree {
     }
   }
 
-  /** What stands at a path of the same file system, as a directory or file to open. */
+  /** The entry at a path of the same file system, as a directory or file to open. */
   public static TreeEntry entryOf(TreePath path) {
     return new TreeEntry(new byte[0], path.entry(), 0, PathNumber.of(path.path()), 1);
   }

@@ -24,7 +24,7 @@ public final class TreeEntry {
     this.links = links;
   }
 
-  /** As it stands in its directory object. */
+  /** The entry as stored in its directory object. */
   public DirectoryEntry stored() {
     return entry;
   }
@@ -81,7 +81,7 @@ public final class TreeEntry {
     return entry.mtimeNanos();
   }
 
-  /** Of a symbolic link, empty when it is encrypted; else null. */
+  /** A symbolic link's target, empty if it is encrypted; otherwise null. */
   public byte @Nullable [] target() {
     return entry.target();
   }

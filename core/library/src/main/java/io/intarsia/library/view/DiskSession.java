@@ -68,7 +68,7 @@ public final class DiskSession {
     return new DiskSession(MINUTE, false);
   }
 
-  /** What one user of the session reads: one version. */
+  /** One user's hold on one version in the session. */
   public final class Use implements AutoCloseable {
     private final ChunkReader chunks;
 
@@ -183,7 +183,7 @@ public final class DiskSession {
           seen = now;
         }
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
-        // the present session goes on, until it can be renewed
+        // the current session continues until it can be renewed
       }
     }
   }

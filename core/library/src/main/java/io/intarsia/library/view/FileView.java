@@ -23,7 +23,7 @@ public final class FileView extends AbstractSource {
   /** Pages that are read in order before others are made ahead. */
   private static final int IN_ORDER = 3;
 
-  /** Of all open files together. */
+  /** Shared by all open files. */
   private static final PageCache PAGES =
       new PageCache(Math.clamp(Runtime.getRuntime().maxMemory() / 16 / PAGE_BYTES, 8, 128));
 

@@ -30,7 +30,7 @@ public final class MountedPath {
         TreePath.top(fileSystem.fileSystem()), fileSystem, new MountTable(), null);
   }
 
-  /** The same where the name of the partition does not matter. */
+  /** For callers that do not need the partition's name. */
   public static MountedPath top(FileSystemManifest fileSystem) {
     return top(new Named("", fileSystem));
   }

@@ -42,7 +42,7 @@ final class ReadAhead implements AutoCloseable {
   /** For some steps, each in the slot of its number, how many bytes of it were read. */
   private final AtomicLongArray amounts = new AtomicLongArray(SLOTS);
 
-  /** The same, when it was last read or asked for. */
+  /** For the same steps, when each was last read or requested. */
   private final AtomicLongArray read = new AtomicLongArray(SLOTS);
 
   private final AtomicLongArray asked = new AtomicLongArray(SLOTS);
@@ -108,7 +108,7 @@ final class ReadAhead implements AutoCloseable {
     long mark = amounts.getOpaque(slot);
     long before = mark >>> Integer.SIZE == step ? (int) mark : 0;
     long now = before + more;
-    // the next reader in order begins anew
+    // the next sequential reader starts from zero
     amounts.setOpaque(slot, step << Integer.SIZE | (now >= STEP_BYTES ? 0 : now));
     return before < MIN_READ_BYTES && now >= MIN_READ_BYTES;
   }

@@ -114,7 +114,7 @@ public final class StoredFileSystems {
     return found == null ? null : found.named();
   }
 
-  /** The same with the directory that holds the system. */
+  /** The root file system, with the directory that holds the system. */
   public @Nullable Root systemRoot() throws IOException {
     if (!searched) {
       root = findRoot();

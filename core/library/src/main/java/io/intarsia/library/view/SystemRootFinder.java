@@ -140,7 +140,7 @@ final class SystemRootFinder {
         new TreePath(directory.path(), directory.entry(), new byte[] {'/'}), mounts);
   }
 
-  /** What the system below a path mounts of this file system; empty when that cannot be read. */
+  /** The subvolumes that the system below a path mounts; empty if that cannot be read. */
   private Map<String, String> subvolumes(String path) throws IOException {
     boolean mayMount = reader != null && fs.type().equals("btrfs");
     TreePath file = mayMount ? find(path + "/etc/fstab", true) : null;

@@ -67,7 +67,7 @@ public final class OrderedWork<T> implements AutoCloseable {
     return true;
   }
 
-  /** Gives up what has not begun. */
+  /** Cancels the tasks that have not started. */
   @Override
   public void close() {
     for (Future<T> future : underWay) {

@@ -61,7 +61,7 @@ public final class StoreCatalog {
     return epoch;
   }
 
-  /** What seals its values. */
+  /** The cipher of the catalog's values. */
   CatalogCipher cipher() throws IOException {
     if (cipher == null) {
       cipher =

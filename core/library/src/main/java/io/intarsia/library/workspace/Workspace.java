@@ -84,7 +84,7 @@ public final class Workspace implements AutoCloseable {
     this(location, keySource, new ImageRights(Principal.ofProcess()));
   }
 
-  /** The same, for a user with some rights. */
+  /** Creates a workspace for a user with the given permissions. */
   public Workspace(StoreLocation location, KeySource keySource, ImageRights rights) {
     this(location, new OpenedKeys(location, keySource, null), rights);
   }
@@ -115,7 +115,7 @@ public final class Workspace implements AutoCloseable {
     this.storeCatalog = new StoreCatalog(location, keys::get);
   }
 
-  /** What the user may do on whose behalf the library works. */
+  /** The permissions of the user for whom the library acts. */
   public ImageRights rights() {
     return rights;
   }
@@ -125,7 +125,7 @@ public final class Workspace implements AutoCloseable {
     return keys.get();
   }
 
-  /** What seals the catalog's values. */
+  /** The cipher of the catalog's values. */
   public CatalogCipher catalogCipher() throws IOException {
     return storeCatalog.cipher();
   }
@@ -144,7 +144,7 @@ public final class Workspace implements AutoCloseable {
     return location.directory();
   }
 
-  /** What reports call the catalog. */
+  /** The catalog's name in reports. */
   public String catalogName() throws IOException {
     return storeCatalog.name();
   }
@@ -188,7 +188,7 @@ public final class Workspace implements AutoCloseable {
     return changeKeys(KeyChanges::rotate);
   }
 
-  /** What is done to keys. */
+  /** An operation on the store's keys. */
   @FunctionalInterface
   public interface KeyAction<T extends @Nullable Object> {
     T run(KeyChanges keys) throws IOException;
@@ -414,7 +414,7 @@ public final class Workspace implements AutoCloseable {
     return store;
   }
 
-  /** What was derived from contents of the store, and is kept beside them. */
+  /** The cache of data derived from the store's contents. */
   public DerivedFacts facts() throws IOException {
     Store open = store();
     if (facts == null) {

@@ -61,12 +61,12 @@ public final class Workspaces implements AutoCloseable {
     return new Workspace(model, rights);
   }
 
-  /** What the user may do on whose behalf the library works. */
+  /** The permissions of the user for whom the library acts. */
   public ImageRights rights() {
     return model.rights();
   }
 
-  /** Where the store lies. */
+  /** The location of the store. */
   public StoreLocation location() {
     return model.location();
   }
@@ -82,7 +82,7 @@ public final class Workspaces implements AutoCloseable {
     }
   }
 
-  /** The same for a call that returns nothing. */
+  /** Runs a call that returns nothing. */
   public void run(Action action) throws IOException {
     call(workspace -> {
       action.run(workspace);
@@ -118,7 +118,7 @@ public final class Workspaces implements AutoCloseable {
     }
   }
 
-  /** The same for a call that returns nothing. */
+  /** The variant for a call that returns nothing. */
   public void runAlone(Action action) throws IOException {
     callAlone(workspace -> {
       action.run(workspace);

@@ -16,7 +16,7 @@ record Subject(
     Comparator<String> order,
     String version,
     @Nullable String stream) {
-  /** For versions of which nobody has stated the epoch. */
+  /** Compares versions whose epoch is not stated. */
   private static final Comparator<String> WITHOUT_EPOCH =
       Comparator.comparing(Subject::withoutEpoch, VersionOrder.RPM);
 

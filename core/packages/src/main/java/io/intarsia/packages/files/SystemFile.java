@@ -30,6 +30,6 @@ public interface SystemFile {
 
   ByteSource open() throws IOException;
 
-  /** What is in a directory, in order of the names' bytes. */
+  /** The entries of a directory, sorted by the bytes of their names. */
   List<SystemFile> list() throws IOException;
 }

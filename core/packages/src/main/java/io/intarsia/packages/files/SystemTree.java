@@ -17,7 +17,7 @@ public interface SystemTree {
     return found == null || found.kind() != SystemFile.Kind.FILE ? null : found;
   }
 
-  /** What is in a directory; nothing where there is none. */
+  /** The entries of a directory; empty if it does not exist. */
   default List<SystemFile> list(String path) throws IOException {
     SystemFile found = find(path);
     return found == null || found.kind() != SystemFile.Kind.DIRECTORY ? List.of() : found.list();

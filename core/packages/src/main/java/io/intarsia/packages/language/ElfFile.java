@@ -28,7 +28,7 @@ final class ElfFile {
     this.isLong = header.get(4) == 2;
   }
 
-  /** Opens a program; null if it is none of this form. */
+  /** Opens a program; null if it is not an ELF file. */
   static @Nullable ElfFile open(ByteSource source) throws IOException {
     if (source.size() < HEADER_BYTES) {
       return null;

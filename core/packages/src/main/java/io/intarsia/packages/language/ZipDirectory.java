@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/** What is in a ZIP archive, read from its directory at the end. */
+/** The entries of a ZIP archive, read from its central directory. */
 final class ZipDirectory {
   private static final int END_MAGIC = 0x06054b50;
   private static final int ENTRY_MAGIC = 0x02014b50;

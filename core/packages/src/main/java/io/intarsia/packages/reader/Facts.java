@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A cache of what was parsed from each content. */
 public interface Facts {
 
-  /** What was kept of a content, or null. */
+  /** The cached facts of a content, or null. */
   byte @Nullable [] find(String id) throws IOException;
 
   void keep(String id, byte[] fact) throws IOException;

@@ -55,12 +55,12 @@ final class SlotKey {
     return wrapped(empty, empty.encapsulation(), slotKey.wrappingKey(salt), master, storeId);
   }
 
-  /** The same slot with another master key, wrapped by the secret's own key. */
+  /** Wraps a new master key with the secret's own key. */
   KeySlot rewrap(KeySlot slot, byte[] master, byte[] storeId) {
     return wrapped(slot, new byte[0], wrappingKey(slot.salt()), master, storeId);
   }
 
-  /** The same slot with another master key, wrapped without knowledge of the slot's secret. */
+  /** Wraps a new master key with the slot's public key, without knowing its secret. */
   static KeySlot rewrapForPublicKey(KeySlot slot, byte[] master, byte[] storeId) {
     try {
       KEM.Encapsulated encapsulated =

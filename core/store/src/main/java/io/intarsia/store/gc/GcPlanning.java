@@ -164,7 +164,7 @@ final class GcPlanning implements AutoCloseable {
     return all == 0 ? 0 : dead / all;
   }
 
-  /** What is live, less what the plan releases. */
+  /** The live data, minus the bases that the plan releases. */
   Marks marks() {
     return marks;
   }

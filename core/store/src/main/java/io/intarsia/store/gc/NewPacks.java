@@ -106,7 +106,7 @@ final class NewPacks {
     return parts.index().view().locateBase(chunk) != null;
   }
 
-  /** The same, in a live pack. */
+  /** Whether a live pack has a copy that needs no base. */
   boolean hasLiveBase(Fingerprint chunk) {
     IndexView view = parts.index().view();
     Place place = view.locateBase(chunk);

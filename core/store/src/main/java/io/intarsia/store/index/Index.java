@@ -61,7 +61,6 @@ public final class Index {
     return places;
   }
 
-  /** What look-ups cost so far. */
   public LookupCounts counts() {
     return counts;
   }

@@ -2,7 +2,7 @@ package io.intarsia.store.index;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What look-ups of fingerprints cost, since the index was opened. Thread-safe. */
+/** The cost of lookups since the index was opened. Thread-safe. */
 public final class LookupCounts {
   private final AtomicLong lookUps = new AtomicLong();
   private final AtomicLong entryPages = new AtomicLong();

@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an inserter has put and no segment covers yet: an open-addressing table from fingerprint to
- * place, the frames, the packs. 44 bytes a slot. Thread-safe.
+ * Inserted entries that no segment covers yet: an open-addressing table from fingerprint to
+ * location, at 44 bytes per slot, with the frames and packs. Thread-safe.
  */
 public final class PendingIndex {
   /** Inserters publish at this many entries, which bounds memory to 12 MB. */

@@ -85,7 +85,7 @@ public final class BlockMatcher {
     return loaded == null ? null : matchIn(anchored, loaded, loaded.find(hash), block, at);
   }
 
-  /** What comes after the last match, in its frame. */
+  /** Tries the block after the last match in its frame. */
   private @Nullable BlockMatch following(byte[] block, int at) {
     LoadedFrame frame = last;
     FrameId id = lastId;

@@ -34,7 +34,7 @@ public final class IndexPlaces implements PlaceSource {
   private final Index index;
   private final BlobStore blobs;
 
-  /** What packs have that none of these segments covers. */
+  /** The entries of the packs that these segments do not cover. */
   private final PendingIndex unindexed = new PendingIndex();
 
   private @Nullable List<IndexSegment> searched;

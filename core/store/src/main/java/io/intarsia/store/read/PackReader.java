@@ -44,7 +44,7 @@ public final class PackReader implements AutoCloseable {
     this(blobs, codec, places, _ -> {});
   }
 
-  /** The same, and passes each pack in which it finds damage to {@code suspects}. */
+  /** Also reports each pack in which it finds damage to {@code suspects}. */
   public PackReader(
       BlobStore blobs, FrameCodec codec, PlaceSource places, Consumer<PackId> suspects) {
     this.suspects = suspects;

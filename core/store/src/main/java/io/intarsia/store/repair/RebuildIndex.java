@@ -161,7 +161,7 @@ public final class RebuildIndex {
     }
   }
 
-  /** Keeps what sound old segments know about packs whose own table of contents is damaged. */
+  /** Keeps the intact old segments' entries for packs with a damaged table of contents. */
   private void salvage(List<String> old) throws IOException {
     List<IndexSegment> sound = new ArrayList<>();
     Set<PackId> others = new HashSet<>(indexed);

@@ -55,7 +55,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     return state == null ? 0 : state.state();
   }
 
-  /** The same with the next epoch, in which some packs have other states. */
+  /** A copy with the next epoch and these state changes. */
   public Condemned next(Map<PackId, Byte> changes) {
     Map<PackId, State> changed = new HashMap<>(packs);
     changes.forEach((pack, state) -> changed.put(pack, new State(state, epoch + 1)));
@@ -72,7 +72,7 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     return next;
   }
 
-  /** The same without packs that were deleted, or are live after all; the epoch stays. */
+  /** A copy with the same epoch, without packs that were deleted or revived. */
   public Condemned without(Iterable<PackId> forgotten) {
     Map<PackId, State> rest = new HashMap<>(packs);
     forgotten.forEach(rest::remove);

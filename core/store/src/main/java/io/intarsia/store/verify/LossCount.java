@@ -146,7 +146,7 @@ final class LossCount {
     return !damagedFrames.contains(frame) && condemned.state(frame.pack()) != Condemned.CONDEMNED;
   }
 
-  /** A pack that no sound segment covers may hold a copy too. */
+  /** A pack that no intact segment covers may also hold a copy. */
   private void removeIntact(Set<Fingerprint> lost, PackId id) throws IOException {
     PackFile pack;
     try (Blob blob = blobs.open(PackLayout.key(id))) {

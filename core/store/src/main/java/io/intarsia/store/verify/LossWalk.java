@@ -71,7 +71,7 @@ public final class LossWalk {
         fingerprint -> damaged.contains(fingerprint) || !isThere(fingerprint, store));
   }
 
-  /** The same, counting everything as lost that only the {@code damaged} packs hold. */
+  /** A walk that counts everything held only by the {@code damaged} packs as lost. */
   public static LossWalk without(Store store, Set<PackId> damaged) throws IOException {
     IndexView view = store.parts().index().refresh();
     return new LossWalk(

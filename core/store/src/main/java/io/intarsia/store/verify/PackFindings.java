@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** What several threads find in one pack. Thread-safe. */
+/** The problems found in one pack. Thread-safe. */
 final class PackFindings {
   private final TreeMap<Long, List<Fingerprint>> affected = new TreeMap<>();
   private final TreeMap<Long, String> problems = new TreeMap<>();

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The index segments of a store that are sound, and what they say about a pack. Thread-safe. */
+/** The intact index segments of a store, for checking packs against them. Thread-safe. */
 final class SegmentCheck {
   private static final int MAX_ATTEMPTS = 100;
 
@@ -113,7 +113,7 @@ final class SegmentCheck {
     return covered.containsKey(pack);
   }
 
-  /** A segment that does not agree with a sound pack; null if all that cover it do. */
+  /** A segment that disagrees with an intact pack; null if all agree. */
   @Nullable String disagreeing(PackFile pack) throws DamagedException {
     for (Covered in : covered.getOrDefault(pack.id(), List.of())) {
       SegmentPack said = in.segment.packs().get(in.ordinal);
@@ -179,7 +179,7 @@ final class SegmentCheck {
     return false;
   }
 
-  /** What the index knows about a pack of which the table of contents cannot be read. */
+  /** The index's entries for a pack whose table of contents is unreadable. */
   Map<FrameId, List<Fingerprint>> framesOf(PackId pack) throws DamagedException {
     Map<FrameId, List<Fingerprint>> frames = new HashMap<>();
     for (Covered in : covered.getOrDefault(pack, List.of())) {
@@ -226,7 +226,7 @@ final class SegmentCheck {
     return frames;
   }
 
-  /** All places of a chunk or object that sound segments name. */
+  /** All locations of a chunk or object in intact segments. */
   List<Place> places(Fingerprint fingerprint) throws IOException {
     List<Place> places = new ArrayList<>();
     for (IndexSegment segment : sound) {

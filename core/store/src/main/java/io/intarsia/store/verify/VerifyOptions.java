@@ -45,7 +45,7 @@ public record VerifyOptions(double percent, int threads, boolean resume, Set<Pac
     return new VerifyOptions(percent, threads, true, suspects);
   }
 
-  /** The same, with packs that are read as a whole. */
+  /** Returns a copy that always reads these packs in full. */
   public VerifyOptions withSuspects(Set<PackId> packs) {
     return new VerifyOptions(percent, threads, resume, packs);
   }

@@ -60,7 +60,7 @@ final class VerifyState {
     return sampleStart;
   }
 
-  /** Whether an interrupted verification has found a pack sound, and its file is still the same. */
+  /** Whether an interrupted verification found a pack intact, and its file is unchanged. */
   synchronized boolean isSound(PackId pack, File file) {
     return file.equals(sound.get(pack));
   }

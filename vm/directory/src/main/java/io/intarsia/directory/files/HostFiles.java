@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What lies on the host of a directory's files: a file or an overlay for each number. */
+/** The host storage of a directory's files: one file or overlay for each number. */
 public final class HostFiles {
   private static final int SMALL_BYTES = 64 << 10;
 

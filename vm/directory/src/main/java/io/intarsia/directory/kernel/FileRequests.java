@@ -131,7 +131,7 @@ final class FileRequests {
     message.putLong(found);
   }
 
-  /** Has a file share the bytes of another one; else the kernel copies them. */
+  /** Shares another file's data if possible; otherwise the kernel copies it. */
   void copy(Message message) throws IOException {
     FileBytes from = file(message.getLong(0));
     FileBytes to = file(message.getLong(24));

@@ -17,7 +17,7 @@ final class AccessLists {
     this.sql = sql;
   }
 
-  /** What new entries of a directory get, or null. */
+  /** A directory's default ACL, or null. */
   @Nullable AccessList inherited(long directory) throws IOException {
     return list(directory, DEFAULT);
   }
@@ -39,7 +39,7 @@ final class AccessLists {
     }
   }
 
-  /** Has the list of a node follow a new mode. */
+  /** Updates a node's ACL from a new mode. */
   void follow(long node, int mode) throws IOException {
     AccessList list = list(node, ACCESS);
     if (list != null) {

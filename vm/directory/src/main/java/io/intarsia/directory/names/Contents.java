@@ -117,7 +117,7 @@ public final class Contents {
     return contents("");
   }
 
-  /** Those that are not stored yet. */
+  /** The contents that are not stored yet. */
   public List<StoredContent> waiting() throws IOException {
     return contents("WHERE version = 0");
   }
@@ -143,7 +143,7 @@ public final class Contents {
         parameters);
   }
 
-  /** Files of which something lies on the host and is to be stored. */
+  /** The files with data on the host that is to be stored. */
   public List<Node> large() throws IOException {
     return nodes(LARGE);
   }

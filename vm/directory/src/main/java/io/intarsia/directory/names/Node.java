@@ -61,7 +61,7 @@ public record Node(
         new Bytes(written, 0, 0, 0));
   }
 
-  /** The same after a change of its bytes or entries. */
+  /** A copy after a change of its data or entries. */
   Node modified(long time, long newSize, long newLinks) {
     return new Node(
         id, mode, user, group, newLinks, newSize, accessed, time, time, device, above, target,

@@ -243,7 +243,7 @@ public final class Tree {
     });
   }
 
-  /** Has an entry name another node, which comes from another directory. */
+  /** Points an entry at a node that comes from another directory. */
   private void place(long entry, Node node, long from, long to) throws IOException {
     sql.update("UPDATE entry SET node = ? WHERE id = ?", node.id(), entry);
     arrive(node, from, to);
@@ -256,7 +256,7 @@ public final class Tree {
     sql.update("UPDATE node SET changed = ?, above = ? WHERE id = ?", Names.now(), to, node.id());
   }
 
-  /** The path of a node below the top, for people. */
+  /** The path of a node below the root, for messages. */
   public String path(long node) throws IOException {
     StringBuilder path = new StringBuilder();
     long at = node;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Storing implements Closeable {
   private static final Duration ROUND = Duration.ofSeconds(1);
 
-  /** What failed once fails again soon, such as on a full disk. */
+  /** The delay before a retry, since failures such as a full disk tend to persist. */
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(30);
 
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);

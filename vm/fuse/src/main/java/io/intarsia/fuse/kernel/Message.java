@@ -141,7 +141,7 @@ public final class Message {
     send(-error);
   }
 
-  /** The caller may have gone: then nobody wants the answer. */
+  /** Errors are ignored, since the caller may have gone. */
   private void send(int error) {
     reply.set(INT, 0, (int) end);
     reply.set(INT, 4, error);

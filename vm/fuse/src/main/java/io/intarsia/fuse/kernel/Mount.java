@@ -102,7 +102,7 @@ public final class Mount implements AutoCloseable {
     return device;
   }
 
-  /** Has the kernel read files ahead in the largest requests, if this process may set that. */
+  /** Raises the kernel's read-ahead to the largest request, if permitted. */
   public void readFarAhead() {
     try {
       Path settings = Path.of("/sys/class/bdi", MountTable.device(directory).orElse("unmounted"));

@@ -100,7 +100,7 @@ final class Native implements AutoCloseable {
     return result;
   }
 
-  /** What an error number means, for people. */
+  /** The message for an error number. */
   String message(int error) {
     long text = call(STRERROR, error);
     return MemorySegment.ofAddress(text).reinterpret(1 << 10).getString(0);

@@ -96,7 +96,7 @@ final class Operations {
     };
   }
 
-  /** What the kernel does not cache, programs should read in large pieces. */
+  /** Programs should read uncached files in large pieces. */
   private static int blockBytes(Node node) {
     return node.isWritable() ? DIRECT_BLOCK_BYTES : 0;
   }

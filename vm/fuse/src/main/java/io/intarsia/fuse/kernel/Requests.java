@@ -10,7 +10,7 @@ public interface Requests extends Closeable {
   /** Writes the reply, or returns false if there is none. A {@code Refusal} sends an errno. */
   boolean answer(Message message) throws IOException;
 
-  /** What it does in place of the kernel. */
+  /** The tasks that it takes over from the kernel. */
   Set<Duty> duties();
 
   String path(long node);

@@ -39,7 +39,7 @@ record Access(
   private static final int OTHERS = 32;
   private static final int NO_NUMBER = -1;
 
-  /** Of what belongs to the one who mounts. */
+  /** For files that belong to the mounting user. */
   static Access ofMounter(long user, long group) {
     return new Access(user, group, false, true, new TreeSet<>(), new TreeSet<>());
   }

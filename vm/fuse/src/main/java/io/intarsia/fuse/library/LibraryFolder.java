@@ -34,13 +34,13 @@ public final class LibraryFolder {
   private final OpenTrees trees;
   private final Place top;
 
-  /** Those who decide alone whether files of their images are open to all. */
+  /** The users who alone decide whether the files of their images are public. */
   private final Set<String> administrators;
 
   private final Map<Rights, Access> known = new ConcurrentHashMap<>();
   private final Map<String, Access> images = new ConcurrentHashMap<>();
 
-  /** What the library says of who may read something. */
+  /** The owner and the readers of an image, according to the library. */
   private record Rights(String owner, Set<String> subjects) {}
 
   /** The mounting user, {@code uid}, owns whatever has no other owner. */

@@ -16,7 +16,7 @@ public record Attributes(
     int deviceMajor,
     int deviceMinor) {
 
-  /** Of a directory or file with one name that is no device. */
+  /** For a file or directory with one link that is not a device. */
   public Attributes(
       long inode, FileType type, int mode, long uid, long gid, long size, long mtimeSeconds) {
     this(inode, type, mode, 1, uid, gid, size, mtimeSeconds, 0, 0, 0);

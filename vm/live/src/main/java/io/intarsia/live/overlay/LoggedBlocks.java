@@ -21,7 +21,7 @@ final class LoggedBlocks implements BlockBytes, Closeable {
   /** Enough for 4 GiB of blocks; a soft limit. */
   private static final int MAX_BYTES = 16 << 20;
 
-  /** Of the header, of each entry, and of the zeros that end the log. */
+  /** The size of the header, of each entry and of the terminating zeros. */
   private static final int ENTRY = 16;
 
   /** The bits above these hold the count of zeroed blocks. */

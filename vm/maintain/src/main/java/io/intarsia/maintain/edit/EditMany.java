@@ -63,7 +63,7 @@ public final class EditMany {
     }
   }
 
-  /** Those whose newest version was not made by this request. */
+  /** The images whose newest version was not made by this request. */
   public List<ImageReference> notYetDone(List<ImageReference> images, EditRequest request)
       throws IOException {
     List<ImageReference> left = new ArrayList<>();

@@ -64,7 +64,7 @@ public final class FrozenSystem implements Closeable {
     }
   }
 
-  /** Lets writers go on. */
+  /** Thaws the file systems. */
   @Override
   public void close() throws IOException {
     for (Path directory : directories.values()) {

@@ -23,7 +23,7 @@ final class GrubDisks {
 
   private GrubDisks() {}
 
-  /** Those names without {@code /dev/}. */
+  /** The names without {@code /dev/}. */
   static List<String> names(Path root) throws IOException {
     Path file = InsidePath.file(root, DEBCONF);
     if (file == null || Files.size(file) > MAX_BYTES) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the host has mounted. Asks the kernel's table, never the directories themselves. */
+/** The host's mounts, read from the kernel's table without touching the directories. */
 final class HostMounts {
   private static final Path TABLE = Path.of("/proc/self/mountinfo");
   private static final String END_OF_OPTIONS = " - ";

@@ -46,7 +46,7 @@ public final class SystemParts {
     return names;
   }
 
-  /** What is mounted of the parts that are there, except {@code /}; outer directories first. */
+  /** The fstab mounts of the available parts, except {@code /}; outer directories first. */
   static List<Mount> mounts(List<Fstab.Line> fstab, List<Part> parts) {
     List<Mount> mounts = new ArrayList<>();
     Pattern disk = disk(fstab);

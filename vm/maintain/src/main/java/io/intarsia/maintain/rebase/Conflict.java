@@ -25,7 +25,7 @@ public record Conflict(
   public enum Resolution {
     /** The image's files stay. */
     OURS,
-    /** Those of the new base replace them. */
+    /** The new base's files replace them. */
     THEIRS,
     /** A command merges each. */
     COMMAND

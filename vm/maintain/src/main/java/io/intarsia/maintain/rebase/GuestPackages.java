@@ -18,9 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Has apt in a mounted system upgrade its packages from an archive of those that the new base has.
- */
+/** Runs apt in a mounted system to upgrade it from an archive of the new base's packages. */
 final class GuestPackages implements AutoCloseable {
   private static final int WOULD_GO = 3;
 

@@ -132,7 +132,7 @@ public final class Rebase {
     }
   }
 
-  /** The same version by its number. */
+  /** Resolves a reference to an explicit version number. */
   private ImageReference exact(ImageReference version) throws IOException {
     VersionSummary summary = library.show(version).summary();
     return new ImageReference(summary.image(), summary.version());

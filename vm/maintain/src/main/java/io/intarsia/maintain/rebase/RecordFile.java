@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 enum RecordFile {
   /** Accounts: colon-separated fields, the first of which is the key. */
   ACCOUNTS("/etc/(passwd|shadow|subuid|subgid)"),
-  /** The same with a list of members at the end. */
+  /** Like accounts, with a list of members at the end. */
   GROUPS("/etc/(group|gshadow)"),
   /** Lines that are their own key. */
   LINES("/etc/shells|/var/lib/dpkg/arch"),
@@ -61,7 +61,7 @@ enum RecordFile {
     return new Merged(text.toString(), conflicts);
   }
 
-  /** One record: null where there is none any more, "" for a conflict. */
+  /** Merges one record: null if it is deleted, "" for a conflict. */
   private @Nullable String merge(
       @Nullable String before, @Nullable String our, @Nullable String their) {
     if (Objects.equals(before, their) || Objects.equals(our, their)) {

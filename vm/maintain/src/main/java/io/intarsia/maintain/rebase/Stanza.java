@@ -46,7 +46,7 @@ final class Stanza {
     return changed;
   }
 
-  /** As it stands in the file, with the empty line behind it. */
+  /** The stanza as in the file, followed by an empty line. */
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

@@ -68,7 +68,7 @@ final class SystemFiles {
         : new LinkedFile(treeOf(path), entry.number());
   }
 
-  /** What has that very path, or null; no symbolic link is followed. */
+  /** The entry at exactly this path, or null; symbolic links are not followed. */
   @Nullable TreeEntry find(String path) throws IOException {
     if (path.isEmpty()) {
       return tree.root();
@@ -77,13 +77,13 @@ final class SystemFiles {
     return children(path.substring(0, slash)).get(path.substring(slash + 1));
   }
 
-  /** The same as it is stored. */
+  /** The stored form of the entry at a path, or null. */
   @Nullable DirectoryEntry stored(String path) throws IOException {
     TreeEntry entry = find(path);
     return entry == null ? null : entry.stored();
   }
 
-  /** What is in a directory, by name; nothing where there is none. */
+  /** The entries of a directory by name; empty if it does not exist. */
   Map<String, TreeEntry> children(String folder) throws IOException {
     Map<String, TreeEntry> known = folders.get(folder);
     if (known != null) {

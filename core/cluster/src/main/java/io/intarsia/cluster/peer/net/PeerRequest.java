@@ -8,7 +8,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 
-/** What a node asks another one. */
+/** A request from one node to another. */
 sealed interface PeerRequest {
   int MOST_BYTES = 1 << 10;
 

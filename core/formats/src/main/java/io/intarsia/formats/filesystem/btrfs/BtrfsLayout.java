@@ -9,10 +9,10 @@ final class BtrfsLayout {
   /** Where superblocks stand, the first one first. */
   static final long[] SUPERBLOCKS = {SUPERBLOCK_OFFSET, 64L << 20, 256L << 30};
 
-  /** What no allocation uses at each superblock. */
+  /** Bytes reserved at each superblock. */
   static final int SUPERBLOCK_RESERVED = 0x10000;
 
-  /** What no allocation uses at the start of a device. */
+  /** Bytes reserved at the start of a device. */
   static final int DEVICE_RESERVED = 1 << 20;
 
   static final int CSUM_SIZE = 32;
@@ -171,7 +171,7 @@ final class BtrfsLayout {
   static final int FE_TYPE_REGULAR = 1;
   static final int FE_TYPE_PREALLOC = 2;
 
-  /** Of one extent, compressed and not: what Linux writes. */
+  /** The largest extent that Linux compresses, before or after compression. */
   static final int MAX_COMPRESSED_EXTENT = 128 << 10;
 
   // Chunk: struct btrfs_chunk and btrfs_stripe

@@ -35,7 +35,7 @@ enum Checksums {
       return Arrays.equals(digest.digest(), 0, CSUM_SIZE, b, 0, CSUM_SIZE);
     }
   },
-  /** Not implemented by any available library. */
+  /** Not implemented, so it is never verified. */
   BLAKE2B {
     @Override
     boolean matches(byte[] b) {

@@ -12,18 +12,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a superblock says, checked for sense.
+ * The validated fields of a superblock.
  *
- * @param root the tree of tree roots
- * @param chunkRoot the tree of chunks
- * @param logRoot where the tree of logs begins, 0 when there is none
- * @param bytesUsed bytes that all block groups have allocated, counted once
- * @param sectorSize smallest piece of data, 4 KiB to 64 KiB
- * @param nodeSize of a tree block, sector size to 64 KiB
- * @param deviceId of the one device
- * @param deviceBytes of the one device
- * @param metadataUuid what tree blocks bear as fsid
- * @param systemChunks sys_chunk_array: keys and chunks that hold the chunk tree
+ * @param logRoot the root of the log tree; 0 if there is none
+ * @param bytesUsed bytes allocated in all block groups, counted once
+ * @param sectorSize 4 KiB to 64 KiB
+ * @param nodeSize the size of a tree block, from the sector size to 64 KiB
+ * @param metadataUuid the fsid in tree blocks
+ * @param systemChunks sys_chunk_array: the chunks that hold the chunk tree
  */
 record Superblock(
     byte[] fsid,

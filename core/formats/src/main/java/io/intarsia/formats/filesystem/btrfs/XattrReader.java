@@ -37,7 +37,7 @@ final class XattrReader {
     return List.copyOf(found);
   }
 
-  /** Whether the item is sound. */
+  /** Returns whether the item is valid. */
   private static boolean items(Cursor cursor, List<Xattr> found) {
     int at = cursor.dataAt();
     int end = at + cursor.dataSize();

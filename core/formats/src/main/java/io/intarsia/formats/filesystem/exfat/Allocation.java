@@ -9,7 +9,7 @@ import java.io.IOException;
 
 /** A stream's first cluster, byte length, and whether it is contiguous without a FAT chain. */
 record Allocation(long first, long length, boolean contiguous) {
-  /** Of the bitmap and of the up-case table, which always have a chain. */
+  /** The allocation of the bitmap or the up-case table, which always use a FAT chain. */
   static Allocation ofSystemEntry(byte[] entry, int at) {
     return new Allocation(
         LittleEndian.u32(entry, at + FIRST_CLUSTER_FIELD),

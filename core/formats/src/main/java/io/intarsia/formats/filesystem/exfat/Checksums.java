@@ -6,12 +6,12 @@ import static io.intarsia.formats.filesystem.exfat.ExfatLayout.*;
 final class Checksums {
   private Checksums() {}
 
-  /** Of boot regions and up-case tables, 32 bits. */
+  /** The 32-bit checksum of boot regions and up-case tables. */
   static int add(int sum, byte next) {
     return Integer.rotateRight(sum, 1) + (next & 0xFF);
   }
 
-  /** Of a set of directory entries, 16 bits, without the field that holds it. */
+  /** The 16-bit checksum of an entry set, excluding the checksum field. */
   static int ofSet(byte[] set, int length) {
     int sum = 0;
     for (int i = 0; i < length; i++) {

@@ -105,7 +105,7 @@ final class EntrySet {
         0);
   }
 
-  /** What the clock was ahead of UTC, in quarters of an hour in seven bits with a sign. */
+  /** The UTC offset, stored as a signed seven-bit number of quarter hours. */
   private int offsetSeconds() {
     int field = bytes[FILE_MODIFIED_OFFSET];
     return (field & OFFSET_VALID) == 0 ? 0 : (field << 25 >> 25) * SECONDS_PER_OFFSET;

@@ -44,7 +44,7 @@ final class ChangedInodes {
     return links;
   }
 
-  /** Finds them; false when the tables lie elsewhere than they did. */
+  /** Finds the changed inodes; returns false if the tables have moved. */
   boolean find() throws IOException {
     for (long group = 0; group < now.superblock().groups(); group++) {
       if (now.inodeTable(group) != before.inodeTable(group)) {

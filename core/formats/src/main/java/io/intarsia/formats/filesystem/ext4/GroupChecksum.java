@@ -38,7 +38,7 @@ final class GroupChecksum {
     return crc16(crc, descriptor, AFTER, descriptor.length);
   }
 
-  /** Of a block bitmap, as much of it as the descriptor has room for. */
+  /** Checks as much of a block bitmap's checksum as the descriptor stores. */
   boolean bitmapIsRight(byte[] bitmap, GroupDescriptor group) {
     int length = superblock.clustersPerGroup() / Byte.SIZE;
     int sum = new Crc32c(superblock.checksumSeed()).update(bitmap, 0, length).value();

@@ -13,7 +13,7 @@ final class JournalChecksums {
     this.superblock = superblock;
   }
 
-  /** Of a descriptor or revocation block, at its end. */
+  /** Checks the checksum at the end of a descriptor or revocation block. */
   boolean tailIsRight(byte[] block) {
     if (!superblock.hasBlockChecksums()) {
       return true;
@@ -23,7 +23,7 @@ final class JournalChecksums {
     return sum == BigEndian.i32(block, at);
   }
 
-  /** Of a commit block: over all of it, or as if only its header were not zero. */
+  /** Checks a commit block, either whole or with all but its header zeroed. */
   boolean commitIsRight(byte[] block) {
     if (!superblock.hasBlockChecksums()) {
       return true;
@@ -38,7 +38,7 @@ final class JournalChecksums {
     return new Crc32c(superblock.seed()).update(plain, 0, plain.length).value() == stored;
   }
 
-  /** Of a block of data, in its tag; version 2 keeps the lower half. */
+  /** Checks a data block against its tag; version 2 stores only the lower half. */
   boolean dataIsRight(byte[] descriptor, int tag, byte[] data, int sequence) {
     if (!superblock.hasBlockChecksums()) {
       return true;

@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * What the log would write where, by the three passes of {@code jbd2_journal_recover}: find the
- * end, collect revocations, replay.
- */
+/** Computes the replay in the three passes of {@code jbd2_journal_recover}. */
 final class JournalRecovery {
   /** The limit on replaced blocks and on revocations, more than any Linux log needs. */
   private static final int MAX_ENTRIES = 1 << 20;

@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 
 /** Verifies metadata_csum checksums as Linux does. Without the feature, every check passes. */
 final class MetadataChecksums {
-  /** What comes before the inode in what its checksum is computed of. */
+  /** The length of the prefix that is checksummed before the inode. */
   private static final int INODE_SEED_SIZE = 12;
 
   private final boolean enabled;
@@ -48,7 +48,7 @@ final class MetadataChecksums {
     return stored == (wide ? sum : sum & 0xFFFF);
   }
 
-  /** Of a block of attributes, by its number. */
+  /** Checks an attribute block, given its number. */
   boolean attributesAreRight(long number, byte[] block) {
     if (!enabled) {
       return true;
@@ -64,7 +64,7 @@ final class MetadataChecksums {
     return sum == LittleEndian.i32(block, H_CHECKSUM);
   }
 
-  /** Of a node of an inode's extent tree; the checksum follows as many entries as eh_max says. */
+  /** Checks an extent tree node; the checksum follows eh_max entries. */
   boolean extentsAreRight(RawInode inode, byte[] node) {
     int tail = EXTENT_HEADER_SIZE + LittleEndian.u16(node, EH_MAX) * EXTENT_ENTRY_SIZE;
     return !enabled
@@ -88,9 +88,7 @@ final class MetadataChecksums {
         && of(directory).update(block, 0, tail).value() == LittleEndian.i32(block, tail + DE_NAME);
   }
 
-  /**
-   * The index's entries that are in use count, and what lies behind those that there is room for.
-   */
+  /** The checksum covers the entries in use, and the tail after the last possible entry. */
   private boolean indexIsRight(RawInode directory, byte[] block, int limitPlace) {
     int limit = LittleEndian.u16(block, limitPlace);
     int count = LittleEndian.u16(block, limitPlace + Short.BYTES);

@@ -20,7 +20,7 @@ final class MetadataScan {
   /** 64 TiB with 4 KiB blocks; bounds the memory. What lies in groups past it is left out. */
   static final int MAX_GROUPS = 1 << 19;
 
-  /** Of one kind; no tool makes a journal in more pieces. */
+  /** The limit per kind of structure; no tool creates a more fragmented journal. */
   private static final int MAX_RANGES = 1 << 20;
 
   private final Volume volume;

@@ -124,7 +124,7 @@ final class NameSearch {
     }
   }
 
-  /** What the second entry names: {@code ..}, which is the root itself for the root. */
+  /** The target of the second entry, {@code ..}; the root is its own parent. */
   private long parent(RawInode directory) throws IOException {
     long[] parent = {0};
     blocks.visit(

@@ -9,13 +9,12 @@ import io.intarsia.formats.filesystem.UnixMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inode as it stands in its table.
+ * An on-disk inode of s_inode_size bytes.
  *
- * @param type null when i_mode has none of the seven types
- * @param size i_size; negative when it is nonsense
- * @param fileAcl block of attributes, 0 for none
- * @param extraSize i_extra_isize, or -1 in an inode of 128 bytes; not checked
- * @param bytes all of it, s_inode_size long
+ * @param type null if i_mode has no valid type
+ * @param size i_size; negative if invalid
+ * @param fileAcl the attribute block, or 0
+ * @param extraSize the unchecked i_extra_isize; -1 in an inode of 128 bytes
  */
 record RawInode(
     long number,

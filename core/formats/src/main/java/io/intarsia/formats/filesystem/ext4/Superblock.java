@@ -11,20 +11,13 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the superblock says, checked for sense.
+ * The validated fields of a superblock, mostly named as in struct ext4_super_block.
  *
- * @param blocksCount s_blocks_count: size of the file system in blocks
- * @param firstDataBlock s_first_data_block: where group 0 begins
  * @param blockSize in bytes, 1 KiB to 64 KiB
- * @param clusterRatio blocks per allocation cluster, 1 without bigalloc
- * @param groups number of block groups
- * @param state s_state
+ * @param clusterRatio blocks per allocation cluster; 1 without bigalloc
  * @param firstInode the first number that is not reserved
- * @param journalInode s_journal_inum, 0 without a journal in the file system
- * @param descriptorSize bytes of a group descriptor
- * @param checksumSeed seed of all metadata checksums
- * @param creator s_creator_os
- * @param checksumIsRight whether s_checksum is, or need not be
+ * @param journalInode s_journal_inum; 0 without an internal journal
+ * @param checksumIsRight whether s_checksum is correct or not required
  * @param backupGroups s_backup_bgs, for sparse_super2
  */
 record Superblock(

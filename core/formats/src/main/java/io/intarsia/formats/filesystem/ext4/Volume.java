@@ -64,7 +64,7 @@ final class Volume {
     return comparedDirectories.add(directory.number());
   }
 
-  /** What was read in spite of its checksum. */
+  /** The structures that were read despite a wrong checksum. */
   WrongChecksums wrongChecksums() {
     return wrongChecksums;
   }

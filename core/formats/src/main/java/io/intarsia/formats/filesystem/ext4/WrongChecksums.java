@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts each structure with a wrong checksum once, so the count depends only on the disk. */
 final class WrongChecksums {
-  /** Of each kind; past it the count says no more than that. */
+  /** The count of each kind saturates here. */
   private static final int MAX_COUNTED = 1 << 16;
 
   enum Kind {
@@ -40,7 +40,7 @@ final class WrongChecksums {
     }
   }
 
-  /** A sentence for people, or null when nothing is wrong. */
+  /** A warning for the user, or null if nothing is wrong. */
   synchronized @Nullable String note() {
     if (found.isEmpty()) {
       return null;

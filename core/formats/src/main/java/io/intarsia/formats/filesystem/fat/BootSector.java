@@ -12,20 +12,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the boot sector says, checked for sense.
+ * The validated fields of a boot sector.
  *
- * @param width bits of a FAT entry: 12, 16 or 32
- * @param fats number of FATs, 1 to 255
- * @param fatBytes length of one FAT
- * @param fatOffset where the first FAT begins
- * @param mirrored whether all FATs are kept equal
- * @param activeFat the FAT that counts when they are not
- * @param rootOffset where the fixed root directory begins; FAT12 and FAT16
- * @param rootBytes its length, 0 for FAT32
- * @param rootCluster where the root directory begins; FAT32
- * @param dataOffset where cluster 2 begins
- * @param clusters number of clusters; the highest number is one more
- * @param media low byte of the first entry of each FAT
+ * @param width bits per FAT entry: 12, 16 or 32
+ * @param fats the number of FATs, 1 to 255
+ * @param fatBytes the length of one FAT
+ * @param activeFat the FAT in use if they are not mirrored
+ * @param rootOffset the start of the fixed root directory of FAT12 and FAT16
+ * @param rootBytes its length; 0 for FAT32
+ * @param rootCluster the start of FAT32's root directory
+ * @param dataOffset the start of cluster 2
+ * @param clusters the cluster count; the highest number is one more
+ * @param media the low byte of each FAT's first entry
  * @param dirty whether the volume was not unmounted cleanly
  */
 record BootSector(

@@ -58,7 +58,7 @@ record DirectoryEntry(byte[] bytes, int at, int width) {
     return (high << 16) | LittleEndian.u16(bytes, at + DIR_CLUSTER_LOW);
   }
 
-  /** Of a file, in bytes; directories have 0. */
+  /** The size in bytes; 0 for directories. */
   long size() {
     return LittleEndian.u32(bytes, at + DIR_SIZE);
   }

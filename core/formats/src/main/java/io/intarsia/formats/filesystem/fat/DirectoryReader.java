@@ -39,7 +39,7 @@ final class DirectoryReader {
     }
   }
 
-  /** Likewise for the directory of that number, which begins at a cluster. */
+  /** Like {@link #root}, for a directory that starts at a cluster. */
   void chain(long number, long start) throws IOException {
     Chain chain = new Chain(volume, start);
     int clusterBytes = volume.boot().clusterBytes();

@@ -26,7 +26,7 @@ final class FreeClusters {
     this.table = new FatTable(volume.source(), boot, 0);
   }
 
-  /** Visits free ranges in bytes, after the whole table was found sound. */
+  /** Verifies the whole table, then visits the free byte ranges. */
   void visit(RangeVisitor visitor) throws IOException {
     check(volume.isWhole(), "the file system is cut short");
     check(!boot.dirty(), "the file system was not unmounted cleanly");

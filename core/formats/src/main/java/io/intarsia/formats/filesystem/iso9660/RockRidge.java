@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** What the Rock Ridge entries of one record say. */
+/** The Rock Ridge entries of one record. */
 final class RockRidge {
   private static final int PX = code('P', 'X');
   private static final int PN = code('P', 'N');

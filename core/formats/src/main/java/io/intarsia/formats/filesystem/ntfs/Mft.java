@@ -59,7 +59,7 @@ final class Mft {
     return mft;
   }
 
-  /** What is wrong with the first record, when its copy was read instead; else null. */
+  /** The problem with the first record if its mirror was read instead; otherwise null. */
   private static @Nullable String readFirst(Volume volume, byte[] record) throws IOException {
     BootSector boot = volume.boot();
     String damage = readAt(volume, boot.mftCluster() * boot.clusterSize(), record);

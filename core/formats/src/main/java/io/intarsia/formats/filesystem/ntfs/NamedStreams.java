@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * one are remembered as they are met.
  */
 final class NamedStreams {
-  /** What Linux allows a value to have. */
+  /** The largest attribute value that Linux allows. */
   private static final int MAX_VALUE = 64 << 10;
 
   /** Values of one file together. */

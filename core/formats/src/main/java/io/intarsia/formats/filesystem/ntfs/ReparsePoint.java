@@ -17,7 +17,7 @@ record ReparsePoint(int tag, byte[] data) {
   private static final int SYMLINK_NAMES = 12;
   private static final int RELATIVE = 1;
 
-  /** The point of a file that says it has one; null when there is none that makes sense. */
+  /** A file's reparse point; null if it has no valid one. */
   static @Nullable ReparsePoint read(FileRecord file) throws IOException {
     Stream stream = file.stream(TYPE_REPARSE_POINT, Attribute.NO_NAME);
     if (stream == null || stream.size() < REPARSE_DATA || stream.size() > MAX_REPARSE_POINT) {
@@ -48,7 +48,7 @@ record ReparsePoint(int tag, byte[] data) {
     return name == null ? Attribute.NO_NAME : name;
   }
 
-  /** Target for people; empty when there is none. */
+  /** The display form of the target; empty if there is none. */
   byte[] printName() {
     byte[] name = names(namesAt(), PRINT);
     return name == null ? Attribute.NO_NAME : name;

@@ -43,7 +43,7 @@ record SpecialFile(FileType type, int mode, int major, int minor, byte[] target)
     return of(directory ? FileType.DIRECTORY : FileType.FILE, MODE);
   }
 
-  /** What a system file that is not hidden is to Interix; null for what is an ordinary file. */
+  /** Interprets a non-hidden system file as Interix does; null for an ordinary file. */
   static @Nullable SpecialFile interix(FileRecord file, int flags) throws IOException {
     Stream data = file.stream(TYPE_DATA, Attribute.NO_NAME);
     if (data == null) {
@@ -74,7 +74,7 @@ record SpecialFile(FileType type, int mode, int major, int minor, byte[] target)
         Attribute.NO_NAME);
   }
 
-  /** What a reparse point of WSL stands for; null for any other. */
+  /** Interprets a WSL reparse point; null for any other. */
   static @Nullable SpecialFile wsl(FileRecord file, ReparsePoint point, int flags)
       throws IOException {
     if (point.data().length != 0 || (flags & FILE_RECALL_ON_OPEN) == 0) {

@@ -32,7 +32,7 @@ final class Volume {
     return source;
   }
 
-  /** The same bytes, for many small reads. */
+  /** The source, with a cache for small reads. */
   ByteSource pages() {
     return pages;
   }

@@ -89,7 +89,7 @@ record VolumeState(@Nullable String label, List<String> unsettled) {
     return areaIsClean(second == null || lsn(second) <= lsn(first) ? first : second);
   }
 
-  /** A page that is sound, or null. */
+  /** A valid restart page, or null. */
   private static byte @Nullable [] restartPage(ByteSource log, long at, int size)
       throws IOException {
     byte[] page = log.read(at, size);

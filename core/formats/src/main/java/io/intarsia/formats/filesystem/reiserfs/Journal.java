@@ -54,7 +54,7 @@ final class Journal {
     this.targetsPerBlock = (superblock.blockSize() - DESCRIPTOR_TARGETS - DESCRIPTOR_END) / 4;
   }
 
-  /** Of a journal that is on the same disk. */
+  /** Replays a journal on the same disk. */
   static Replay replay(ByteSource disk, Superblock superblock) throws IOException {
     return new Journal(disk, superblock).replay();
   }

@@ -18,7 +18,7 @@ record Key(long object, long offset, Type type) implements Comparable<Key> {
   private static final int OLD_TYPE = 12;
   private static final int OFFSET_BITS = 60;
 
-  /** What an item holds; in the order of their numbers in format 3.6. */
+  /** The item types, in the order of their numbers in format 3.6. */
   enum Type {
     STAT_DATA,
     /** Numbers of blocks. */

@@ -80,7 +80,6 @@ final class Node {
     return u16(bytes, LEVEL);
   }
 
-  /** Of keys. */
   int count() {
     return keys.length;
   }

@@ -30,7 +30,7 @@ final class DataBlocks {
     return size & (BLOCK_UNCOMPRESSED - 1);
   }
 
-  /** Whether a block stands on the disk as it is. */
+  /** Whether a block is stored uncompressed. */
   static boolean isPlain(int size) {
     return (size & BLOCK_UNCOMPRESSED) != 0;
   }

@@ -29,12 +29,8 @@ final class FileBlocks {
   private long[] positions = {};
 
   /**
-   * The file's end in a fragment.
-   *
-   * @param length in bytes, 0 when there is none
-   * @param position of the fragment block
-   * @param size of the fragment block as it is stored
-   * @param offset in the fragment block
+   * A file's tail: {@code length} bytes (0 if none) at {@code offset} in the fragment block that
+   * has this position and stored size.
    */
   record Tail(int length, long position, int size, long offset) {}
 

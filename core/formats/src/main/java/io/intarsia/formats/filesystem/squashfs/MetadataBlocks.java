@@ -61,7 +61,7 @@ final class MetadataBlocks {
     return block;
   }
 
-  /** Bytes as they stand on the disk. */
+  /** Reads raw bytes from the disk. */
   byte[] plain(long position, int length) throws IOException {
     if (position < SUPERBLOCK_BYTES || position > end - length) {
       throw malformed("metadata at byte " + position + " outside the file system");

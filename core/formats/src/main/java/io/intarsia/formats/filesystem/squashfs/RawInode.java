@@ -43,7 +43,6 @@ record RawInode(
 
   private static final byte[] NO_TARGET = {};
 
-  /** What is particular to a type. */
   private record Body(
       long links, long size, long start, long fragment, long offset, long xattrs, int device) {}
 

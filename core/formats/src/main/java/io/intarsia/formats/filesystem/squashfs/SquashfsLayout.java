@@ -40,7 +40,7 @@ final class SquashfsLayout {
   static final int METADATA_HEADER_BYTES = 2;
   static final int METADATA_UNCOMPRESSED = 1 << 15;
 
-  /** Of the sizes of data and fragment blocks. */
+  /** A flag in the sizes of data and fragment blocks. */
   static final int BLOCK_UNCOMPRESSED = 1 << 24;
 
   /** Common to all inodes. */

@@ -15,7 +15,7 @@ import java.util.List;
  * and values begin and how many lists there are; then comes the table of lists.
  */
 final class XattrReader {
-  /** What Linux takes. */
+  /** The limit in Linux. */
   private static final int MAX_NAME_BYTES = 255;
 
   private static final int MAX_VALUE_BYTES = 1 << 16;

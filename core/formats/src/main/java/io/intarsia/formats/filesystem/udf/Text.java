@@ -13,7 +13,7 @@ final class Text {
 
   private Text() {}
 
-  /** Text in UTF-8; null where it is none. */
+  /** Decodes to UTF-8; null if the text is invalid. */
   static byte @Nullable [] utf8(byte[] bytes, int at, int length) {
     if (length < 1) {
       return null;

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The extended attributes of an inode: in the inode itself, or in leaves of a hash tree. */
 final class XattrReader {
-  /** Of one inode together. */
+  /** The total for one inode. */
   private static final int MAX_TOTAL_VALUES = 16 << 20;
 
   private static final byte[] ACCESS_ACL = ascii("SGI_ACL_FILE");

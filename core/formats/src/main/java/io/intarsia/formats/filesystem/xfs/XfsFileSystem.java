@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An XFS file system, with its log replayed. */
 final class XfsFileSystem implements FileSystem {
-  /** What files are read from: the log holds none of their data. */
+  /** The source for file data, which is never in the log. */
   private final ByteSource disk;
 
   private final Volume volume;

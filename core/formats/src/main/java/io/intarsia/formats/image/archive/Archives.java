@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 
 /** Which file of an archive is the disk. */
 public final class Archives {
-  /** What to do about an archive that cannot be read as an image. */
+  /** Advice for an archive that cannot be read as an image. */
   public static final String UNPACK_IT = "unpack it and check in the disk that it contains";
 
-  /** What to do about a disk that was taken for an archive. */
+  /** Advice for a disk that was mistaken for an archive. */
   public static final String NO_ARCHIVE =
       "if the file really is a disk, check it in uncompressed with --format raw";
 

@@ -146,7 +146,7 @@ public final class TarReader {
     return Math.max(0, parts - PARTS + PARTS_OF_A_BLOCK - 1) / PARTS_OF_A_BLOCK;
   }
 
-  /** All that there is room for, also those that are not used: 0 and 0 at the member's end. */
+  /** All slots, including unused ones, which become empty parts at the member's end. */
   private long[] parts(long place, byte[] header) throws IOException {
     LongStream.Builder parts = LongStream.builder();
     long end = addParts(header, PARTS_OFFSET, PARTS, 0, parts);

@@ -13,7 +13,7 @@ public enum Compression {
   ZSTD("zstd", 0x28B52FFDL << 32, 32),
   BZIP2("bzip2", 0x425A68L << 40, 24),
 
-  /** What came before xz. It has no magic bytes, but its usual properties. */
+  /** The predecessor of xz. It has no magic, so it is recognized by its usual properties. */
   LZMA("lzma", 0x5D0000L << 40, 24);
 
   private static final int HEAD_BYTES = 16;

@@ -16,9 +16,8 @@ import org.tukaani.xz.UnsupportedOptionsException;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * What comes out of compressed bytes. Reading throws {@link MalformedException} where they are
- * damaged or end early, and {@link UnsupportedException} when it needs more memory than is allowed;
- * failures of the medium below stay what they are.
+ * A decompressing stream. Damaged or truncated input is a {@link MalformedException}, excessive
+ * memory use an {@link UnsupportedException}; I/O errors pass through.
  */
 public final class PlainStream extends BulkInputStream {
   static final int XZ_LIMIT_KIB = 136 << 10;

@@ -67,7 +67,7 @@ public final class MappedDisk extends AbstractSource {
     return next(offset, false);
   }
 
-  /** The same for a byte that comes from the disk below. */
+  /** The next offset that comes from the backing disk, else the size of the disk. */
   public long nextBelow(long offset) throws IOException {
     return next(offset, true);
   }
@@ -85,7 +85,7 @@ public final class MappedDisk extends AbstractSource {
     return size;
   }
 
-  /** Visits what of the disk stands in a file. */
+  /** Visits the parts of the disk that are stored in this file. */
   public void visitRuns(ByteSource file, FileRuns runs) throws IOException {
     long pos = 0;
     while (pos < size) {
@@ -131,7 +131,7 @@ public final class MappedDisk extends AbstractSource {
     };
   }
 
-  /** The same by what another source knows, where the bytes stand {@code shift} bytes later. */
+  /** Uses the hole map of another source, whose offsets are greater by {@code shift}. */
   private static HoleCache.Run partOf(ByteSource source, long shift, long offset, long end)
       throws IOException {
     long firstData = source.nextData(offset + shift) - shift;

@@ -40,12 +40,7 @@ final class ApplianceDisks implements AutoCloseable {
     }
   }
 
-  /**
-   * Opens disks that lie in an archive.
-   *
-   * @param mayMiss whether disks that were taken out are left out
-   * @return what is to be said of those
-   */
+  /** Opens the disks in an archive; with {@code mayMiss}, returns notes on the missing ones. */
   List<String> openAll(OvfDescriptor descriptor, ArchiveFiles files, boolean mayMiss)
       throws IOException {
     List<String> missing = new ArrayList<>();

@@ -40,17 +40,11 @@ record OvfDescriptor(List<Disk> disks) {
   private static final Pattern UNITS =
       Pattern.compile("bytes?((?:\\*\\d{1,18}(?:\\^\\d{1,2})?){0,4})");
 
-  /** What OVF 0.9 had: {@code GigaBytes}; powers of 1024. */
+  /** The units of OVF 0.9, such as {@code GigaBytes}; powers of 1024. */
   private static final Pattern OLD_UNITS =
       Pattern.compile("([kmgt])(?:i?b|(?:ilo|ega|iga|era)bytes?)");
 
-  /**
-   * A disk.
-   *
-   * @param file name of its file; null for a disk of zeros
-   * @param bytes that it has; 0 where there is a file
-   * @param inPieces whether the file stands in several, with numbers behind its name
-   */
+  /** A disk in a file, possibly in numbered pieces, or else {@code bytes} of zeros. */
   record Disk(@Nullable String file, long bytes, boolean inPieces) {}
 
   static OvfDescriptor parse(String where, byte[] xml) throws IOException {

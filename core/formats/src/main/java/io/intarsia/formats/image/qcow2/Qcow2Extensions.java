@@ -6,14 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the header extensions say.
- *
- * @param backingFormat format of the backing file, null when not stated
- * @param dataFile name of the external data file, null when not stated
- * @param bitmaps number of persistent bitmaps
- * @param featureNames the feature name table as stored, may be empty
- */
+/** The header extensions. Absent names are null; the raw feature name table may be empty. */
 record Qcow2Extensions(
     @Nullable String backingFormat, @Nullable String dataFile, long bitmaps, byte[] featureNames) {
 

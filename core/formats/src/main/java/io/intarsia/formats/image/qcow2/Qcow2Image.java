@@ -23,7 +23,6 @@ public final class Qcow2Image implements DiskImage {
   private final CompressedClusters compressed;
   private final MappedDisk disk;
 
-  /** What was opened beside the image. */
   private record Below(@Nullable ByteSource dataFile, @Nullable DiskImage backing) {
     void close() throws IOException {
       try (dataFile;

@@ -159,7 +159,7 @@ public final class Qcow2StreamWriter {
     if (length > packEnd - packNext) {
       boolean grows = packEnd == clusters * clusterBytes && packNext < packEnd;
       long added = allocate(1);
-      // Counted by what lies in it.
+      // Its refcount is the number of compressed clusters in it.
       refcounts[(int) (added >>> WriterPlan.CLUSTER_BITS)] = 0;
       packNext = grows ? packNext : added;
       packEnd = added + clusterBytes;

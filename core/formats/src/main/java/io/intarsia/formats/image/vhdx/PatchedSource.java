@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A file some of whose bytes are replaced, and which may go on with zeros. All patches come before
- * the first read. Closing it closes the file.
+ * A file with patched ranges, optionally extended with zeros. All patches must precede the first
+ * read. Owns the file.
  */
 final class PatchedSource extends AbstractSource {
   private final ByteSource file;

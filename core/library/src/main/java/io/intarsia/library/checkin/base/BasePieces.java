@@ -94,7 +94,7 @@ final class BasePieces {
   private record Piece(long disk, long length, ContentId content, long from) implements Step {}
 
   private record Cell(long disk, long length, Fingerprint fingerprint) implements Step {
-    /** Of a cell that is cut only the pieces matter. */
+    /** If a cell is clipped, only its pieces matter. */
     @Override
     public boolean isAfter(long offset) {
       return disk >= offset;

@@ -53,7 +53,7 @@ public final class Cutter {
     return new CutBatch(batch, pieces, buffer);
   }
 
-  /** Reads all of a batch that stands on the disk. */
+  /** Reads the parts of a batch that are stored in place on the disk. */
   private void readDisk(Batch batch, byte[] buffer) throws IOException {
     DiskReads reads = new DiskReads(disk, buffer);
     int at = 0;

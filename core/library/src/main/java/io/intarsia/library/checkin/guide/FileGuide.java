@@ -43,10 +43,10 @@ public final class FileGuide {
   private final Map<Long, Fingerprint> ahead = new HashMap<>();
   private long aheadFrom;
 
-  /** What is kept of an entry, whose attributes may be long. */
+  /** A trimmed entry, since attributes may be long. */
   private record Entry(ContentId content, @Nullable Fingerprint directory) {}
 
-  /** What a directory of the stored version holds, by the hashes of names. */
+  /** The entries of a stored directory, by name hash. */
   private static final class Entries {
     private final Map<Integer, Entry> exact = new HashMap<>();
     private final Map<Integer, Entry> kin = new HashMap<>();
@@ -162,7 +162,7 @@ public final class FileGuide {
     public void hole(long offset, long length) {}
   }
 
-  /** What the stored version has in the directory of the same path; null if there is none. */
+  /** The stored version's entries in the directory of the same path, or null. */
   private @Nullable Entries entries(int directory, int depth) throws IOException {
     Entries known = directories.get(directory);
     if (known != null || depth > MAX_DEPTH) {

@@ -23,7 +23,7 @@ public final class ContentOfInode {
     this.root = root;
   }
 
-  /** Of a file system of which no file is listed. */
+  /** For a file system whose files are not listed. */
   static ContentOfInode none() {
     return new ContentOfInode(new LongIntMap(), FileNames.NONE);
   }

@@ -46,7 +46,6 @@ final class Drops {
     this.hidden = hidden;
   }
 
-  /** What was dropped, in the order in which it was collected. */
   List<Dropped> dropped() {
     return dropped;
   }

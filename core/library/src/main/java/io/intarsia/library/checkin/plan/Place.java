@@ -84,7 +84,7 @@ public sealed interface Place {
     }
   }
 
-  /** What stands before the name of a place that belongs to one disk; the first disk is implied. */
+  /** The name prefix of a place on this disk; the first disk is implied. */
   static String diskPrefix(int disk) {
     return disk == 0 ? "" : "d" + disk + "/";
   }

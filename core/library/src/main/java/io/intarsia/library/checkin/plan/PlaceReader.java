@@ -65,7 +65,7 @@ final class PlaceReader {
     return "swap".equals(signature) || "swsuspend".equals(signature);
   }
 
-  /** The same in a file that holds a file system. */
+  /** Like {@link #look}, for a file system in a file. */
   PlacePlan lookIntoNested(SpecialFiles.Nested file) throws IOException {
     try {
       return look(file.place(), file.around().open(file.inode()));

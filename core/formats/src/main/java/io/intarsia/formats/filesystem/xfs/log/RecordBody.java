@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** What a record holds: the first word of each of its blocks stands in the record's headers. */
+/** A record's body. The first word of each of its blocks is stored in the record's headers. */
 final class RecordBody {
   private final LogRecord record;
   private final byte[] headers;
@@ -27,7 +27,7 @@ final class RecordBody {
         ring.read(ring.after(record.block(), record.headerBlocks()), record.bodyBlocks()));
   }
 
-  /** Of headers and body; what mkfs.xfs writes has none, which is right too. */
+  /** Checks headers and body. A missing checksum, as mkfs.xfs writes it, also passes. */
   boolean checksumIsRight() {
     int expected = LittleEndian.i32(headers, H_CRC);
     return expected == 0 || sum(H_END) == expected || sum(H_END_UNALIGNED) == expected;

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** A transaction as its operations come in. */
 final class Transaction {
-  /** What a region takes in memory, wherever its bytes are. */
+  /** The memory overhead of a region. */
   private static final int REGION_BYTES = 64;
 
   private final LogBytes log;
