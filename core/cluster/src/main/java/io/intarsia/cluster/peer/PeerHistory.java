@@ -97,7 +97,7 @@ public record PeerHistory(
     return meanNanos * (underWay + 1);
   }
 
-  /** The cost in MiB units; each request has a minimum cost regardless of its size. */
+  /** The cost of a request in MiB, including a fixed overhead. */
   private static double parts(int length) {
     return (length + REQUEST_BYTES) / (double) (1 << 20);
   }

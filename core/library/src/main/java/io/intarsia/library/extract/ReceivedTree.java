@@ -79,7 +79,7 @@ public final class ReceivedTree implements TreeOrigin {
     }
   }
 
-  /** Does nothing: each name carries this information. */
+  /** Empty, since each received name identifies its own hard link. */
   @Override
   public LinkGroups links() {
     return new LinkGroups();
