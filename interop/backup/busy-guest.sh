@@ -72,7 +72,11 @@ back_up() {
 }
 
 "$intarsia" -q init
-v snapshot-create-as $vm start --diskspec vdb,snapshot=no
+# libvirt 9.0 takes no internal snapshot of a VM with a raw disk, and a revert would restore the definition without it.
+v detach-disk $vm vdb --config
+v snapshot-create-as $vm start
+attach() { disk vdb raw | v attach-device $vm /dev/stdin --config; }
+attach
 boot start $vm
 back_up "first backup" full full
 back_up "undisturbed" changes changes
@@ -96,7 +100,9 @@ if PATH=$work/bin:$PATH "$intarsia" backup $vm; then exit 1; fi
 rm kill
 back_up "after a killed backup" changes changes
 
-boot snapshot-revert $vm start --running --force
+v snapshot-revert $vm start --force
+attach
+boot start $vm
 back_up "after a snapshot revert" full full
 v destroy $vm
 boot start $vm

@@ -84,6 +84,11 @@ class BackupTest {
     assertThat(whyInFull(third, 0)).contains("resized");
     assertThat(readBytes(third, 1)).isZero();
     assertHas("web-1@3", system, data);
+
+    libvirt.virsh("blockresize", "web 1", "vda", "16MiB");
+    libvirt.virsh("blockresize", "web 1", "vda", "32MiB");
+    assertThat(whyInFull(backUp("web 1"), 0)).contains("resized");
+    assertHas("web-1@4", system, data);
     assertThat(bitmapsInMemory("web 1")).isEqualTo(2);
     assertThat(checkpoints("web 1")).isEmpty();
     assertNothingLeft("web 1");
@@ -204,6 +209,40 @@ class BackupTest {
 
     assertThat(readBytes(backUp("mail"), 0)).isEqualTo(CLUSTER);
     assertHas("mail@2", system);
+  }
+
+  /** Some QEMU builds abort when an NBD client of a disk with an I/O thread disconnects. */
+  @Test
+  void aVmWithAnIoThreadSurvivesAKilledBackup() throws Exception {
+    Path system = disk("system.raw");
+    Path data = disk("data.raw");
+    libvirt.define("fast", system, data);
+    String xml =
+        libvirt
+            .virsh("dumpxml", "fast")
+            .replace("<os>", "<iothreads>1</iothreads><os>")
+            .replace("<driver ", "<driver iothread='1' ");
+    libvirt.virsh("define", Files.writeString(work.resolve("fast.xml"), xml));
+    // A virtio disk moves to its I/O thread when the firmware first reads it.
+    libvirt.virsh("start", "fast");
+    while (libvirt.virsh("domstats", "--block", "fast").contains("block.0.rd.reqs=0")) {
+      Thread.sleep(100);
+    }
+    backUp("fast");
+
+    // The first disk is connected when the bitmap of the second is exported.
+    List<String> dying =
+        withVirsh(
+            """
+            case $* in *block-export-add*changes-vdb*) kill -KILL $PPID; exit ;; esac
+            exec /usr/bin/virsh "$@"
+            """);
+    assertThat(Cli.end(cli.start(dying, "backup", "fast")).status()).isEqualTo(137);
+
+    libvirt.write("fast", 0, 1, MIB, PAGE);
+    assertThat(readBytes(backUp("fast"), 0)).isEqualTo(PAGE);
+    assertThat(libvirt.virsh("domstate", "fast")).isEqualTo("running");
+    libvirt.virsh("destroy", "fast");
   }
 
   @Test

@@ -54,7 +54,8 @@ final class ClientConnection implements Closeable {
    * @param bitmap see {@link ClientHandshake#choose}
    * @param silence how long to wait for a reply before the connection counts as broken
    */
-  static ClientConnection open(NbdAddress address, @Nullable String bitmap, Duration silence)
+  static ClientConnection open(
+      NbdAddress address, @Nullable String bitmap, Duration silence, RemoteDisk.Connected connected)
       throws IOException {
     Path socket = address.socket();
     SocketChannel channel =
@@ -68,6 +69,7 @@ final class ClientConnection implements Closeable {
       } else {
         channel.connect(UnixDomainSocketAddress.of(socket));
       }
+      connected.run();
       DataInputStream in = input(Channels.newInputStream(channel));
       DataOutputStream out = output(Channels.newOutputStream(channel));
       ClientHandshake handshake = new ClientHandshake(in, out);

@@ -37,12 +37,13 @@ final class ReconnectingClient implements Closeable {
   }
 
   /** Connects, or throws {@link LibraryException}. A bitmap requires a single connection. */
-  ReconnectingClient(NbdAddress address, @Nullable String bitmap, Timeout timeout)
+  ReconnectingClient(
+      NbdAddress address, @Nullable String bitmap, Timeout timeout, RemoteDisk.Connected connected)
       throws IOException {
     this.address = address;
     this.timeout = timeout;
     try {
-      this.connection = ClientConnection.open(address, bitmap, timeout.silence);
+      this.connection = ClientConnection.open(address, bitmap, timeout.silence, connected);
     } catch (LibraryException e) {
       throw e;
     } catch (SSLException e) {
@@ -125,7 +126,7 @@ final class ReconnectingClient implements Closeable {
   }
 
   private ClientConnection connectAgain() throws IOException {
-    ClientConnection again = ClientConnection.open(address, null, timeout.silence);
+    ClientConnection again = ClientConnection.open(address, null, timeout.silence, () -> {});
     long size = again.agreed().size();
     if (size != agreed.size()) {
       again.close();

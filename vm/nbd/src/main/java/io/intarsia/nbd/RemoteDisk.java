@@ -46,12 +46,26 @@ public final class RemoteDisk implements ByteSource {
    */
   public static RemoteDisk openSnapshot(NbdAddress address, @Nullable String bitmap)
       throws IOException {
-    return open(address, bitmap, Timeout.ONE_CONNECTION);
+    return openSnapshot(address, bitmap, () -> {});
+  }
+
+  /** Runs once the socket is connected, before the handshake. */
+  public interface Connected {
+    void run() throws IOException;
+  }
+
+  public static RemoteDisk openSnapshot(
+      NbdAddress address, @Nullable String bitmap, Connected connected) throws IOException {
+    return open(
+        new ReconnectingClient(address, bitmap, Timeout.ONE_CONNECTION, connected), address);
   }
 
   static RemoteDisk open(NbdAddress address, @Nullable String bitmap, Timeout timeout)
       throws IOException {
-    ReconnectingClient server = new ReconnectingClient(address, bitmap, timeout);
+    return open(new ReconnectingClient(address, bitmap, timeout, () -> {}), address);
+  }
+
+  private static RemoteDisk open(ReconnectingClient server, NbdAddress address) throws IOException {
     try {
       return new RemoteDisk(address, server, RemoteMap.of(server));
     } catch (IOException | RuntimeException e) {

@@ -18,12 +18,14 @@ final class BackupJob implements AutoCloseable {
   private final ChangeTracking tracking;
   private final ScratchSpace scratch;
   private final List<RemoteDisk> opened = new ArrayList<>();
+  private final @Nullable SocketKeeper keeper;
   private @Nullable Xml running;
 
   BackupJob(LockedVm vm, ChangeTracking tracking, ScratchSpace scratch) {
     this.vm = vm;
     this.tracking = tracking;
     this.scratch = scratch;
+    this.keeper = vm.state().first("iothreads") == null ? null : new SocketKeeper(socket());
   }
 
   /** Begins the job, without checkpoints if libvirt refuses them. */
@@ -107,8 +109,10 @@ final class BackupJob implements AutoCloseable {
   }
 
   private RemoteDisk open(String export, @Nullable String bitmap) throws IOException {
+    NbdAddress address = new NbdAddress(null, 0, socket(), export, false, null);
     opened.add(
-        RemoteDisk.openSnapshot(new NbdAddress(null, 0, socket(), export, false, null), bitmap));
+        RemoteDisk.openSnapshot(
+            address, bitmap, keeper == null ? () -> {} : keeper::keepConnections));
     return opened.getLast();
   }
 
@@ -127,7 +131,7 @@ final class BackupJob implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try {
+    try (keeper) {
       for (RemoteDisk disk : opened) {
         disk.close();
       }

@@ -48,7 +48,8 @@ final class Guard implements AutoCloseable {
     List<String> command =
         new ArrayList<>(List.of("setsid", "flock", "-w", LOCK_SECONDS, directory + "/."));
     command.addAll(List.of("sh", "-c", Scripts.text("guard.sh"), "intarsia-guard"));
-    command.addAll(List.of(virsh.uri(), uuid, directory.toString()));
+    command.addAll(
+        List.of(virsh.uri(), uuid, directory.toString(), "" + ProcessHandle.current().pid()));
     Guard guard = new Guard(Virsh.start(command));
     try {
       guard.endJob();

@@ -2,6 +2,7 @@ package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.take.BackupResult.Consistency;
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedRanges;
@@ -71,11 +72,24 @@ record JobCheckIn(
     RemoteDisk bytes = job.open(disk);
     if (last == null
         || tracking.plan(disk) instanceof DiskPlan.Full
-        || bytes.size() == last.sizeBytes(disk)) {
+        || !wasResized(disk, bytes, last)) {
       return bytes;
     }
     tracking.readInFull(disk, "it was resized after " + last.reference());
     return job.open(disk);
+  }
+
+  private boolean wasResized(VmDisk disk, RemoteDisk bytes, LastBackup since) throws IOException {
+    if (bytes.size() != since.sizeBytes(disk)) {
+      return true;
+    }
+    List<Truncation.Hole> holes = Truncation.lastHoles(bytes);
+    if (holes.isEmpty() || tracking.plan(disk) instanceof DiskPlan.Unchanged) {
+      return false;
+    }
+    try (ByteSource stored = library.openDisk(since.reference(), since.index(disk))) {
+      return Truncation.erasedData(holes, stored, bytes.changes());
+    }
   }
 
   private GivenMachine.@Nullable Changes changes(VmDisk disk, RemoteDisk bytes) {

@@ -110,10 +110,11 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
         : "it is read-only in this VM, so other programs may write to it";
   }
 
-  /** Persistent bitmaps need qcow2 version 3. */
+  /** Persistent bitmaps need qcow2 version 3, and miss direct writes to an external data file. */
   boolean supportsCheckpoints() {
     return format().equals("qcow2")
         && !qcow2.text("compat").equals("0.10")
+        && !qcow2.contains("data-file")
         && whyUntrackable() == null;
   }
 }

@@ -1,6 +1,6 @@
-# guard.sh URI UUID DIRECTORY: cleans up after a backup, even if the backup process is killed.
+# guard.sh URI UUID DIRECTORY PID: cleans up after a backup, even if the backup process is killed.
 # It runs under the VM's lock and reads one command per line. End of input means that the backup is over.
-uri=$1 vm=$2 directory=$3
+uri=$1 vm=$2 directory=$3 backup=$4
 checkpoint= destroy= orderly= watchers=
 trap '' HUP INT TERM PIPE
 
@@ -28,6 +28,8 @@ watch() {
   while [ -d "$directory" ] && free=$(stat -f -c '%a * %S' "$2"); do
     if [ $(($free)) -lt "$1" ] && has_job; then
       echo "full $2"
+      # QEMU would hang until a suspended backup has read its replies.
+      kill -CONT "$backup" 2>/dev/null
       # While libvirt ends the job, its exports would serve what the guest has written since the backup began.
       v qemu-monitor-command "$vm" '{"execute":"nbd-server-stop"}' >/dev/null
       end_job
