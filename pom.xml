@@ -162,7 +162,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-serial,-restricted,-this-escape,-try</arg>
+              <arg>-Xlint:all,-processing,-classfile,-path,-serial,-restricted,-this-escape,-try</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDstringConcat=inline</arg>
