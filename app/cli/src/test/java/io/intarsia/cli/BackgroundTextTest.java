@@ -65,7 +65,8 @@ class BackgroundTextTest {
                 });
     BlockingQueue<String> log = new LinkedBlockingQueue<>();
     try (BackgroundText _ = new BackgroundText(failing, log::add)) {
-      assertThat(log.poll(60, TimeUnit.SECONDS)).endsWith("not read: this writer is closed");
+      assertThat(log.poll(60, TimeUnit.SECONDS))
+          .endsWith("cannot index the text of new versions: this writer is closed");
     }
   }
 }
