@@ -1,7 +1,7 @@
 #!/bin/sh
-# The work of intarsia-backup.service. Its variables come from /etc/default/intarsia-backup.
+# Run by intarsia-backup.service, with the variables from /etc/default/intarsia-backup.
 set -euf
-: "${INTARSIA_STORE:?name the store in /etc/default/intarsia-backup}"
+: "${INTARSIA_STORE:?must be set in /etc/default/intarsia-backup}"
 
 # xargs splits the options at blanks and honors quotes, but expands and executes nothing.
 options=${INTARSIA_BACKUP_OPTIONS:-}
@@ -16,7 +16,7 @@ else
   set -- $options
 fi
 
-# Only this store is created. Any other one that is missing may be on a disk that is not mounted.
+# Only this store is created. Any other missing store may be on an unmounted disk.
 if [ "$INTARSIA_STORE" = /var/lib/intarsia ] && [ ! -e /var/lib/intarsia/store ]; then
   case "${INTARSIA_KEY_COMMAND:+--key-file} $options" in
   *--key-file*)
@@ -48,7 +48,7 @@ fi
 
 intarsia backup --all "$@" || status=$?
 
-# Also after a failure: the store may be full. A token seldom has the right to run gc.
+# Run gc even after a failure, because the store may be full. Skip servers: tokens rarely have permission to run gc.
 case ${INTARSIA_BACKUP_GC:-no},$INTARSIA_STORE in
 yes,http://* | yes,https://*) ;;
 yes,*) intarsia gc || status=$? ;;

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Gives the service a copy of the certificate in $INTARSIA_CERTIFICATE, a directory that only root can read, as certbot's are. The server shows
-# a new copy to the next client.
+# Copies the certificate from $INTARSIA_CERTIFICATE to where the service can read it, because directories such as certbot's are
+# readable only by root. The server uses the new copy for new connections.
 set -eu
 [ -n "${INTARSIA_CERTIFICATE:-}" ] || exit 0
 copy=/run/intarsia-tls

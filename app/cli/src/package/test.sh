@@ -1,8 +1,8 @@
 #!/bin/sh
-# test.sh DIST: tries the packages in DIST as users do.
+# test.sh DIST: installs and tests the packages in DIST.
 #
-# The archive is unpacked below a path with spaces, where nobody may write. The Debian package is installed in a minimal Debian without Java, of
-# the machine's own release and mirror, and removed again; this takes root and debootstrap.
+# The archive is unpacked into a read-only directory with a space in its path. The Debian package is installed in a minimal Debian system
+# of the host's release, without Java, and then purged; this requires root and debootstrap.
 set -eu
 dist=$(cd -- "$1" && pwd -P)
 stage=$(mktemp -d "${TMPDIR:-/var/tmp}/intarsia-package.XXXXXX")
@@ -46,7 +46,7 @@ gzip -t "$share/man/man1/intarsia.1.gz" "$share/man/man1/intarsia-checkin.1.gz"
 COLUMNS=999 "$intarsia" help | grep -F share/doc/intarsia/docs/README.md
 
 if [ "$(id -u)" != 0 ] || ! command -v debootstrap >/dev/null; then
-  echo "test: the Debian package is not tried: that takes root and debootstrap" >&2
+  echo "test: skipping the Debian package: it requires root and debootstrap" >&2
   exit 0
 fi
 echo "test: the Debian package" >&2
@@ -57,7 +57,7 @@ debootstrap --variant=minbase "${VERSION_CODENAME:-bookworm}" "$debian" >"$stage
   exit 1
 }
 mount -t proc proc "$debian/proc"
-# Everything in the system but what apt itself writes down.
+# Lists all files except those in /var, where apt keeps its state.
 files() { chroot "$debian" find / -xdev -path /proc -prune -o -path /var -prune -o -print | sort; }
 files >"$stage/before"
 cp "$dist"/intarsia_*.deb "$debian/var/tmp/"

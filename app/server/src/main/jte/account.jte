@@ -23,7 +23,7 @@
 </div>
 @endif
 @if(account == null)
-<p>You are signed in as a local user of the server's host, so you need no password or tokens.</p>
+<p>You are logged in as a local user of the server's host, so you need no password or tokens.</p>
 @else
 <h2>Tokens</h2>
 <p class="muted">Programs authenticate with a token instead of your password: <code>Authorization: Bearer …</code></p>

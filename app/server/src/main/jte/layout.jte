@@ -28,7 +28,7 @@
 <input type="search" name="q" value="${frame.search()}" aria-label="Search all images" placeholder="Images, files, packages" maxlength="200">
 <button class="quiet">Search</button>
 </form>
-<span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Sign out</a></span>
+<span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Log out</a></span>
 </header>
 <main id="content">
 @if(heading != null)

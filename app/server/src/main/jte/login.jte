@@ -21,11 +21,11 @@
 @endif
 @if(form.kind() == LoginForm.Kind.LOG_OUT)
 <form method="post" action="${Address.of("logout").toString()}">
-<p><button autofocus>Sign out</button></p>
+<p><button autofocus>Log out</button></p>
 </form>
 @else
 @if(form.kind() == LoginForm.Kind.FIRST_ACCOUNT)
-<p>You are signed in as an administrator. Create an account to sign in again without a new link.</p>
+<p>You are logged in as an administrator. Create an account to log in again without a new link.</p>
 @endif
 <form class="fields" method="post" action="${form.action()}">
 <input type="hidden" name="to" value="${form.to()}">
@@ -38,11 +38,11 @@
 @else
 <label>Password
 <input name="password" type="password" autocomplete="current-password" maxlength="1000" required autofocus="${!form.name().isEmpty()}"></label>
-<button>Sign in</button>
+<button>Log in</button>
 @endif
 </form>
 @if(form.issuer() != null)
-<p><a href="${form.issuer()}">Sign in with your organisation's account</a></p>
+<p><a href="${form.issuer()}">Log in with your organization's account</a></p>
 @endif
 @endif
 </main>

@@ -10,7 +10,7 @@
 @template.layout(frame = frame, content = @`
 <form class="fields" method="post" action="${address}">
 @template.user-rights(groups = String.join(", ", account.groups().stream().sorted().toList()), administrator = account.administrator())
-<label class="check"><input type="checkbox" name="disabled" value="yes" checked="${account.disabled()}"> Disabled: cannot sign in or use tokens</label>
+<label class="check"><input type="checkbox" name="disabled" value="yes" checked="${account.disabled()}"> Disabled: cannot log in or use tokens</label>
 <button>Save</button>
 </form>
 @if(account.subject() == null)

@@ -39,7 +39,7 @@
 <input name="name" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck="false"></label>
 <label>Password
 <input type="password" name="password" minlength="8" maxlength="1000" autocomplete="new-password" aria-describedby="password-note"></label>
-<span class="muted" id="password-note">At least 8 characters. If left blank, the user cannot sign in until a password is set.</span>
+<span class="muted" id="password-note">At least 8 characters. If left blank, the user cannot log in until a password is set.</span>
 @template.user-rights(groups = "", administrator = false)
 <button>Add user</button>
 </form>

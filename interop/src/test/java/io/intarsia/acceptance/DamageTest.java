@@ -267,7 +267,7 @@ class DamageTest {
       if (problem != null && file.startsWith("index/")) {
         assertThat(problem)
             .as(what)
-            .containsPattern("index(/\\S+)? is damaged: .*run intarsia rebuild index");
+            .containsPattern("index(/\\S+)? is damaged: .*run 'intarsia rebuild index'");
         assertThat(found.anything()).as(what).isTrue();
       } else if (problem != null) {
         // the version in a damaged header may be the word of another Intarsia

@@ -117,7 +117,7 @@ class ClusterTest {
 
       database.setAutoCommit(false);
       sql.execute("lock table intarsia_node");
-      assertThat(visitor.get("/live").body()).contains("database of the cluster is not responding");
+      assertThat(visitor.get("/live").body()).contains("cluster database is not responding");
       database.rollback();
       visitor.page("/live");
     }

@@ -117,7 +117,7 @@ class RestoreCommandTest {
         "--network 'no such'=NEW", "restore", "web", files, "--definition=" + bridged, LIBVIRT);
     assertRefused("does not use 'br0'", "restore", "web", files, "--network=br0=default", LIBVIRT);
     addBackup(home, "large", 129);
-    assertRefused("more than 128 MiB", "restore", "large", files, LIBVIRT);
+    assertRefused("exceed 128 MiB", "restore", "large", files, LIBVIRT);
   }
 
   @Test
@@ -178,7 +178,7 @@ class RestoreCommandTest {
     Run.good(home, "checkin", disk.toString(), "plain");
     Files.delete(disk);
     assertRefused("plain@1 is not a backup of a VM", "restore", "plain", LIBVIRT);
-    assertRefused("'test' exists already", "restore", "web", "--name=test", LIBVIRT);
+    assertRefused("'test' already exists", "restore", "web", "--name=test", LIBVIRT);
     assertRefused("--copy DIR", "--store=unix:" + home.resolve("none"), "restore", "web", LIBVIRT);
     assertRefused("on the VM's host", "restore", "web", "--connect=test://host.invalid/default");
   }

@@ -19,7 +19,7 @@ final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "Maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
+          "The maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
       option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
 
@@ -27,10 +27,11 @@ final class BackupsCommand extends LibraryCommand {
     super(
         program,
         "backups",
-        "Lists each VM with its last good backup, last error and warnings.",
-        "The exit status is 1 if the latest backup of any VM failed, if its last good backup is"
-            + " missing or too old, or if no VM has been backed up. A removed or damaged version"
-            + " does not count as good.");
+        "List the backup status of each VM.",
+        "Shows each VM's last good backup, last error and warnings. A removed or damaged"
+            + " version does not count as good. The exit status is 1 if the latest backup of any"
+            + " VM failed, if its last good backup is missing or too old, or if no VM has been"
+            + " backed up.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 

@@ -66,7 +66,7 @@ public abstract class LibraryCommand extends Command {
         "NAME[@V]",
         Converters::image,
         "The image and version. V is a version number, 'latest', or a date such as"
-            + " 2026-12-01, which selects the newest version as of the end of that day (UTC)."
+            + " 2026-12-01, which selects the last version created on or before that day (UTC)."
             + " Without @V, the default version is used. Instead of NAME[@V], you can give a"
             + " version's ID or its disk's SHA-256, in full or abbreviated.");
   }

@@ -37,7 +37,7 @@ public final class ReindexCommand extends LibraryCommand {
     super(
         program,
         "reindex",
-        "Index the files in stored versions again.",
+        "Rebuild the file listings of stored versions.",
         "Use this after upgrading to a release that supports more file systems. The contents"
             + " of the disks do not change.");
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");

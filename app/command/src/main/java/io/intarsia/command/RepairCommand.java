@@ -59,7 +59,7 @@ final class RepairCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     for (Path source : from.get()) {
       if (!Files.isRegularFile(source)) {
-        LocalPath.require(source, "a source is an image file, or a local or mounted store");
+        LocalPath.require(source, "a source must be an image file, or a local or mounted store");
       }
     }
     KeyInput fromKeys = KeyInput.ofSource(fromKeyFile.orNull(), program.streams(), program.keys());

@@ -30,7 +30,7 @@ final class SimilarityCommand extends LibraryCommand {
     super(
         program,
         "similarity",
-        "Show how much file data images have in common.",
+        "Show how much data images have in common.",
         "Files with identical content are counted once, regardless of their names. Each"
             + " image is represented by its default version unless you specify another.");
     examples(

@@ -220,7 +220,7 @@ public final class LibraryServer implements AutoCloseable {
   }
 
   /**
-   * The path of a one-time link, valid for an hour, that signs in as the user who runs the server;
+   * The path of a one-time link, valid for an hour, that logs in as the user who runs the server;
    * null if an administrator account exists.
    */
   public @Nullable String firstLogin() throws IOException {

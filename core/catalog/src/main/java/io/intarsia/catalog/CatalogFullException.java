@@ -10,7 +10,7 @@ public final class CatalogFullException extends CatalogException {
     super(
         "no space left for "
             + file
-            + ": remove versions that are no longer needed and run intarsia gc, which works even"
+            + ": remove versions that are no longer needed and run 'intarsia gc', which works even"
             + " on a full disk",
         cause);
   }

@@ -48,7 +48,7 @@ public final class SystemdSocket {
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
-      throw new IllegalStateException("a native call cannot throw", e);
+      throw new IllegalStateException("unexpected exception from a native call", e);
     }
   }
 }

@@ -54,8 +54,8 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
-          "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after the"
-              + " VM restarts. This gets in the way of snapshots and 'virsh undefine'.");
+          "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after"
+              + " the VM restarts. This interferes with snapshots and 'virsh undefine'.");
   private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",

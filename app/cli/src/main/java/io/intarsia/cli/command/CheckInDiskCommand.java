@@ -30,7 +30,7 @@ final class CheckInDiskCommand extends CheckInCommand {
     super.check();
     if (isServed() && (layers.get() || keepFile.get() || !backing.isAbsent())) {
       throw program.wrongUsage(
-          "--layers, --keep-file and --backing require a file, not an NBD URL");
+          "--layers, --keep-file and --backing require a file, not an NBD URI");
     }
   }
 

@@ -22,7 +22,8 @@ final class NodesCommand extends Command {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Size the filters for caches of this size. Applies to all nodes. Initial value: 100GiB.");
+          "Size the cache filters for a cache of this size. Applies to all nodes. Initial"
+              + " value: 100GiB.");
   private final Argument<Double> falsePositives =
       option(
           "--filter-errors",

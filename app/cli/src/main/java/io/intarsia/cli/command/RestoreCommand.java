@@ -51,33 +51,34 @@ final class RestoreCommand extends LibraryCommand {
       option(
           "--name",
           "VM",
-          "Name of the restored VM. Default: the old name, or NAME-restored if the original exists.");
+          "The name of the restored VM. Default: the old name, or NAME-restored if the"
+              + " original exists.");
   private final Argument<List<String>> network =
       options(
           described(
                   "--network",
                   "OLD=NEW",
-                  "Attach the NICs on the network or bridge OLD to NEW instead. Repeatable.")
+                  "Move the NICs from the network or bridge OLD to NEW. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Argument<Path> definition =
       option(
           "--definition",
           "FILE",
           Path.class,
-          "Use this libvirt XML instead of the stored definition, which 'intarsia cat"
-              + " IMAGE:attachments:/domain.xml' prints.");
+          "Use this libvirt XML instead of the stored definition. To print the stored one, run"
+              + " 'intarsia cat IMAGE:attachments:/domain.xml'.");
   private final Argument<Boolean> noStart =
       flag("--no-start", "Define the VM, but do not start it.");
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Let the VM use all host files, devices and programs that its definition names. Anyone"
-              + " who could add the version then has libvirt's privileges.");
+          "Let the VM use all host files, devices and programs listed in its definition. This"
+              + " gives libvirt's privileges to anyone who could have written the backup.");
   private final Argument<String> connect =
       option(
           "--connect",
           "URI",
-          "The local libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or qemu:///system.");
+          "The local libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or else qemu:///system.");
 
   private final Map<String, String> networks = new HashMap<>();
 
@@ -85,9 +86,11 @@ final class RestoreCommand extends LibraryCommand {
     super(
         program,
         "restore",
-        "Restores a VM to libvirt, and starts it immediately from live images.",
-        "If the original still exists, the VM gets a new name, UUID and MAC addresses, and its NICs"
-            + " are disconnected. If the VM fails to start, it is kept and the exit status is 1.");
+        "Restore a libvirt VM from a backup and start it.",
+        "By default, the VM starts immediately from live images, without copying its disks."
+            + " If the original still exists, the VM gets a new name, UUID and MAC addresses, and"
+            + " its NICs are disconnected. If the VM fails to start, it is kept and the exit"
+            + " status is 1.");
     examples(
         "intarsia restore web",
         "intarsia restore web@2026-12-01 --name web-old --no-start",
@@ -103,7 +106,8 @@ final class RestoreCommand extends LibraryCommand {
     }
     if (copy.isAbsent() && program.server() != null) {
       throw program.wrongUsage(
-          "a server's live images are not on this host; use --copy DIR to restore to files");
+          "live images cannot be used when restoring from a server; use --copy DIR to restore"
+              + " to files");
     }
     for (String word : network.get()) {
       String[] names = word.split("=", 2);

@@ -83,10 +83,11 @@ record RestoreReport(Restored restored, String uri) {
     if (restored.autostart()) {
       lines.add("  autostart is enabled");
     }
-    restored.definition().granted().forEach(what -> lines.add("  uses on the host: " + what));
+    restored.definition().granted().forEach(what -> lines.add("  host resource in use: " + what));
     restored.definition().notes().forEach(note -> lines.add("  " + note));
     if (!restored.definition().cardsDown().isEmpty()) {
-      lines.add("The VM is disconnected, as its IP address may be in use. To connect it:");
+      lines.add(
+          "The VM's NICs are disconnected, because its IP address may be in use. To connect them:");
       for (String mac : restored.definition().cardsDown()) {
         String up = virsh("domif-setlink") + " " + mac + " up";
         lines.add("  " + (restored.started() ? up + "; " : "") + up + " --config");
@@ -102,7 +103,7 @@ record RestoreReport(Restored restored, String uri) {
   }
 
   String startFailure() {
-    return "the VM was restored, but did not start: %s; correct it with: %s; then run: %s"
+    return "the VM was restored, but did not start: %s; edit its definition with: %s; then run: %s"
         .formatted(restored.startError(), virsh("edit"), virsh("start"));
   }
 

@@ -5,12 +5,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user who can sign in remotely.
+ * A user who can log in remotely.
  *
  * @param name as in access lists; a local user of the server's host with this name is the same user
  * @param groups without {@code @}
  * @param administrator has all permissions
- * @param disabled cannot sign in or use tokens
+ * @param disabled cannot log in or use tokens
  * @param subject the OpenID Connect subject; null for a user with a password
  * @param takesOver whether to inherit what a removed account of the same name owned; not stored
  */

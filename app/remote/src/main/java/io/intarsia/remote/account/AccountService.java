@@ -23,7 +23,7 @@ public interface AccountService extends AutoCloseable {
   /**
    * Adds an account.
    *
-   * @param password null to leave it unset, which prevents sign-in
+   * @param password null to leave it unset, which prevents login
    * @throws LibraryException if the name is taken or invalid, or the password is too short
    * @throws NotAllowedException if the caller is not an administrator
    */

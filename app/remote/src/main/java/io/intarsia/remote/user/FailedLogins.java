@@ -46,7 +46,7 @@ public final class FailedLogins {
     long wait = waitNanos(who);
     if (wait > 0) {
       throw new TryLaterException(
-          "too many failed sign-in attempts: try again in "
+          "too many failed login attempts: try again in "
               + (TimeUnit.NANOSECONDS.toSeconds(wait) + 1)
               + " s");
     }
@@ -76,7 +76,7 @@ public final class FailedLogins {
     all.put(who, new Failures(before == null ? 1 : before.count + 1, now));
   }
 
-  /** Resets the count after a successful sign-in. */
+  /** Resets the count after a successful login. */
   public synchronized void forget(String who) {
     all.remove(who);
   }

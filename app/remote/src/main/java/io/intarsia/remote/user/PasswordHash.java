@@ -72,7 +72,7 @@ public final class PasswordHash {
       throws TryLaterException {
     try {
       if (!PLACES.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        throw new TryLaterException("too many concurrent sign-ins: try again later");
+        throw new TryLaterException("too many concurrent logins: try again later");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The service file {@code sessions}: signed-in browsers. */
+/** The service file {@code sessions}: logged-in browsers. */
 public record StoredSessions(List<Entry> all) {
   static final StoredSessions NONE = new StoredSessions(List.of());
 

@@ -27,7 +27,7 @@ public record Concern(
     NODE("1 node or server is not responding", "%s nodes or servers are not responding"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),
     SCAN("A scan has findings", "%s scans have findings"),
-    OUTDATED("1 image has an outdated parent", "%s images have an outdated parent");
+    OUTDATED("1 image has an outdated base image", "%s images have an outdated base image");
 
     private final String one;
     private final String several;

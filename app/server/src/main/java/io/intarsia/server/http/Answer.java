@@ -88,7 +88,7 @@ public final class Answer extends OutputStream {
     own.flush();
   }
 
-  /** On a challenge, browsers would show their own dialog instead of the sign-in page. */
+  /** On a challenge, browsers would show their own dialog instead of the login page. */
   private boolean isBrowser() {
     return response.getRequest().getHeaders().contains("Sec-Fetch-Site");
   }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signs users in with the OpenID Connect authorization code flow. The provider's configuration is
- * fetched at the first sign-in. Thread-safe.
+ * fetched at the first login. Thread-safe.
  */
 public final class Issuer {
   /**

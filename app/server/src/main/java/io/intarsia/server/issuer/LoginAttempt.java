@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
 /**
- * A sign-in in progress at the provider.
+ * A login in progress at the provider.
  *
  * @param state random; returned by the browser
  * @param nonce random; included in the provider's token
- * @param verifier random; proves that this server started the sign-in (PKCE, RFC 7636)
+ * @param verifier random; proves that this server started the login (PKCE, RFC 7636)
  * @param back the redirect URI, which must be the same when the code is exchanged
  * @param to the page to show afterwards
  */

@@ -1,4 +1,4 @@
-/** Sign-in through an OpenID Connect identity provider. */
+/** Login through an OpenID Connect identity provider. */
 @NullMarked
 package io.intarsia.server.issuer;
 

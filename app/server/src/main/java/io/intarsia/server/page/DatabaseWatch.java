@@ -45,9 +45,9 @@ final class DatabaseWatch {
       throw new RefusedException(
           new Failure(
               Failure.Kind.BUSY,
-              "the database of the cluster is not responding, so nothing was changed; running VMs are not"
-                  + " affected. Try again when the database is back. To see the last known states, run"
-                  + " 'intarsia nodes' on a node"));
+              "the cluster database is not responding, so nothing was changed; running VMs are not"
+                  + " affected. Try again later, or run 'intarsia nodes' on a node to see the last known"
+                  + " state"));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the server is stopping", e);

@@ -3,12 +3,12 @@ package io.intarsia.server.page;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view model of the sign-in and sign-out pages.
+ * The view model of the login and logout pages.
  *
  * @param message the error from the last attempt, or null
  * @param name the user name entered
  * @param to the page to show afterwards
- * @param issuer the link that starts an OpenID Connect sign-in, or null
+ * @param issuer the link that starts an OpenID Connect login, or null
  */
 public record LoginForm(
     Kind kind, @Nullable String message, String name, String to, @Nullable String issuer) {
@@ -21,8 +21,8 @@ public record LoginForm(
 
   public String title() {
     return switch (kind) {
-      case LOG_IN -> "Sign in";
-      case LOG_OUT -> "Sign out";
+      case LOG_IN -> "Log in";
+      case LOG_OUT -> "Log out";
       case FIRST_ACCOUNT -> "Welcome";
     };
   }

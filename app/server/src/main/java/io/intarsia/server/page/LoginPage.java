@@ -130,7 +130,7 @@ public final class LoginPage extends Handler.Abstract {
     }
   }
 
-  /** Offers an account to a user who signed in by link, and signs in with it. */
+  /** Offers an account to a user who logged in by link, and logs in with it. */
   private void firstAccount(
       AccountService accounts, Principal user, Request request, Response response)
       throws IOException {

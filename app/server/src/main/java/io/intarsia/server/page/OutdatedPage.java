@@ -40,7 +40,7 @@ public final class OutdatedPage {
     for (OutdatedImage each : own(visit).stream().limit(PAGE_SIZE).toList()) {
       feed.add(
           each.image() + "/" + each.base() + "/" + each.newest(),
-          each.image() + ": " + each.newest() + " is newer than its parent " + each.base(),
+          each.image() + ": " + each.newest() + " is newer than its base " + each.base(),
           "Image "
               + each.image()
               + " is derived from "

@@ -63,7 +63,7 @@ public final class PageHandler extends Handler.Abstract {
     return true;
   }
 
-  /** Whether the client can be redirected to the sign-in page. */
+  /** Whether the client can be redirected to the login page. */
   private static boolean isBrowser(Request request) {
     return RequestMethod.of(request).equals("GET")
         && !request.getHeaders().contains(HttpHeader.AUTHORIZATION)

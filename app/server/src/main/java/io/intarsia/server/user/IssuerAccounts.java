@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accounts of OpenID Connect users, created at first sign-in. They are looked up by subject,
+ * The accounts of OpenID Connect users, created at first login. They are looked up by subject,
  * never by name, which could belong to another user here.
  */
 final class IssuerAccounts {
@@ -45,7 +45,7 @@ final class IssuerAccounts {
       book.accounts.change(before -> {
         StoredAccounts.Entry made = find(before, user);
         return made != null || before.find(name) != null
-            ? before // a concurrent sign-in by the same user created it
+            ? before // a concurrent login by the same user created it
             : before.with(
                 name,
                 new StoredAccounts.Entry(

@@ -31,7 +31,7 @@ final class IssuerLogin {
   }
 
   /**
-   * Starts a sign-in.
+   * Starts a login.
    *
    * @param to the page to show afterwards
    * @return the URL to redirect to
@@ -49,13 +49,13 @@ final class IssuerLogin {
     return address;
   }
 
-  /** The result of a sign-in: the account, and the page to show. */
+  /** The result of a login: the account, and the page to show. */
   record Arrival(String account, String to) {}
 
   /**
    * Handles the callback.
    *
-   * @throws UnknownUserException if the sign-in did not start here, or the provider rejected it
+   * @throws UnknownUserException if the login did not start here, or the provider rejected it
    */
   Arrival end(Request request, Response response) throws IOException {
     Fields query = Request.extractQueryParameters(request);
@@ -66,8 +66,8 @@ final class IssuerLogin {
     if (attempt == null || !isSame || code == null) {
       throw new UnknownUserException(
           query.getValue("error") == null
-              ? "this sign-in has expired or was started in another browser: try again"
-              : "the identity provider did not sign you in: " + query.getValue("error"));
+              ? "this login has expired or was started in another browser: try again"
+              : "the identity provider did not log you in: " + query.getValue("error"));
     }
     send(request, response, "", Duration.ZERO);
     IssuerUser user = issuer.user(attempt, code);

@@ -64,7 +64,7 @@ public final class Logins implements Users {
   }
 
   /**
-   * Starts a sign-in at the identity provider.
+   * Starts a login at the identity provider.
    *
    * @param to the page to show afterwards
    * @return the URL to redirect to
@@ -74,7 +74,7 @@ public final class Logins implements Users {
   }
 
   /**
-   * Completes a sign-in at the identity provider.
+   * Completes a login at the identity provider.
    *
    * @return the page to show
    */
@@ -96,12 +96,12 @@ public final class Logins implements Users {
     sessions.end(request, response);
   }
 
-  /** Whether no administrator can sign in yet to create accounts. */
+  /** Whether no administrator can log in yet to create accounts. */
   public boolean lacksAdministrator() throws IOException {
     return book.accounts.get().all().stream().noneMatch(entry -> entry.account().administrator());
   }
 
-  /** Creates a one-time code, valid for an hour, that signs in as the user who runs the server. */
+  /** Creates a one-time code, valid for an hour, that logs in as the user who runs the server. */
   public String newCode() {
     String secret = Secrets.next();
     code.set(new Code(secret, System.nanoTime()));

@@ -151,7 +151,7 @@ public final class DiskImages {
       ignored = in.ignoredBytes();
     }
     List<String> around =
-        ignored == 0 ? List.of() : List.of(ignored + " bytes behind the compressed data");
+        ignored == 0 ? List.of() : List.of(ignored + " bytes after the compressed data");
     return unpacked(file, new BackingFiles.Backing(plain, files), () -> around, depth);
   }
 

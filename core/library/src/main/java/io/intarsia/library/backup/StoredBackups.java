@@ -80,7 +80,7 @@ public final class StoredBackups implements BackupRecords {
     List<String> uuids = matches.stream().map(BackupEntry::uuid).distinct().sorted().toList();
     if (uuids.isEmpty()) {
       throw new NoSuchVersionException(
-          "there is no VM '" + vm + "' with backups; 'intarsia backups' lists them");
+          "there is no VM '" + vm + "' with backups; run 'intarsia backups' to list the VMs");
     }
     if (uuids.size() > 1) {
       throw new LibraryException(

@@ -116,7 +116,8 @@ public record CheckInResult(
             image
                 + "@"
                 + version
-                + " is damaged: it has your changes, but its base has lost data; run 'intarsia repair --from' with a copy of the base",
+                + " is damaged: your changes were stored, but its backing version has lost data; run"
+                + " 'intarsia repair --from STORE|FILE' with a copy of that version",
             count);
   }
 

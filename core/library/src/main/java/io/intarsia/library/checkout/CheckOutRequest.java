@@ -65,7 +65,8 @@ public record CheckOutRequest(
       return "--compress and --backing apply only to qcow2 images; add --format qcow2";
     }
     if (streams && !format.equals("raw")) {
-      return "only raw can be written to standard output; specify an output file for " + format;
+      return "only raw images can be written to standard output; specify an output file for "
+          + format;
     }
     return null;
   }

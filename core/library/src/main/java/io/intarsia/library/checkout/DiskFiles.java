@@ -213,7 +213,7 @@ final class DiskFiles {
     }
     if (isDevice(file) && !request.format().equals("raw")) {
       throw new LibraryException(
-          "'" + file + "' is not a regular file; only raw can be written to it");
+          "'" + file + "' is not a regular file; only raw images can be written to it");
     }
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null || !Files.isDirectory(parent, new LinkOption[0])) {

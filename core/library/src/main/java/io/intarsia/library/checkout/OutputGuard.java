@@ -41,7 +41,7 @@ public final class OutputGuard {
             + (Files.isRegularFile(path) ? "" : "mounted or ")
             + "in use by another program ("
             + use
-            + "); stop what uses it, such as a running VM, and try again");
+            + "); stop the program or VM that is using it, and try again");
   }
 
   /** A backing file is only read, so its readers matter. Those of a report or a table do not. */

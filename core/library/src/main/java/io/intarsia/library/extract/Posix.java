@@ -272,7 +272,7 @@ final class Posix implements AutoCloseable {
     } catch (RuntimeException | Error failure) {
       throw failure;
     } catch (Throwable failure) {
-      throw new IllegalStateException("a native call cannot throw", failure);
+      throw new IllegalStateException("unexpected exception from a native call", failure);
     }
   }
 

@@ -179,7 +179,7 @@ public final class ChangeLog {
                 event.action,
                 event.image,
                 null,
-                "by " + taken.host().name() + "; what was there is " + taken.keptAs());
+                "by " + taken.host().name() + "; the previous data is kept as " + taken.keptAs());
       }
       case CatalogChange.LiveRebased rebased -> ofLive("commit", rebased.id(), rebased.base());
       case CatalogChange.LiveDiscarded discarded -> ofLive("discard", discarded.id(), null);

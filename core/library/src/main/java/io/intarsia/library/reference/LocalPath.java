@@ -6,8 +6,8 @@ import java.nio.file.Path;
 /** Keeps a remote address from being taken for a local directory. */
 public final class LocalPath {
   private static final String STORES =
-      "a store is a local or mounted directory, a cluster file, or a server (https://HOST,"
-          + " http://HOST or unix:PATH)";
+      "a store must be a local or mounted directory, a cluster file, or a server"
+          + " (https://HOST, http://HOST or unix:PATH)";
 
   private LocalPath() {}
 
@@ -18,7 +18,7 @@ public final class LocalPath {
 
   /** Returns the path of a cache; see {@link #require}. */
   public static Path ofCache(Path path) throws LibraryException {
-    return require(path, "a cache is a local or mounted directory");
+    return require(path, "a cache must be a local or mounted directory");
   }
 
   /**

@@ -68,7 +68,7 @@ public final class ListedGroups implements AutoCloseable {
       cipher.init(mode, key, new IvParameterSpec(new byte[16]));
       return cipher;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has AES", e);
+      throw new IllegalStateException("AES is not available", e);
     }
   }
 

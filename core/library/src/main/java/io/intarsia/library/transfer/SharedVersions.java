@@ -71,7 +71,7 @@ public final class SharedVersions {
   }
 
   static NoSuchVersionException missing(String id) {
-    return new NoSuchVersionException("the store has no version with the id " + id);
+    return new NoSuchVersionException("the store has no version with the ID " + id);
   }
 
   public static Fingerprint parse(String id) throws NoSuchVersionException {

@@ -69,7 +69,7 @@ public final class OpenDisk extends ForwardingSource {
       manifest = Fingerprint.parse(id);
     } catch (IllegalArgumentException e) {
       throw new LibraryException(
-          "invalid version id '" + id + "': expected 64 hexadecimal digits (0-9, a-f)");
+          "invalid version ID '" + id + "': expected 64 hexadecimal digits (0-9, a-f)");
     }
     return open(
         library,

@@ -67,7 +67,7 @@ public final class VersionFinder {
   }
 
   public static NoSuchVersionException missing(Fingerprint manifest) {
-    return new NoSuchVersionException("the store has no version with the id " + manifest.toHex());
+    return new NoSuchVersionException("the store has no version with the ID " + manifest.toHex());
   }
 
   private static List<String> names(ImageRights rights, Catalog catalog) throws IOException {
@@ -194,7 +194,7 @@ public final class VersionFinder {
       throw new NoSuchVersionException(
           "there is no image '"
               + digits
-              + "', and no version id or disk SHA-256 starts with these digits; run 'intarsia digest"
+              + "', and no version ID or disk SHA-256 starts with these digits; run 'intarsia digest"
               + " NAME' to compute a missing SHA-256");
     }
     return all;

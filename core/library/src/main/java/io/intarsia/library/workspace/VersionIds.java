@@ -59,7 +59,7 @@ final class VersionIds {
       throw new LibraryException(
           "'"
               + digits
-              + "' is ambiguous; it matches these ids: "
+              + "' is ambiguous; it matches these IDs: "
               + ids.found.entrySet().stream()
                   .map(each -> each.getKey() + " (" + names(each.getValue()) + ")")
                   .collect(Collectors.joining(", ")));

@@ -67,7 +67,7 @@ class ReceiverRightsTest {
     assertThat(administrator.transfer().missing(List.of(), new ByteArrayInputStream(name)))
         .containsExactly(0);
     assertThatThrownBy(() -> receiver.missing(List.of(secret.id()), new ByteArrayInputStream(name)))
-        .hasMessageContaining("no version with the id");
+        .hasMessageContaining("no version with the ID");
     assertThatThrownBy(() -> receiver.finish(secret, List.of(), "mine", Progress.none()))
         .hasMessageContaining("was not received");
   }

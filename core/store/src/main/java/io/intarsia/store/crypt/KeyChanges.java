@@ -117,7 +117,8 @@ public final class KeyChanges {
       KeyFile file = now.file();
       KeySlot gone = file.slot(id);
       if (gone == null) {
-        throw new KeyException("the store has no key " + id + " (see intarsia key list)");
+        throw new KeyException(
+            "the store has no key " + id + "; run 'intarsia key list' to list the keys");
       }
       if (file.slots().size() == 1) {
         throw new KeyException("cannot remove key " + id + ": it is the last key of the store");

@@ -83,6 +83,6 @@ final class Primitives {
   }
 
   static IllegalStateException missing(GeneralSecurityException e) {
-    return new IllegalStateException("every JDK 25 can do this", e);
+    return new IllegalStateException("a required cryptographic algorithm is not available", e);
   }
 }

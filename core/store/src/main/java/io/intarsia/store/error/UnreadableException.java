@@ -22,7 +22,7 @@ public final class UnreadableException extends IOException {
             + ": "
             + what
             + "; if the error persists, copy the store without this file to a healthy disk and run"
-            + " intarsia repair on the copy",
+            + " 'intarsia repair' on the copy",
         cause);
     this.file = file;
     this.what = what;

@@ -22,7 +22,7 @@ public final class IndexLayout {
 
   /** Appended to every description of index damage. */
   public static final String ADVICE =
-      "; run intarsia rebuild index (on a copy, if the store is read-only)";
+      "; run 'intarsia rebuild index' (on a copy, if the store is read-only)";
 
   static final String HEADER_MAGIC = "INTINDX\n";
   static final String FOOTER_MAGIC = "INTIEND\n";

@@ -44,13 +44,13 @@ public final class Xml {
   /**
    * The root of a document. It may name no other files.
    *
-   * @throws LibraryException when the text is no XML
+   * @throws LibraryException when the text is not valid XML
    */
   public static Xml parse(String text) throws IOException {
     try {
       return new Xml(builder().parse(new InputSource(new StringReader(text))).getDocumentElement());
     } catch (SAXException e) {
-      throw new LibraryException("a description of the VM is no XML: " + e.getMessage(), e);
+      throw new LibraryException("the VM's description is not valid XML: " + e.getMessage(), e);
     }
   }
 
@@ -63,7 +63,7 @@ public final class Xml {
       builder.setErrorHandler(new DefaultHandler());
       return builder;
     } catch (ParserConfigurationException e) {
-      throw new IllegalStateException("the JDK's parser has these features", e);
+      throw new IllegalStateException("the JDK's XML parser lacks a required feature", e);
     }
   }
 
@@ -181,7 +181,7 @@ public final class Xml {
       writer.transform(new DOMSource(element), new StreamResult(text));
       return text.toString();
     } catch (TransformerException e) {
-      throw new IllegalStateException("every element can be written", e);
+      throw new IllegalStateException("cannot serialize an XML element", e);
     }
   }
 }

@@ -75,7 +75,9 @@ record BackupFinder(Library library, Consumer<String> warnings) {
     ImageReference reference = parse(text);
     if (reference == null) {
       throw new NoSuchVersionException(
-          "there is no such backup of a VM named '" + name + "'; 'intarsia backups' lists the VMs");
+          "there is no such backup of a VM named '"
+              + name
+              + "'; run 'intarsia backups' to list the VMs");
     }
     return library.show(reference);
   }

@@ -85,7 +85,8 @@ public record Restore(
       boolean started = request.start() && error == null;
       if (!started && isLive && hypervisor.lacksAppArmorRule()) {
         progress.note(
-            "AppArmor may deny QEMU access to live images; docs/guides/restore.md has the rule");
+            "AppArmor may deny QEMU access to live images; see docs/guides/restore.md for the"
+                + " required rule");
       }
       List<String> notes =
           Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
@@ -108,7 +109,7 @@ public record Restore(
       throw new LibraryException(
           "the VM cannot start here, so nothing was restored: "
               + String.join("; ", findings.obstacles())
-              + "; --no-start restores it anyway");
+              + "; use --no-start to restore it anyway");
     }
     findings.obstacles().forEach(each -> progress.note("the VM cannot start yet: " + each));
   }
@@ -119,7 +120,9 @@ public record Restore(
       throws IOException {
     if (host.names().contains(identity.name()) || host.uuids().contains(identity.uuid())) {
       throw new LibraryException(
-          "a VM '" + identity.name() + "' has just been defined; restore again for a second one");
+          "a VM named '"
+              + identity.name()
+              + "' was defined during the restore; run the command again to restore a second copy");
     }
     undo.add("the VM " + identity.uuid(), () -> undefine(identity.uuid()));
     new Definer(virsh, definition.text(), findings).define();

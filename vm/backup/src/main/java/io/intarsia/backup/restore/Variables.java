@@ -21,7 +21,7 @@ record Variables(StoredMachine machine, long size) {
     try (InputStream in = machine.openVariables()) {
       long size = in == null ? 0 : in.skip(MAX_BYTES + 1L);
       if (size > MAX_BYTES) {
-        throw new LibraryException("the stored UEFI variables take more than 128 MiB");
+        throw new LibraryException("the stored UEFI variables exceed 128 MiB");
       }
       return new Variables(machine, size);
     }

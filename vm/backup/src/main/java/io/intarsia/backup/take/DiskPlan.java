@@ -54,7 +54,7 @@ sealed interface DiskPlan {
       return new Full(reference + " is damaged");
     }
     if (stored == null) {
-      return new Full(reference + " does not contain it");
+      return new Full(reference + " does not contain this disk");
     }
     if (!stored.source().equals(now.source())) {
       return new Full("its top image was replaced or moved after " + reference);

@@ -38,7 +38,8 @@ record JobCheckIn(
       }
       // The last backup may be damaged or removed. Any other cause fails again.
       for (VmDisk disk : tracking.incremental()) {
-        tracking.readInFull(disk, "cannot build on " + last.reference() + ": " + e.getMessage());
+        tracking.readInFull(
+            disk, "cannot back up incrementally from " + last.reference() + ": " + e.getMessage());
       }
       return store(image, machine, consistency);
     }

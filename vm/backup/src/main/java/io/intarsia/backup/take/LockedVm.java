@@ -126,8 +126,8 @@ record LockedVm(
     try {
       if (!virsh.run("domjobinfo", "--rawstats", uuid()).matches("(?s)[^:]*: *0\\b.*")) {
         throw new LibraryException(
-            "the VM has another job, such as a migration or another tool's backup;"
-                + " 'virsh domjobinfo' shows it");
+            "the VM has another job, such as a migration or another tool's backup; run 'virsh"
+                + " domjobinfo' for details");
       }
     } catch (LibvirtException e) {
       throw new LibraryException(

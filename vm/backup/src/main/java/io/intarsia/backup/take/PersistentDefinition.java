@@ -41,7 +41,7 @@ final class PersistentDefinition {
     for (Xml disk : VmDisk.elements(definition)) {
       if (!attached.contains(target(disk))) {
         warnings.accept(
-            target(disk) + " is not backed up: it is only attached from the next start on");
+            target(disk) + " is not backed up: it will not be attached until the VM's next start");
       }
     }
     return changed ? definition.toString() : text;

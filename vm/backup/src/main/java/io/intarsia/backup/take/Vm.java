@@ -37,7 +37,11 @@ public record Vm(String uuid, String name) {
       }
     }
     throw new LibraryException(
-        "there is no VM '" + name + "' at " + virsh.uri() + "; 'virsh list --all' lists them");
+        "there is no VM '"
+            + name
+            + "' at "
+            + virsh.uri()
+            + "; run 'virsh list --all' to list the VMs");
   }
 
   /** Whether the text is its name or UUID. */

@@ -81,7 +81,8 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     }
     for (String excluded : request.excluded()) {
       if (!targets.contains(excluded)) {
-        progress.note("the VM has no disk " + excluded + ", only " + String.join(", ", targets));
+        progress.note(
+            "the VM has no disk " + excluded + "; its disks are " + String.join(", ", targets));
       }
     }
     return selected;

@@ -41,7 +41,7 @@ final class BlockCipher {
       cipher.doFinal(bytes, 0, bytes.length, bytes, 0);
       mix(tweaks, bytes);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has AES", e);
+      throw new IllegalStateException("AES is not available", e);
     }
   }
 

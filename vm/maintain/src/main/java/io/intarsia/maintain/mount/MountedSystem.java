@@ -109,7 +109,7 @@ final class MountedSystem {
       notes.add(
           "without root, only "
               + system.name()
-              + " is mounted, and new files are owned by your user id; use 'chown 0:0' to give them"
+              + " is mounted, and new files are owned by your user ID; use 'chown 0:0' to give them"
               + " to the image's root user");
     }
   }

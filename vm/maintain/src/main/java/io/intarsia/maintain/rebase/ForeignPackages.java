@@ -31,7 +31,7 @@ final class ForeignPackages {
       DirectoryEntry their = theirs.stored(path);
       if (!isSame(before, our) && !isSame(before, their) && !isSame(our, their)) {
         throw new LibraryException(
-            "packages changed in both the image and its parent image, but only dpkg packages can"
+            "packages changed in both the image and its base image, but only dpkg packages can"
                 + " be merged: see '"
                 + path
                 + "'");

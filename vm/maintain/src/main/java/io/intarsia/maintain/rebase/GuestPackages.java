@@ -48,14 +48,14 @@ final class GuestPackages implements AutoCloseable {
               "dpkg-divert", "--local", "--rename", "--divert", each.to(), "--add", each.path());
       if (mounted.run(command, true, true) != 0) {
         throw new LibraryException(
-            "cannot apply the parent image's dpkg diversion of " + each.path());
+            "cannot apply the base image's dpkg diversion of " + each.path());
       }
     }
   }
 
   /** Runs or simulates the upgrade; fails on unmet dependencies or unwanted removals. */
   List<PackageChange> upgrade(MountedImage mounted, Progress progress) throws IOException {
-    progress.begin("repacking the parent image's packages", -1);
+    progress.begin("repacking the base image's packages", -1);
     PackageArchive archive = new PackageArchive(choice.theirs(), theirs, directory);
     for (DpkgPackage each : choice.offered()) {
       archive.add(each);
@@ -96,8 +96,8 @@ final class GuestPackages implements AutoCloseable {
     }
     if (status != 0 && status != WOULD_GO) {
       throw new LibraryException(
-          "the packages of the image conflict with those of its parent image (see the apt"
-              + " output above); the image was not changed");
+          "the packages of the image conflict with those of its base image (see the apt output"
+              + " above); the image was not changed");
     }
     return plan;
   }
@@ -113,8 +113,8 @@ final class GuestPackages implements AutoCloseable {
     return new LibraryException(
         "the image would lose "
             + String.join(", ", gone)
-            + ": the parent image has no compatible version. Use --online to fetch packages from"
-            + " the image's own sources, or --allow-removals to remove them");
+            + ": the base image has no compatible version. Use --online to fetch packages from the"
+            + " image's own sources, or --allow-removals to remove them");
   }
 
   private static String script() throws IOException {

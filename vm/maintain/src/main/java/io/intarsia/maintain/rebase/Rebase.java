@@ -163,6 +163,6 @@ public final class Rebase {
                 + base.name()
                 + "; run 'intarsia provenance "
                 + image
-                + "' to see its ancestors, or record its parent with 'checkin --derived-from'");
+                + "' to see its ancestors, or record its base image with 'checkin --derived-from'");
   }
 }

@@ -44,7 +44,7 @@ final class BasePieces {
     long pos = from;
     while (pos < to) {
       if (!maps.has(pos)) {
-        throw new IllegalStateException("no stored disk has the byte " + pos);
+        throw new IllegalStateException("no stored disk covers byte " + pos);
       }
       BaseMaps.Placed disk = maps.at(pos);
       long stored = Math.min(to, disk.nextStored(pos));

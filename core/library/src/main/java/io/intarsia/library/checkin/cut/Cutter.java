@@ -198,7 +198,7 @@ public final class Cutter {
     try {
       return Fingerprint.ofSha256(((MessageDigest) digest.clone()).digest());
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("the JDK's SHA-256 can be cloned", e);
+      throw new IllegalStateException("the JDK's SHA-256 cannot be cloned", e);
     }
   }
 }

@@ -79,7 +79,7 @@ public final class FileGuide {
   public static FileGuide none() {
     return new FileGuide(
         fingerprint -> {
-          throw new IllegalStateException("nobody asks for " + fingerprint);
+          throw new IllegalStateException("unexpected request for " + fingerprint);
         },
         new FileNames(),
         Map.of(),

@@ -92,7 +92,7 @@ final class KeptTree {
         directory,
         (name, number) -> {
           if (names.put(ByteBuffer.wrap(name), number) != null) {
-            throw new MalformedException(fs.type(), "a directory has one name twice");
+            throw new MalformedException(fs.type(), "a directory contains a duplicate name");
           }
         });
     return names;

@@ -37,7 +37,7 @@ public final class DiskMatch {
     private static final long serialVersionUID = 1L;
 
     DifferentException() {
-      super("the disk has other bytes");
+      super("the disk contents differ");
     }
   }
 

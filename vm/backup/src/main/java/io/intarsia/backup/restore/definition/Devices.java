@@ -52,7 +52,7 @@ final class Devices {
           return true;
         }
         if (HostAccess.isMissing(device.content())) {
-          access.note(what + " is not installed: using this host's own");
+          access.note(what + " is not installed: using this host's default");
           return false;
         }
         return access.allowsPrivileged(what);

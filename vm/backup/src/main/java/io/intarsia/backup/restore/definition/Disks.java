@@ -32,7 +32,7 @@ final class Disks {
       Xml disk = devices.add("disk").set("device", "disk");
       disk.add("target").set("dev", each.getKey()); // libvirt derives the bus from the name
       stored(disk, each.getValue(), access);
-      access.note(name(disk) + " is added: it is in the backup, but not in the definition");
+      access.note(name(disk) + " was added: it is in the backup, but not in the definition");
     }
   }
 

@@ -56,7 +56,7 @@ final class HostAccess {
   /** Whether the VM may use a resource that it modifies, or that only one VM can use. */
   boolean allowsExclusive(String what) {
     if (besideOriginal) {
-      note("left out, because the original has it: " + what);
+      note("left out, because the original VM uses it: " + what);
       return false;
     }
     return allowsPrivileged(what);

@@ -33,7 +33,8 @@ public record Identity(String name, String uuid, boolean besideOriginal) {
     String wanted =
         chosen == null && !domain.text("name").equals(name) ? domain.text("name") : chosen;
     if (wanted != null && host.names().contains(wanted)) {
-      throw new LibraryException("a VM '" + wanted + "' exists already; choose another --name");
+      throw new LibraryException(
+          "a VM named '" + wanted + "' already exists; choose another --name");
     }
     boolean beside = host.names().contains(name) || host.uuids().contains(uuid);
     String free = beside ? name + "-restored" : name;

@@ -161,7 +161,7 @@ class DefinitionTest {
   void whatOnlyOneVmCanHaveNeedsTrustAndNoOriginal(String device) throws IOException {
     String stored = domain("", device);
     assertLeftOut(restore(stored, EMPTY, false), "without --trust");
-    assertLeftOut(restore(stored, WITH_ORIGINAL, true), "the original has it");
+    assertLeftOut(restore(stored, WITH_ORIGINAL, true), "the original VM uses it");
     assertGranted(restore(stored, EMPTY, true));
   }
 
@@ -234,7 +234,7 @@ class DefinitionTest {
     Xml disk = Xml.parse(made.text()).all("devices/disk").getLast();
     assertThat(disk.get("target", "dev")).isEqualTo("sda");
     assertThat(disk.get("source", "file")).isEqualTo("/new/web.qcow2");
-    assertThat(made.notes()).anyMatch(note -> note.contains("sda is added"));
+    assertThat(made.notes()).anyMatch(note -> note.contains("sda was added"));
   }
 
   @Test
