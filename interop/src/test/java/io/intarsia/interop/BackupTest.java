@@ -116,6 +116,18 @@ class BackupTest {
     assertThat(whyInFull(second, 0)).contains("files have changed");
     assertThat(readBytes(second, 1)).isZero();
     assertHas("off@2", system, data);
+
+    // A writer that ignores QEMU's locks, as one on another host does.
+    List<String> writing =
+        withVirsh(
+            """
+            case $* in *backup-begin*) echo new | dd of=data.raw conv=notrunc status=none ;; esac
+            exec /usr/bin/virsh "$@"
+            """);
+    Cli.Outcome torn = Cli.end(cli.start(writing, "backup", "off"));
+    assertThat(torn.status()).isEqualTo(1);
+    assertThat(torn.err()).contains("vdb was modified");
+    assertThat(cli.json("versions", "off")).hasSize(2);
     assertNothingLeft("off");
   }
 

@@ -54,11 +54,17 @@ public record StoredMachine(
    * @param inCheckpoint whether the checkpoint covers it
    * @param dirtyBitmap the in-memory bitmap that records later writes; empty for none
    * @param fingerprint of the metadata of a stopped VM's files; empty if that proves nothing
+   * @param backing a digest of the metadata of its backing files; empty if unknown
    */
   public record Disk(
-      String target, String source, boolean inCheckpoint, String dirtyBitmap, String fingerprint) {
+      String target,
+      String source,
+      boolean inCheckpoint,
+      String dirtyBitmap,
+      String fingerprint,
+      String backing) {
     public Disk(String target, String source, boolean inCheckpoint) {
-      this(target, source, inCheckpoint, "", "");
+      this(target, source, inCheckpoint, "", "", "");
     }
   }
 
@@ -97,7 +103,8 @@ public record StoredMachine(
         disk.get("source"),
         disk.get("bitmap").equals("yes"),
         disk.get("dirty-bitmap"),
-        disk.get("fingerprint"));
+        disk.get("fingerprint"),
+        disk.get("backing"));
   }
 
   private static byte @Nullable [] attachment(Library library, VersionDetails version, String name)
@@ -133,7 +140,8 @@ public record StoredMachine(
           .set("source", disk.source)
           .set("bitmap", disk.inCheckpoint ? "yes" : "no")
           .set("dirty-bitmap", disk.dirtyBitmap)
-          .set("fingerprint", disk.fingerprint);
+          .set("fingerprint", disk.fingerprint)
+          .set("backing", disk.backing);
     }
     List<Attachment> files = new ArrayList<>();
     files.add(new Attachment(DEFINITION, (definition + "\n").getBytes(StandardCharsets.UTF_8)));

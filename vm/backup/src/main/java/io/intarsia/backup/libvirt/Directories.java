@@ -37,6 +37,13 @@ public record Directories(String uri, Map<String, String> environment) {
     return of("/var/lib", "XDG_DATA_HOME", ".local/share").resolve("libvirt/images");
   }
 
+  /** The log to which libvirt appends whenever it starts or stops a VM. */
+  public Path log(String vm) {
+    return of("/var/log", "XDG_CACHE_HOME", ".cache")
+        .resolve(areOfSystem() ? "libvirt/qemu" : "libvirt/qemu/log")
+        .resolve(vm + ".log");
+  }
+
   private Path of(String system, String variable, String inHome) {
     String set = areOfSystem() ? system : environment.getOrDefault(variable, "");
     return set.isEmpty()

@@ -30,6 +30,7 @@ final class ChangeTracking {
   private final String newBitmap;
   private final Map<VmDisk, DiskPlan> plans = new HashMap<>();
   private final Map<VmDisk, DiskFiles> files = new HashMap<>();
+  private final Map<VmDisk, String> backing = new HashMap<>();
   private final Map<VmDisk, String> oldBitmaps = new HashMap<>();
   private List<VmDisk> inNewCheckpoint;
   private List<VmDisk> withNewBitmap = List.of();
@@ -109,6 +110,7 @@ final class ChangeTracking {
             DiskFiles.of(vm.virsh(), vm.element(disk), bitmaps.topNode(disk).at("image"));
         files.put(disk, chain);
       }
+      backing.put(disk, DiskFiles.backing(vm.virsh(), vm.element(disk)));
       plans.put(disk, choose(disk));
       if (plan(disk) instanceof DiskPlan.Bitmap(String name) && policy.names().isBitmap(name)) {
         oldBitmaps.put(disk, name);
@@ -129,6 +131,7 @@ final class ChangeTracking {
             disk.source(),
             disk.whyUntrackable(),
             fingerprint(disk),
+            backing.getOrDefault(disk, ""),
             ours,
             policy.existing()));
   }
@@ -214,7 +217,8 @@ final class ChangeTracking {
               disk.source(),
               inNewCheckpoint.contains(disk) || keepsOldCheckpoint(disk),
               withNewBitmap.contains(disk) ? newBitmap : "",
-              fingerprint(disk)));
+              fingerprint(disk),
+              backing.getOrDefault(disk, "")));
     }
     return stored;
   }

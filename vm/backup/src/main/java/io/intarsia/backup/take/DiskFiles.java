@@ -85,6 +85,13 @@ record DiskFiles(List<Path> files, String fingerprint, String written) {
     return !attributes(files, WRITE_ATTRIBUTES).equals(written);
   }
 
+  /** A digest of the identity, size and mtime of a disk's backing files, given its live XML. */
+  static String backing(Virsh virsh, Xml disk) throws IOException {
+    Xml below = disk.first("backingStore");
+    String files = below == null ? "" : of(virsh, below, Json.EMPTY).written;
+    return UUID.nameUUIDFromBytes(files.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
   private static String attributes(List<Path> files, String names) throws IOException {
     StringBuilder text = new StringBuilder();
     for (Path file : files) {

@@ -32,6 +32,7 @@ sealed interface DiskPlan {
    *
    * @param untrackable see {@link VmDisk#whyUntrackable}
    * @param fingerprint of its files; empty if that proves nothing
+   * @param backing see {@link DiskFiles#backing}
    * @param bitmaps the intact bitmaps on its top node
    * @param checkpoints those that libvirt has a record of
    */
@@ -40,6 +41,7 @@ sealed interface DiskPlan {
       String source,
       @Nullable String untrackable,
       String fingerprint,
+      String backing,
       Set<String> bitmaps,
       Set<String> checkpoints) {}
 
@@ -66,7 +68,10 @@ sealed interface DiskPlan {
       return new Full(now.untrackable());
     }
     if (stored.inCheckpoint()) {
-      return sinceCheckpoint(previous.checkpoint(), reference, now);
+      // A checkpoint outlives QEMU, and does not notice 'qemu-img rebase -u' or a changed template.
+      return stored.backing().isEmpty() || stored.backing().equals(now.backing())
+          ? sinceCheckpoint(previous.checkpoint(), reference, now)
+          : new Full("its backing files have changed since " + reference);
     }
     if (!stored.dirtyBitmap().isEmpty()) {
       return now.bitmaps().contains(stored.dirtyBitmap())
@@ -74,7 +79,7 @@ sealed interface DiskPlan {
           : new Full(
               "the dirty bitmap of "
                   + reference
-                  + " is gone, as after a "
+                  + " is gone, for example after a "
                   + (now.running() ? "restart or migration" : "shutdown"));
     }
     if (now.running()) {

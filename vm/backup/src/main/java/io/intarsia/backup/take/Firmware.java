@@ -23,6 +23,10 @@ final class Firmware {
     if (definition.first("devices/tpm") != null) {
       progress.note("the state of its TPM is not backed up; keep the guest's recovery keys");
     }
+    if (definition.all("devices/memory").stream()
+        .anyMatch(m -> m.get("model").matches("nvdimm|virtio-pmem"))) {
+      progress.note("its persistent memory is not backed up");
+    }
     String source = definition.get("os/nvram/source", "file");
     String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
     if (path.isEmpty() && definition.get("os", "firmware").equals("efi")) {

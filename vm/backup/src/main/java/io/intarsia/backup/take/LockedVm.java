@@ -148,6 +148,23 @@ record LockedVm(
     }
   }
 
+  /** The size of libvirt's log of the VM, which grows with each start. */
+  long logBytes() {
+    return new Directories(virsh.uri(), System.getenv()).log(vm.name()).toFile().length();
+  }
+
+  /**
+   * Whether a stopped VM has been started. QEMU's locks prevent that only if a disk is a file:
+   * libvirt gives each QEMU its own device nodes.
+   *
+   * @param logBytes the result of {@link #logBytes} before the disks were read
+   */
+  boolean wasStarted(long logBytes) throws IOException {
+    return !isRunning()
+        && disks.stream().anyMatch(disk -> disk.file() == null)
+        && (logBytes() != logBytes || virsh.run("list", "--uuid").contains(vm.uuid()));
+  }
+
   private static List<String> images(Xml domain) {
     return VmDisk.elements(domain).stream()
         .map(disk -> disk.get("target", "dev") + " " + disk.get("source", "index"))

@@ -51,7 +51,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       progress.note(
           "skipped: the VM is off here, its disks may be shared, and its last backup came from "
               + host
-              + ", where it may be running");
+              + ", where it may be running; to take over, back it up once while it runs here");
       return null;
     }
     return storeStopped(state, disks, last);
@@ -96,7 +96,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       progress.note("the VM has a saved state; its memory is not backed up");
     }
     List<VmDisk> qcow2 = disks.stream().filter(VmDisk::supportsCheckpoints).toList();
-    boolean safe = !saved && qcow2.stream().noneMatch(VmDisk::mayBeShared);
+    boolean safe = !saved && qcow2.stream().allMatch(VmDisk::isLocalAndWritable);
     ChangeTracking.Policy policy = policy(safe && request.tracking() != Tracking.BITMAPS);
     if (!policy.mayCreate() && policy.existing().isEmpty()) {
       policy = policy.readOnly();
@@ -134,6 +134,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       Consistency unfrozen)
       throws IOException {
     vm.requireNoJob();
+    long logBytes = vm.logBytes();
     ScratchSpace scratch = new ScratchSpace(vm, request.scratch());
     ChangeTracking tracking = new ChangeTracking(vm, last, policy, progress::note);
     BackupResult result = null;
@@ -145,11 +146,20 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         vm.requireSameDisks();
         Consistency consistency = freeze == Freeze.Outcome.HELD ? Consistency.FROZEN : unfrozen;
         StoredMachine machine = machine(vm, state, tracking, consistency, freeze);
-        result =
-            requireUnmodified(
-                new JobCheckIn(library, vm, job, tracking, last, progress)
-                    .run(request.image(), machine, consistency),
-                tracking);
+        BackupResult stored =
+            new JobCheckIn(library, vm, job, tracking, last, progress)
+                .run(request.image(), machine, consistency);
+        VmDisk modified = tracking.modifiedMeanwhile();
+        if (modified != null) {
+          throw discard(
+              stored,
+              modified.target()
+                  + " was modified during the backup; the VM may be running on another host");
+        }
+        if (vm.wasStarted(logBytes)) {
+          throw discard(stored, "the VM was started during its backup");
+        }
+        result = stored;
         tracking.commit();
       }
       tracking.removeOld();
@@ -174,21 +184,15 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     return freeze.outcome();
   }
 
-  /** A writer that ignores QEMU's locks, or runs on another host, would leave a torn version. */
-  private BackupResult requireUnmodified(BackupResult result, ChangeTracking tracking)
-      throws IOException {
-    VmDisk modified = tracking.modifiedMeanwhile();
-    if (modified == null) {
-      return result;
-    }
-    String problem = modified.target() + " was modified during the backup, although the VM is off";
+  /** Removes a version whose disks were written to while they were read. */
+  private LibraryException discard(BackupResult result, String problem) {
     ImageReference torn = new ImageReference(request.image(), result.version().version());
     try {
       library.remove(torn, false);
+      return new LibraryException(problem);
     } catch (IOException e) {
-      throw new LibraryException(problem + "; do not restore " + torn, e);
+      return new LibraryException(problem + "; do not restore " + torn, e);
     }
-    throw new LibraryException(problem + "; check whether it is running on another host");
   }
 
   private static IOException explain(IOException failure, LockedVm vm) {

@@ -100,6 +100,10 @@ record VmDisk(Xml xml, @Nullable Path file, String source, Json qcow2) {
     return file == null || !DiskFiles.isLocal(file);
   }
 
+  boolean isLocalAndWritable() {
+    return file != null && DiskFiles.isLocal(file) && Files.isWritable(file);
+  }
+
   /** Why a dirty bitmap could miss writes to it; null if it cannot. */
   @Nullable String whyUntrackable() {
     if (xml.get("device").equals("lun")) {

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 /** When a disk may be read only in part. */
 class DiskPlanTest {
   private static final String SOURCE = "/images/web.qcow2 12";
-  private static final Disk WITH_BITMAP = new Disk("vda", SOURCE, false, "night", "");
-  private static final Disk WITH_CHECKPOINT = new Disk("vda", SOURCE, true);
-  private static final Disk WITH_FINGERPRINT = new Disk("vda", SOURCE, false, "", "print");
+  private static final Disk WITH_BITMAP = new Disk("vda", SOURCE, false, "night", "", "");
+  private static final Disk WITH_CHECKPOINT = new Disk("vda", SOURCE, true, "", "", "template");
+  private static final Disk WITH_FINGERPRINT = new Disk("vda", SOURCE, false, "", "print", "");
 
   @Test
   void aBitmapIsTrustedOnlyUnderTheRecordedName() {
@@ -41,6 +41,13 @@ class DiskPlanTest {
   }
 
   @Test
+  void aCheckpointDoesNotCountOnOtherBackingFiles() {
+    Disk rebased = new Disk("vda", SOURCE, true, "", "", "old template");
+    assertFull(after(rebased), stopped("", Set.of("point")), "backing files have changed");
+    assertFull(after(rebased), running(Set.of(), Set.of("point")), "backing files have changed");
+  }
+
+  @Test
   void aStoppedVmIsSkippedOnlyWithAnEqualFingerprint() {
     assertThat(DiskPlan.choose(after(WITH_FINGERPRINT), stopped("print", Set.of())))
         .isEqualTo(new DiskPlan.Unchanged());
@@ -61,9 +68,10 @@ class DiskPlanTest {
     Set<String> night = Set.of("night");
     assertFull(
         after(WITH_BITMAP),
-        new Current(true, "/images/web.qcow2 13", null, "", night, Set.of()),
+        new Current(true, "/images/web.qcow2 13", null, "", "", night, Set.of()),
         "replaced");
-    assertFull(after(WITH_BITMAP), new Current(true, SOURCE, "SCSI", "", night, Set.of()), "SCSI");
+    assertFull(
+        after(WITH_BITMAP), new Current(true, SOURCE, "SCSI", "", "", night, Set.of()), "SCSI");
   }
 
   private static Previous after(@Nullable Disk disk) {
@@ -71,11 +79,11 @@ class DiskPlanTest {
   }
 
   private static Current running(Set<String> bitmaps, Set<String> checkpoints) {
-    return new Current(true, SOURCE, null, "", bitmaps, checkpoints);
+    return new Current(true, SOURCE, null, "", "template", bitmaps, checkpoints);
   }
 
   private static Current stopped(String fingerprint, Set<String> bitmaps) {
-    return new Current(false, SOURCE, null, fingerprint, bitmaps, Set.of("point"));
+    return new Current(false, SOURCE, null, fingerprint, "template", bitmaps, Set.of("point"));
   }
 
   private static void assertFull(@Nullable Previous previous, Current now, String reason) {
