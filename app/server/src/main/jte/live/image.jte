@@ -4,7 +4,7 @@
 @import io.intarsia.server.page.Shown
 @param Frame frame
 @param ShownLive live
-@param String usualImage
+@param String defaultImage
 @param String key
 !{String host = live.image().host() == null ? "" : Shown.name(live.image().host());}
 @template.layout(frame = frame, heading = @`
@@ -37,13 +37,13 @@
 <p>A commit saves the current state of the disk as a new version.@if(live.isOpen()) The VM keeps running, so the version is crash-consistent. For a clean file system, run <kbd>fsfreeze</kbd> in the guest first.@endif</p>
 <input type="hidden" name="key" value="${key}">
 <input type="hidden" name="seen" value="${live.state().mark()}">
-<label>Target image <input name="image" placeholder="${usualImage.isEmpty() ? "a new image, or one of yours" : usualImage}" required="${usualImage.isEmpty()}" maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"></label>
+<label>Target image <input name="image" placeholder="${defaultImage.isEmpty() ? "a new image, or one of yours" : defaultImage}" required="${defaultImage.isEmpty()}" maxlength="200" pattern="[A-Za-z0-9][A-Za-z0-9._\-]*"></label>
 <label>Message <input name="message" maxlength="400"></label>
 <label class="check"><input type="checkbox" name="keep-default" value="1"> Keep the current default version</label>
 <button>Commit</button>
 </form>
 <p>From the command line:</p>
-<pre class="command">intarsia --store ${frame.server()} commit ${live.name()}${usualImage.isEmpty() ? " IMAGE" : ""}</pre>
+<pre class="command">intarsia --store ${frame.server()} commit ${live.name()}${defaultImage.isEmpty() ? " IMAGE" : ""}</pre>
 @else
 <p>The written data is on host ${host}, so this server cannot commit it. Run this command on that host@if(live.image().gone()) when it is back@else (the VM can keep running)@endif:</p>
 <pre class="command">intarsia commit ${live.name()}${live.record().base() == null ? " IMAGE" : ""}</pre>

@@ -96,7 +96,7 @@ public final class Inserter implements AutoCloseable {
     if (reference(fingerprint)) {
       return false;
     }
-    makeRoom();
+    checkpointIfFull();
     Base base = base(like.resembled(), length);
     if (base == null) {
       pipeline.addChunk(fingerprint, bytes, offset, length);
@@ -115,7 +115,7 @@ public final class Inserter implements AutoCloseable {
     if (reference(fingerprint)) {
       return false;
     }
-    makeRoom();
+    checkpointIfFull();
     pipeline.addChunkApart(fingerprint, bytes, offset, length);
     newChunks++;
     newChunkBytes += length;
@@ -174,7 +174,7 @@ public final class Inserter implements AutoCloseable {
     if (reference(fingerprint)) {
       return fingerprint;
     }
-    makeRoom();
+    checkpointIfFull();
     referenceAll(object.objectRefs());
     referenceAll(object.chunkRefs());
     pipeline.addObject(fingerprint, encoded);
@@ -244,7 +244,7 @@ public final class Inserter implements AutoCloseable {
     finished = true;
   }
 
-  private void makeRoom() throws IOException {
+  private void checkpointIfFull() throws IOException {
     if (pending.size() >= PendingIndex.CHECKPOINT) {
       checkpoint();
       store.mergeIndex();

@@ -14,8 +14,8 @@ final class Answer {
 
   private Answer() {}
 
-  static int mostBytes(int numbers) {
-    return Float.BYTES + NumberCoder.mostBytes(numbers);
+  static int maxBytes(int numbers) {
+    return Float.BYTES + NumberCoder.maxBytes(numbers);
   }
 
   private static float step(float noise) {

@@ -16,7 +16,7 @@ record Level(int plane, int number, int width, int height, int percent) {
   private static final int MAX_ROW = 1 << 16;
 
   /** Rows of a level, roughly, if they are not of the shortest or longest kind. */
-  private static final int USUAL_ROWS = 9;
+  private static final int TYPICAL_ROWS = 9;
 
   private static final int MAX_GROUP = 1 << 20;
   private static final int BANDS = 3;
@@ -28,7 +28,7 @@ record Level(int plane, int number, int width, int height, int percent) {
   /** A power of 4. */
   int rowLength() {
     int length = MAX_ROW;
-    while (length > SHORTEST_ROW && length * USUAL_ROWS > size()) {
+    while (length > SHORTEST_ROW && length * TYPICAL_ROWS > size()) {
       length /= 4;
     }
     return length;

@@ -40,7 +40,7 @@ abstract sealed class NumberCoder permits NumberWriter, NumberReader {
   }
 
   /** How many bytes so many numbers can have. */
-  static int mostBytes(int numbers) {
+  static int maxBytes(int numbers) {
     return Long.BYTES * (numbers + 2);
   }
 

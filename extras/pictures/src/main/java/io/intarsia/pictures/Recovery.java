@@ -22,7 +22,7 @@ final class Recovery {
     for (int plane = 0; plane < header.planes(); plane++) {
       for (Level level : header.levels(plane)) {
         for (int group = 0; !level.isWhole() && group < level.groups(); group++) {
-          Block.read(in, NumberCoder.mostBytes(level.sampleCount(group)), "samples");
+          Block.read(in, NumberCoder.maxBytes(level.sampleCount(group)), "samples");
         }
       }
     }
@@ -92,7 +92,7 @@ final class Recovery {
     for (int group = 0; group < level.groups(); group++) {
       int from = level.firstRow(group) * level.rowLength();
       int to = level.firstRow(group + 1) * level.rowLength();
-      byte[] block = Block.read(answer, Answer.mostBytes(to - from), "answer");
+      byte[] block = Block.read(answer, Answer.maxBytes(to - from), "answer");
       noise += Answer.read(block, numbers, from, to);
     }
     secrets.order(level).restore(numbers);

@@ -26,7 +26,7 @@ public final class Solver {
       for (Level level : header.levels(plane)) {
         for (int group = 0; !level.isWhole() && group < level.groups(); group++) {
           int count = level.sampleCount(group);
-          byte[] block = Block.read(samples, NumberCoder.mostBytes(count), "samples");
+          byte[] block = Block.read(samples, NumberCoder.maxBytes(count), "samples");
           Block.write(answer, solve(level, block, count));
         }
       }

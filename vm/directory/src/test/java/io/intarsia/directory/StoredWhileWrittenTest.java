@@ -38,7 +38,7 @@ class StoredWhileWrittenTest {
   private static final int STEPS = 150;
 
   /** Larger than the least file that is stored, so that all ways are taken. */
-  private static final int MOST_BYTES = 3 << 20;
+  private static final int MAX_BYTES = 3 << 20;
 
   @TempDir private Path temporary;
   private Library library;
@@ -152,7 +152,7 @@ class StoredWhileWrittenTest {
     int size = model.bytes.length;
     return switch (random.nextInt(10)) {
       case 0 -> {
-        int to = random.nextInt(4) == 0 ? 0 : random.nextInt(MOST_BYTES);
+        int to = random.nextInt(4) == 0 ? 0 : random.nextInt(MAX_BYTES);
         file.truncate(to);
         model.bytes = Arrays.copyOf(model.bytes, to);
         yield "truncated";
@@ -180,7 +180,7 @@ class StoredWhileWrittenTest {
         yield "copied";
       }
       default -> {
-        int offset = random.nextInt(MOST_BYTES);
+        int offset = random.nextInt(MAX_BYTES);
         byte[] bytes = new byte[1 + random.nextInt(random.nextBoolean() ? 100 : 1 << 20)];
         random.nextBytes(bytes);
         file.write(offset, ByteBuffer.wrap(bytes));

@@ -11,5 +11,6 @@ import java.time.Duration;
  * @param stall how long a client may stall while others wait for its buffer
  */
 record Limits(int clients, int buffers, Duration handshake, Duration stall) {
-  static final Limits USUAL = new Limits(1000, 256, Duration.ofSeconds(10), Duration.ofSeconds(10));
+  static final Limits DEFAULT =
+      new Limits(1000, 256, Duration.ofSeconds(10), Duration.ofSeconds(10));
 }

@@ -25,7 +25,7 @@ public record NbdAddress(
     String export,
     boolean tls,
     @Nullable Path certificates) {
-  private static final int USUAL_PORT = 10809;
+  private static final int DEFAULT_PORT = 10809;
 
   /** Whether a text looks like such a URI, and not like a file. */
   public static boolean isMeant(String text) {
@@ -60,7 +60,7 @@ public record NbdAddress(
     String path = uri.getPath();
     return new NbdAddress(
         isUnix || host == null ? null : host.replaceAll("[\\[\\]]", ""),
-        uri.getPort() < 0 ? USUAL_PORT : uri.getPort(),
+        uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort(),
         isUnix && socket != null ? Path.of(socket) : null,
         path.startsWith("/") ? path.substring(1) : path,
         isTls,

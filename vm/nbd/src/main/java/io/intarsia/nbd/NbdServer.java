@@ -57,7 +57,7 @@ public final class NbdServer implements AutoCloseable {
       Exports exports,
       @Nullable TlsIdentity identity,
       Consumer<String> log) {
-    return start(listener, exports, identity, log, Limits.USUAL);
+    return start(listener, exports, identity, log, Limits.DEFAULT);
   }
 
   static NbdServer start(

@@ -27,8 +27,8 @@ final class ReconnectingClient implements Closeable {
 
   /** The timeouts for a reply ({@code silence}) and for reconnecting (zero: do not reconnect). */
   record Timeout(Duration silence, Duration restart) {
-    static final Timeout USUAL = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
-    static final Timeout ONE_CONNECTION = new Timeout(USUAL.silence, Duration.ZERO);
+    static final Timeout DEFAULT = new Timeout(Duration.ofMinutes(2), Duration.ofMinutes(1));
+    static final Timeout ONE_CONNECTION = new Timeout(DEFAULT.silence, Duration.ZERO);
   }
 
   @FunctionalInterface

@@ -35,7 +35,7 @@ public final class RemoteDisk implements ByteSource {
 
   /** Opens a disk that reconnects when needed; throws {@link LibraryException} on failure. */
   public static RemoteDisk open(NbdAddress address) throws IOException {
-    return open(address, null, Timeout.USUAL);
+    return open(address, null, Timeout.DEFAULT);
   }
 
   /**

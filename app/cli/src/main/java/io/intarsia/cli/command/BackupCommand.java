@@ -105,7 +105,7 @@ final class BackupCommand extends LibraryCommand {
   }
 
   private Virsh virsh() {
-    return connect.isAbsent() ? Virsh.usual() : new Virsh(connect.get());
+    return connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
   }
 
   /** The first backup creates the default store, as the first check-in does. */

@@ -123,7 +123,7 @@ final class RestoreCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     Signals.needTime();
-    Virsh virsh = connect.isAbsent() ? Virsh.usual() : new Virsh(connect.get());
+    Virsh virsh = connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
     RestoreRequest.Disks disks =
         copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get());
     RestoreRequest request =

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param login {@code NAME:PASSWORD} for the proxy, or null
  */
 public record WebProxy(String host, int port, @Nullable String login) {
-  private static final int USUAL_PORT = 1080;
+  private static final int DEFAULT_PORT = 1080;
   private static final List<String> HTTPS_VARIABLES =
       List.of("https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY");
 
@@ -57,7 +57,7 @@ public record WebProxy(String host, int port, @Nullable String login) {
         String login = address.getRawUserInfo();
         return new WebProxy(
             host.replaceAll("[\\[\\]]", ""),
-            address.getPort() < 0 ? USUAL_PORT : address.getPort(),
+            address.getPort() < 0 ? DEFAULT_PORT : address.getPort(),
             login == null
                 ? null
                 : URLDecoder.decode(login.replace("+", "%2B"), StandardCharsets.UTF_8));

@@ -32,11 +32,11 @@ final class LivePage {
     visit.show(
         live.name(),
         "live/image.jte",
-        Map.of("live", live, "usualImage", usualImage(visit, live), "key", FormKey.random()));
+        Map.of("live", live, "defaultImage", defaultImage(visit, live), "key", FormKey.random()));
   }
 
   /** The default target image for a commit; "" if the user must specify one. */
-  private static String usualImage(Visit visit, ShownLive live) throws IOException {
+  private static String defaultImage(Visit visit, ShownLive live) throws IOException {
     LiveRecord.Base base = live.readableBase();
     if (live.record().formerName() != null) {
       return live.name();

@@ -115,13 +115,14 @@ public record Mail(List<String> to, String from, String server, @Nullable String
   private Properties properties(URI relay, OutwardConnections outward) throws IOException {
     boolean isTls = relay.getScheme().equals("smtps");
     boolean hasLogin = password != null;
-    int usualPort = isTls ? 465 : hasLogin ? 587 : 25;
+    int defaultPort = isTls ? 465 : hasLogin ? 587 : 25;
     Properties all = new Properties();
     all.put(
         "mail.from",
         address(from).getAddress()); // otherwise the Message-ID reveals the user of this process
     all.put("mail.smtp.host", relay.getHost().replaceAll("[\\[\\]]", ""));
-    all.put("mail.smtp.port", Integer.toString(relay.getPort() < 0 ? usualPort : relay.getPort()));
+    all.put(
+        "mail.smtp.port", Integer.toString(relay.getPort() < 0 ? defaultPort : relay.getPort()));
     all.put("mail.smtp.connectiontimeout", TIMEOUT_MILLIS);
     all.put("mail.smtp.timeout", TIMEOUT_MILLIS);
     all.put("mail.smtp.sendpartial", "true");

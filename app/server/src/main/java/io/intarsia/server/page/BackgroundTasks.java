@@ -116,7 +116,7 @@ final class BackgroundTasks {
     UNDER_WAY.values().removeIf(Work::isOld);
     Work work = UNDER_WAY.get(key);
     if (work == null) {
-      makeRoom(key.user());
+      enforceLimit(key.user());
       work = new Work(pieces.stream().map(BackgroundTasks::start).toList(), System.nanoTime());
       UNDER_WAY.put(key, work);
     }
@@ -124,7 +124,7 @@ final class BackgroundTasks {
   }
 
   /** Evicts a result that was never fetched. */
-  private static void makeRoom(Principal user) throws RefusedException {
+  private static void enforceLimit(Principal user) throws RefusedException {
     List<Key> own = UNDER_WAY.keySet().stream().filter(key -> key.user().equals(user)).toList();
     if (own.size() < MAX_PER_USER) {
       return;

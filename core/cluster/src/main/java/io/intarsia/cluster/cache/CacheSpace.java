@@ -33,7 +33,7 @@ final class CacheSpace {
 
   private final Path directory;
   private final int parts;
-  private final long mostBytes;
+  private final long maxBytes;
 
   /** Bytes of each part; negative until they were counted. */
   private final AtomicLongArray bytes;
@@ -45,11 +45,11 @@ final class CacheSpace {
 
   private volatile long signSeen;
 
-  CacheSpace(Path directory, long mostBytes) {
+  CacheSpace(Path directory, long maxBytes) {
     this.directory = directory;
     this.sign = directory.resolve("count").toFile();
-    this.parts = Math.clamp(mostBytes / MIN_BYTES, 1, FOLDERS);
-    this.mostBytes = mostBytes / parts;
+    this.parts = Math.clamp(maxBytes / MIN_BYTES, 1, FOLDERS);
+    this.maxBytes = maxBytes / parts;
     this.bytes = new AtomicLongArray(parts);
     this.locks = new Object[parts];
     for (int part = 0; part < parts; part++) {
@@ -80,12 +80,12 @@ final class CacheSpace {
       }
     }
     int part = number(name) % parts;
-    if (bytes.get(part) >= 0 && bytes.addAndGet(part, more) <= mostBytes) {
+    if (bytes.get(part) >= 0 && bytes.addAndGet(part, more) <= maxBytes) {
       return;
     }
     synchronized (locks[part]) {
-      if (bytes.get(part) < 0 || bytes.get(part) > mostBytes) {
-        shrink(part, more, mostBytes);
+      if (bytes.get(part) < 0 || bytes.get(part) > maxBytes) {
+        shrink(part, more, maxBytes);
       }
     }
   }
@@ -101,7 +101,7 @@ final class CacheSpace {
   void fit() throws IOException {
     for (int part = 0; part < parts; part++) {
       synchronized (locks[part]) {
-        shrink(part, 0, mostBytes);
+        shrink(part, 0, maxBytes);
       }
     }
   }

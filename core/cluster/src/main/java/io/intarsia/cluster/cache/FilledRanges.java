@@ -28,11 +28,11 @@ public final class FilledRanges {
   private long filledBytes;
   private long fetchedBytes;
 
-  FilledRanges(RangeCache cache, CacheSpace room, Path directory, long mostBytes)
+  FilledRanges(RangeCache cache, CacheSpace room, Path directory, long maxBytes)
       throws IOException {
     this.cache = cache;
     this.room = room;
-    this.stepBytes = Math.max(1, mostBytes / STEPS);
+    this.stepBytes = Math.max(1, maxBytes / STEPS);
     Path last = directory.resolve("filled");
     long seconds = Instant.now().plus(KEPT).getEpochSecond();
     if (Files.exists(last)) {

@@ -25,15 +25,15 @@ public final class RangeCache {
   private static final int CHECKSUM_BYTES = 8;
 
   private final Path directory;
-  private final long mostBytes;
+  private final long maxBytes;
   private final CacheSpace room;
   private final SuspectObjects distrust = new SuspectObjects();
   private final AtomicReference<@Nullable IOException> trouble = new AtomicReference<>();
 
-  public RangeCache(Path directory, long mostBytes) {
+  public RangeCache(Path directory, long maxBytes) {
     this.directory = directory;
-    this.mostBytes = mostBytes;
-    this.room = new CacheSpace(directory, mostBytes);
+    this.maxBytes = maxBytes;
+    this.room = new CacheSpace(directory, maxBytes);
   }
 
   @FunctionalInterface
@@ -103,7 +103,7 @@ public final class RangeCache {
 
   /** Starts a prefill; only one may run at a time. */
   public FilledRanges fill() throws IOException {
-    return new FilledRanges(this, room, directory, mostBytes);
+    return new FilledRanges(this, room, directory, maxBytes);
   }
 
   Path file(String object, long position, int length) {

@@ -159,7 +159,7 @@ public final class NodeRows {
   /** Bloom filter sizing: a node's cache size and the false positive rate when it is full. */
   public record Filters(long cacheBytes, double wrong) {
     /** The default. */
-    public static final Filters USUAL = new Filters(100L << 30, 0.01);
+    public static final Filters DEFAULT = new Filters(100L << 30, 0.01);
   }
 
   /** The first caller generates the secret. */
@@ -182,7 +182,8 @@ public final class NodeRows {
           byte[] secret = rows.getBytes(1);
           long cacheBytes = rows.getLong(2);
           return new Agreement(
-              secret, rows.wasNull() ? Filters.USUAL : new Filters(cacheBytes, rows.getDouble(3)));
+              secret,
+              rows.wasNull() ? Filters.DEFAULT : new Filters(cacheBytes, rows.getDouble(3)));
         }
       }
     });

@@ -89,25 +89,25 @@ final class DatabaseMirror implements Closeable {
       changes.renumber();
       now = changes.mark();
     }
-    boolean isAnew =
+    boolean isFullReload =
         isOther
             || now.change() < mark.change() // the database was rolled back in place
             || now.seconds() - mark.seconds() > MAX_OFFLINE_SECONDS;
-    long since = isAnew ? 0 : mark.change();
+    long since = isFullReload ? 0 : mark.change();
     Agreement agreementNow = rows.agreement();
     Mark reached = now;
     file.change(() -> {
-      if (!isAnew) {
+      if (!isFullReload) {
         changes.gone(since, entry -> file.remove(entry.key()));
       }
       // what was deleted and made again is among these
-      file.put("value", isAnew, taker -> changes.values(since, taker));
-      file.put("blob", isAnew, taker -> changes.blobs(since, taker));
+      file.put("value", isFullReload, taker -> changes.values(since, taker));
+      file.put("blob", isFullReload, taker -> changes.blobs(since, taker));
       file.write(nodesNow, agreementNow, reached);
     });
     mark = reached;
     agreement = agreementNow;
-    if (isAnew) {
+    if (isFullReload) {
       old.delete();
     }
   }

@@ -14,19 +14,19 @@ final class IndexFetch {
 
   private final BlobStore blobs;
   private final DatabaseMirror known;
-  private final long mostBytes;
+  private final long maxBytes;
   private final Set<String> fetched = new HashSet<>();
 
-  /** An index larger than {@code mostBytes} is fetched only on demand. */
-  IndexFetch(BlobStore blobs, DatabaseMirror known, long mostBytes) {
+  /** An index larger than {@code maxBytes} is fetched only on demand. */
+  IndexFetch(BlobStore blobs, DatabaseMirror known, long maxBytes) {
     this.blobs = blobs;
     this.known = known;
-    this.mostBytes = mostBytes;
+    this.maxBytes = maxBytes;
   }
 
   /** Fetches what is new in it. */
   void run() throws IOException {
-    if (known.bytes(INDEX) > mostBytes) {
+    if (known.bytes(INDEX) > maxBytes) {
       return;
     }
     List<String> keys = known.keys(INDEX);

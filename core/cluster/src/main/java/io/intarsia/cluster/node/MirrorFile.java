@@ -150,15 +150,17 @@ final class MirrorFile implements Closeable {
     void read(Changes.Taker taker) throws IOException;
   }
 
-  /** Inserts in batches, which is five times faster; {@code isAnew} replaces the whole table. */
-  void put(String table, boolean isAnew, Source source) throws IOException {
+  /**
+   * Inserts in batches, which is five times faster; {@code isFullReload} replaces the whole table.
+   */
+  void put(String table, boolean isFullReload, Source source) throws IOException {
     List<Object> waiting = new ArrayList<>();
     source.read(
         new Changes.Taker() {
           @Override
           public void begin() throws IOException {
             waiting.clear();
-            if (isAnew) {
+            if (isFullReload) {
               writing.update("DELETE FROM " + table);
             }
           }

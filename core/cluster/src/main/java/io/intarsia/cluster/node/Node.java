@@ -76,7 +76,7 @@ public final class Node implements AutoCloseable {
     ClusterLocation.Parts parts = cluster.parts();
     this.rows = new NodeRows(parts.database());
     this.changes = new Changes(parts.database());
-    Filters setting = known.isEmpty() ? Filters.USUAL : known.agreement().filters();
+    Filters setting = known.isEmpty() ? Filters.DEFAULT : known.agreement().filters();
     FilterShape shape = FilterExchange.shape(setting);
     this.own = new OwnFilter(parts.cache(), shape);
     this.peers = new Peers(NodeId.name(id), shape);

@@ -140,7 +140,7 @@ final class PeerFetch implements Ranges.Fetching {
   }
 
   @Override
-  public byte[] fetchAnew(ObjectRange range) throws IOException {
+  public byte[] refetch(ObjectRange range) throws IOException {
     return store(range);
   }
 

@@ -27,7 +27,7 @@ final class Ranges implements RangeCache.Source {
     byte[] fetch(ObjectRange range, boolean forPeer) throws IOException;
 
     /** Fetches a range from the bucket, bypassing peers. */
-    byte[] fetchAnew(ObjectRange range) throws IOException;
+    byte[] refetch(ObjectRange range) throws IOException;
   }
 
   Ranges(RangeCache cache, OwnFilter own, Fetching fetching) {
@@ -79,7 +79,7 @@ final class Ranges implements RangeCache.Source {
               range.length(),
               (object, position, length) ->
                   cache.isDistrusted(object, position, length)
-                      ? fetching.fetchAnew(range)
+                      ? fetching.refetch(range)
                       : fetching.fetch(range, forPeer)));
       own.add(range);
     } catch (IOException | RuntimeException | Error e) {

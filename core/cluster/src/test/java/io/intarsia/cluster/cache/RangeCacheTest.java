@@ -71,8 +71,8 @@ class RangeCacheTest {
     assertEquals(2, read(new RangeCache(directory, 1 << 20), "packs/a", 3)[0]);
   }
 
-  private void fill(long mostBytes, String prefix) throws IOException {
-    FilledRanges filling = new RangeCache(directory, mostBytes).fill();
+  private void fill(long maxBytes, String prefix) throws IOException {
+    FilledRanges filling = new RangeCache(directory, maxBytes).fill();
     for (int i = 0; i < 10; i++) {
       filling.before((_, _, length) -> new byte[length]).read(prefix + i, 7, LENGTH);
     }

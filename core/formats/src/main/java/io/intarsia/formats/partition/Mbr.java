@@ -68,7 +68,7 @@ record Mbr(byte[] sector, boolean signed, Entry[] entries) {
     if (!signed || !indicatorsAreValid() || !hasEntries()) {
       return false;
     }
-    return !BootSectors.isFileSystem(sector) || entriesAreSound(diskSize);
+    return !BootSectors.isFileSystem(sector) || entriesAreValid(diskSize);
   }
 
   private boolean indicatorsAreValid() {
@@ -89,7 +89,7 @@ record Mbr(byte[] sector, boolean signed, Entry[] entries) {
     return false;
   }
 
-  private boolean entriesAreSound(long diskSize) {
+  private boolean entriesAreValid(long diskSize) {
     long sectors = diskSize / SECTOR;
     for (int i = 0; i < ENTRY_COUNT; i++) {
       Entry a = entries[i];

@@ -36,7 +36,7 @@ public final class Qemu {
   }
 
   /** Whether {@code qemu-img check} finds neither damage nor leaks. */
-  public static boolean isSound(Path image) throws IOException {
+  public static boolean isValid(Path image) throws IOException {
     return finished("qemu-img", "check", image.toString()).status == 0;
   }
 

@@ -9,7 +9,7 @@ public final class BootRecorder {
   private static final long BOOT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   private final long beganNanos;
-  private final long mostBlocks;
+  private final long maxBlocks;
   private final Set<Long> blocks = new LinkedHashSet<>();
 
   /** Whether so much was read that this is a copy of the disk, not a boot. */
@@ -20,7 +20,7 @@ public final class BootRecorder {
   /** Takes the opening time, on the clock of the reads, and the disk size in bytes. */
   public BootRecorder(long now, long size) {
     this.beganNanos = now;
-    this.mostBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
+    this.maxBlocks = Math.min(BootTrace.MAX_BLOCKS, size / 2 / BootTrace.BLOCK_BYTES);
   }
 
   public void read(long offset, long length, long now) {
@@ -40,7 +40,7 @@ public final class BootRecorder {
   private synchronized void add(long first, long last) {
     for (long block = first; block <= last && !isCopy; block++) {
       blocks.add(block);
-      if (blocks.size() > mostBlocks) {
+      if (blocks.size() > maxBlocks) {
         isCopy = true;
         blocks.clear();
       }

@@ -10,7 +10,7 @@ import java.util.Set;
 final class Popularity<U> {
   private final DefaultVersions versions;
   private final Units<U> units;
-  private final Tally tally = new Tally(Tally.USUAL_SLOTS);
+  private final Tally tally = new Tally(Tally.DEFAULT_SLOTS);
 
   /** The unit of caching: chunks or frames. */
   interface Units<U> {

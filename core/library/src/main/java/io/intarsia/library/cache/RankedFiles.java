@@ -72,7 +72,7 @@ final class RankedFiles {
         files.delete(key);
       }
     }
-    makeRoom(0);
+    evictUntilFits(0);
   }
 
   private void note(String key, int rank, List<Group.Item> items) throws IOException {
@@ -91,7 +91,7 @@ final class RankedFiles {
     }
   }
 
-  private void makeRoom(long more) throws IOException {
+  private void evictUntilFits(long more) throws IOException {
     while (bytes() > sizeBytes - more) {
       File worst = worstFirst.remove();
       mark(files.chunks(worst.key), 0);
@@ -120,7 +120,7 @@ final class RankedFiles {
     if (bytes > room(rank)) {
       throw Group.malformed(); // received more than was requested
     }
-    makeRoom(bytes);
+    evictUntilFits(bytes);
     note(files.add(encoded), rank, parcel.group().items());
     return encoded.length;
   }

@@ -16,14 +16,14 @@ final class Tally {
   private static final int TABLES = 64;
 
   /** Enough for 3.1 million items in 80 MiB. */
-  static final int USUAL_SLOTS = 1 << 16;
+  static final int DEFAULT_SLOTS = 1 << 16;
 
   private final Table[] tables = new Table[TABLES];
-  private final int mostSlots;
+  private final int maxSlots;
 
   /** The slot limit is per table, and must be a power of two. */
-  Tally(int mostSlots) {
-    this.mostSlots = mostSlots;
+  Tally(int maxSlots) {
+    this.maxSlots = maxSlots;
     Arrays.setAll(tables, _ -> new Table(16));
   }
 
@@ -97,7 +97,7 @@ final class Tally {
     int slots = table.keys.length;
     if (table.size >= slots / 4 * 3) {
       table =
-          slots < mostSlots ? table.best(table.size, 2 * slots) : table.best(table.size / 2, slots);
+          slots < maxSlots ? table.best(table.size, 2 * slots) : table.best(table.size / 2, slots);
       tables[number(key)] = table;
     }
     table.put(key, 2, version, bytes);

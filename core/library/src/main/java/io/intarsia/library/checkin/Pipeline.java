@@ -33,7 +33,7 @@ final class Pipeline implements AutoCloseable {
 
   /** Submits a batch, first consuming finished batches as needed to stay within the limit. */
   void submit(Batch batch) throws IOException {
-    ahead.makeRoom();
+    ahead.awaitCapacity();
     byte[] buffer = freeBuffers.isEmpty() ? new byte[batchBytes] : freeBuffers.pop();
     ahead.submit(() -> cutter.cut(batch, buffer));
   }

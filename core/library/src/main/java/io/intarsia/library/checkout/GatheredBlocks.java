@@ -81,7 +81,7 @@ final class GatheredBlocks implements Closeable {
       throws IOException {
     @Nullable Region dropped;
     synchronized (this) {
-      dropped = makeRoom(start);
+      dropped = evictIfFull(start);
       Region region = open.computeIfAbsent(start, this::begin);
       region.put(disk, bytes, offset, length, zeros);
       if (dropped == null && region.isFull()) {
@@ -94,7 +94,7 @@ final class GatheredBlocks implements Closeable {
   }
 
   /** Evicts the least recently used region if there is no space for another. */
-  private @Nullable Region makeRoom(long start) {
+  private @Nullable Region evictIfFull(long start) {
     if (open.size() < MAX_OPEN || open.containsKey(start)) {
       return null;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * partition table is recognized only with the sector size that it was created for.
  */
 public record GuestSectors(int stated) {
-  private static final int USUAL = 512;
+  private static final int DEFAULT = 512;
 
   public static GuestSectors of(StoredDisk disk, ChunkReader reader) throws IOException {
     if (disk.manifest().sectorBytes() != 0) {
@@ -26,7 +26,7 @@ public record GuestSectors(int stated) {
   }
 
   int bytes() {
-    return stated == 0 ? USUAL : stated;
+    return stated == 0 ? DEFAULT : stated;
   }
 
   /** A warning if this raw file or device cannot preserve the sector size, otherwise null. */
@@ -36,7 +36,7 @@ public record GuestSectors(int stated) {
 
   /** A warning if the format cannot preserve the sector size, otherwise null. */
   @Nullable String lostIn(ContainerFormat format) {
-    return bytes() == USUAL || format.statesSectors()
+    return bytes() == DEFAULT || format.statesSectors()
         ? null
         : ""
             + format.formatName()

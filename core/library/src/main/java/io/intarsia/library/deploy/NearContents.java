@@ -56,7 +56,7 @@ final class NearContents {
     if (parcel == null) {
       return false;
     }
-    boolean[] isSound = {true};
+    boolean[] isIntact = {true};
     Parcels.open(
         parcel,
         codec,
@@ -67,10 +67,10 @@ final class NearContents {
           if (origin.isChunk(chunk, bytes, offset, length)) {
             takenBytes += wanted.write(chunk, bytes, offset, length);
           } else {
-            isSound[0] = false;
+            isIntact[0] = false;
           }
         });
-    return isSound[0];
+    return isIntact[0];
   }
 
   /** The next fill fetches it again. */

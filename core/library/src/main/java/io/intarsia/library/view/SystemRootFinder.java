@@ -43,7 +43,7 @@ final class SystemRootFinder {
 
   /** The system's root, or null when there is no system. */
   @Nullable SystemRoot find() throws IOException {
-    List<String> usual = usualRoots();
+    List<String> usual = commonRoots();
     for (String path : usual) {
       if (holdsSystem(path)) {
         String named = subvolumes(path).getOrDefault("/", path);
@@ -66,7 +66,7 @@ final class SystemRootFinder {
     return null;
   }
 
-  private List<String> usualRoots() {
+  private List<String> commonRoots() {
     List<String> roots = new ArrayList<>();
     if (fs.defaultRoot() != null) {
       roots.add(new String(fs.defaultRoot(), StandardCharsets.UTF_8));
@@ -121,12 +121,12 @@ final class SystemRootFinder {
     return directories;
   }
 
-  private SystemRoot root(String path, Map<String, String> usualMounts) throws IOException {
+  private SystemRoot root(String path, Map<String, String> defaultMounts) throws IOException {
     TreePath directory = find(path, true);
     if (directory == null) {
       throw new IllegalStateException("the root file system has disappeared");
     }
-    Map<String, String> named = new HashMap<>(usualMounts);
+    Map<String, String> named = new HashMap<>(defaultMounts);
     named.putAll(subvolumes(path));
     Map<String, TreePath> mounts = new HashMap<>();
     for (Map.Entry<String, String> mount : named.entrySet()) {

@@ -37,15 +37,15 @@ public final class OrderedWork<T> implements AutoCloseable {
   }
 
   /** Takes finished work until more can be submitted. */
-  public void makeRoom() throws IOException {
+  public void awaitCapacity() throws IOException {
     while (underWay.size() >= maxUnderWay) {
       takeFirst();
     }
   }
 
-  /** Submits work, after {@link #makeRoom}. */
+  /** Submits work, after {@link #awaitCapacity}. */
   public void submit(Callable<T> work) throws IOException {
-    makeRoom();
+    awaitCapacity();
     underWay.add(threads.submit(work));
   }
 

@@ -33,7 +33,7 @@ class DeployTest {
   private static final int CHANGED = 40;
 
   /** Of all changes, those behind the end of the shorter disk among them. */
-  private static final long MOST_BYTES = (CHANGED + 10) * BLOCK;
+  private static final long MAX_BYTES = (CHANGED + 10) * BLOCK;
 
   @TempDir private Path directory;
   private final Random random = Seeded.random();
@@ -90,9 +90,9 @@ class DeployTest {
     assertHolds(second);
     assertThat(result.source()).isEqualTo(DeployResult.Source.NOTE);
     assertThat(result.from()).isEqualTo("disk@1");
-    assertThat(result.writtenBytes()).isBetween(1L, MOST_BYTES);
+    assertThat(result.writtenBytes()).isBetween(1L, MAX_BYTES);
     assertThat(deploy("disk@2").writtenBytes()).isZero();
-    assertThat(deploy("disk@1").writtenBytes()).isLessThan(MOST_BYTES);
+    assertThat(deploy("disk@1").writtenBytes()).isLessThan(MAX_BYTES);
     assertHolds(first);
   }
 
@@ -122,7 +122,7 @@ class DeployTest {
     DeployResult result = deploy("disk@2");
     assertHolds(second);
     assertThat(result.source()).isEqualTo(DeployResult.Source.FILE);
-    assertThat(result.writtenBytes()).isLessThan(MOST_BYTES);
+    assertThat(result.writtenBytes()).isLessThan(MAX_BYTES);
   }
 
   /** Somebody wrote to the file, or copied it with its note. */

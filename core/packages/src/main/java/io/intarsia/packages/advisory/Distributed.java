@@ -38,7 +38,7 @@ final class Distributed {
   }
 
   /** Whether only the distribution's advisories apply, not those of its language. */
-  boolean isMended(InstalledPackage each) {
+  boolean isFixed(InstalledPackage each) {
     return PATCHED_BY_DISTRIBUTION.contains(each.manager()) && isCovered(each);
   }
 

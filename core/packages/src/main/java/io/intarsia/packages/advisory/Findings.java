@@ -43,7 +43,7 @@ public final class Findings {
 
   private static List<Subject> subjects(
       InstalledSoftware software, Distributed distributed, InstalledPackage each) {
-    return distributed.isMended(each) ? List.of() : Subject.of(software.system(), each);
+    return distributed.isFixed(each) ? List.of() : Subject.of(software.system(), each);
   }
 
   private static String key(String family, String name) {

@@ -68,7 +68,7 @@ final class NewPacks {
       int length,
       @Nullable Base base)
       throws IOException {
-    makeRoom();
+    publishIfFull();
     Pipeline to = of(fingerprint, from);
     if (kind == PackLayout.OBJECTS) {
       to.addObject(fingerprint, Arrays.copyOfRange(plain, offset, offset + length));
@@ -81,11 +81,11 @@ final class NewPacks {
 
   /** Copies a dependent frame unchanged. */
   void add(PackId from, PackFrame frame, byte[] stored) throws IOException {
-    makeRoom();
+    publishIfFull();
     of(frame.fingerprint(0), from).addFrame(frame, stored);
   }
 
-  private void makeRoom() throws IOException {
+  private void publishIfFull() throws IOException {
     if (pending.size() >= PendingIndex.CHECKPOINT) {
       publish();
     }

@@ -208,7 +208,7 @@ final class HealFile implements Closeable {
   }
 
   /** Whether nothing of the file is damaged, the copies included. */
-  boolean isSound() throws IOException {
+  boolean isIntact() throws IOException {
     byte[] header = header(length, deal, table);
     long end = length(deal);
     boolean sound =

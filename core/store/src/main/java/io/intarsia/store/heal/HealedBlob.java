@@ -134,7 +134,7 @@ final class HealedBlob implements Blob {
   }
 
   /** Whether the first block and the last two match their checksums. */
-  boolean hasSoundEnds() throws IOException {
+  boolean hasValidEnds() throws IOException {
     byte[] block = new byte[StripeLayout.BLOCK];
     for (int i : new int[] {0, Math.max(0, deal.blocks() - 2), deal.blocks() - 1}) {
       Arrays.fill(block, (byte) 0);

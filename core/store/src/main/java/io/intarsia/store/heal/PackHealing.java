@@ -37,8 +37,8 @@ public final class PackHealing {
         Blob stored = raw.open(pack);
         HealedBlob measured = new HealedBlob(stored, file, () -> {})) {
       return stored.size() == file.packLength()
-          && measured.hasSoundEnds()
-          && (!whole || file.isSound());
+          && measured.hasValidEnds()
+          && (!whole || file.isIntact());
     } catch (NoSuchFileException | StoreException e) {
       return false;
     }
@@ -65,7 +65,7 @@ public final class PackHealing {
       stored.close();
       throw e;
     }
-    boolean isFileSound;
+    boolean isFileIntact;
     Outcome outcome;
     try (HealedBlob healed = new HealedBlob(stored, file, () -> {})) {
       if (isOther(stored, healed)) {
@@ -80,9 +80,9 @@ public final class PackHealing {
           writer.commit();
         }
       }
-      isFileSound = !changes || file.isSound();
+      isFileIntact = !changes || file.isIntact();
     }
-    if (!isFileSound && outcome != Outcome.DAMAGED) {
+    if (!isFileIntact && outcome != Outcome.DAMAGED) {
       measure(raw, pack);
     }
     return outcome;

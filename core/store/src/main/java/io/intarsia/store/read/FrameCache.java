@@ -70,7 +70,7 @@ public final class FrameCache {
   }
 
   /** Evicts frames, but not the newest; returns those likely to be requested again. */
-  private List<Map.Entry<FrameId, byte[]>> makeRoom(Shelf last) {
+  private List<Map.Entry<FrameId, byte[]>> evictIfFull(Shelf last) {
     List<Map.Entry<FrameId, byte[]>> worth = new ArrayList<>();
     while (ahead.bytes > maxBytes / 2 && ahead.frames.size() > 1) {
       drop(ahead, worth);
@@ -173,7 +173,7 @@ public final class FrameCache {
       List<Map.Entry<FrameId, byte[]>> worth;
       synchronized (this) {
         shelf.put(frame, plain);
-        worth = makeRoom(shelf);
+        worth = evictIfFull(shelf);
       }
       result.complete(plain);
       DroppedFrames file = dropped;

@@ -76,7 +76,7 @@ public final class PackReader implements AutoCloseable {
     try {
       return reading.run();
     } catch (DamagedException e) {
-      if (openAnew(pack)) {
+      if (reopen(pack)) {
         try {
           return reading.run();
         } catch (DamagedException again) {
@@ -92,7 +92,7 @@ public final class PackReader implements AutoCloseable {
   }
 
   /** Refreshes a pack's cached copies; false if there are none or parity is already in use. */
-  private boolean openAnew(PackId pack) throws IOException {
+  private boolean reopen(PackId pack) throws IOException {
     synchronized (open) {
       if (healed.contains(pack) && open.containsKey(pack)) {
         return false;

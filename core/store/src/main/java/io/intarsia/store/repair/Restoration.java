@@ -192,7 +192,7 @@ public final class Restoration implements AutoCloseable {
   /** Puts an object unless it is there. */
   void putObject(Fingerprint fingerprint, byte[] encoded) throws IOException {
     if (!has(fingerprint)) {
-      makeRoom();
+      publishIfFull();
       pipeline.addObject(fingerprint, encoded);
     }
   }
@@ -201,7 +201,7 @@ public final class Restoration implements AutoCloseable {
   public void putChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
       throws IOException {
     if (!hasAlone(fingerprint)) {
-      makeRoom();
+      publishIfFull();
       pipeline.addChunk(fingerprint, bytes, offset, length);
     }
   }
@@ -222,11 +222,11 @@ public final class Restoration implements AutoCloseable {
    * deduplicate against it.
    */
   void keepFrame(PackFrame frame, byte[] stored) throws IOException {
-    makeRoom();
+    publishIfFull();
     pipeline.addFrame(frame, stored);
   }
 
-  private void makeRoom() throws IOException {
+  private void publishIfFull() throws IOException {
     if (pending.size() >= PendingIndex.CHECKPOINT) {
       publish();
     }

@@ -116,7 +116,7 @@ final class PackCheck implements AutoCloseable {
       PackFile pack = PackFile.open(id, blob);
       VerifyState.File file = new VerifyState.File(pack.length(), stamp);
       queue.submit(() -> compareWithIndex(pack));
-      if (state.isSound(id, file) && !choice.isSuspect(id)) {
+      if (state.isIntact(id, file) && !choice.isSuspect(id)) {
         long length = storedLength(pack, 0, pack.frames().size());
         frameBytes += length;
         skippedBytes += length;
@@ -242,7 +242,7 @@ final class PackCheck implements AutoCloseable {
     }
     if (findings.isDamaged()) {
       damages.add(PackLayout.key(pack.id()), findings.what(), findings.affected());
-    } else if (findings.isSound()) {
+    } else if (findings.isIntact()) {
       state.sound(pack.id(), findings.file());
     }
   }

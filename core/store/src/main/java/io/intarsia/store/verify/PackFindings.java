@@ -47,7 +47,7 @@ final class PackFindings {
   }
 
   /** Whether all frames were checked and nothing was wrong. */
-  synchronized boolean isSound() {
+  synchronized boolean isIntact() {
     return checkedAll && problems.isEmpty();
   }
 

@@ -91,7 +91,7 @@ public final class Verify {
     BlobStore own = keys.blobs(location.blobs(prefix));
     VerifyState state = VerifyState.load(own, session != null);
     if (options.percent() >= 100 && !options.resume()) {
-      state.beginAnew();
+      state.restart();
     }
     return state;
   }

@@ -61,12 +61,12 @@ final class VerifyState {
   }
 
   /** Whether an interrupted verification found a pack intact, and its file is unchanged. */
-  synchronized boolean isSound(PackId pack, File file) {
+  synchronized boolean isIntact(PackId pack, File file) {
     return file.equals(sound.get(pack));
   }
 
   /** Forgets what an interrupted verification has found. */
-  synchronized void beginAnew() {
+  synchronized void restart() {
     sound.clear();
   }
 

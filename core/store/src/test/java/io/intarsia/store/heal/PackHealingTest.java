@@ -172,7 +172,7 @@ class PackHealingTest {
       assertThat(stored(PACK)).isEqualTo(pack);
       assertThat(stored(HEAL)).hasSizeGreaterThan(30_000);
       try (HealFile again = HealFile.open(raw, HEAL)) {
-        assertThat(again.isSound()).isTrue();
+        assertThat(again.isIntact()).isTrue();
       }
     }
   }

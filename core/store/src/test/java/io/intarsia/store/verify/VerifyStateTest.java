@@ -30,10 +30,10 @@ class VerifyStateTest {
   void whatWasFoundSoundIsRemembered() throws IOException {
     VerifyState state = rememberOne();
     VerifyState next = load();
-    assertThat(next.isSound(PACK, FILE)).isTrue();
-    assertThat(next.isSound(PACK, new VerifyState.File(1001, -5))).isFalse();
-    assertThat(next.isSound(PACK, new VerifyState.File(1000, -4))).isFalse();
-    assertThat(next.isSound(new PackId(PACK.session(), 8), FILE)).isFalse();
+    assertThat(next.isIntact(PACK, FILE)).isTrue();
+    assertThat(next.isIntact(PACK, new VerifyState.File(1001, -5))).isFalse();
+    assertThat(next.isIntact(PACK, new VerifyState.File(1000, -4))).isFalse();
+    assertThat(next.isIntact(new PackId(PACK.session(), 8), FILE)).isFalse();
     assertThat(next.sampleStart()).isEqualTo(state.sampleStart());
   }
 
@@ -41,20 +41,20 @@ class VerifyStateTest {
   void whoBeginsAnewOrComesToTheEndForgetsIt() throws IOException {
     rememberOne();
     VerifyState anew = load();
-    anew.beginAnew();
-    assertThat(anew.isSound(PACK, FILE)).isFalse();
+    anew.restart();
+    assertThat(anew.isIntact(PACK, FILE)).isFalse();
     VerifyState resumed = load();
     resumed.allDone();
-    assertThat(load().isSound(PACK, FILE)).isFalse();
+    assertThat(load().isIntact(PACK, FILE)).isFalse();
   }
 
   @Test
   void anInterruptionBeforeAnythingWasFoundForgetsNothing() throws IOException {
     rememberOne();
     VerifyState anew = load();
-    anew.beginAnew();
+    anew.restart();
     anew.interrupted();
-    assertThat(load().isSound(PACK, FILE)).isTrue();
+    assertThat(load().isIntact(PACK, FILE)).isTrue();
   }
 
   @Test
@@ -73,9 +73,9 @@ class VerifyStateTest {
       byte[] damaged = sound.clone();
       damaged[at] ^= 1;
       Blobs.write(blobs, VerifyState.KEY, damaged);
-      assertThat(load().isSound(PACK, FILE)).as("byte %s", at).isFalse();
+      assertThat(load().isIntact(PACK, FILE)).as("byte %s", at).isFalse();
       Blobs.write(blobs, VerifyState.KEY, Arrays.copyOf(sound, at));
-      assertThat(load().isSound(PACK, FILE)).as("cut at %s", at).isFalse();
+      assertThat(load().isIntact(PACK, FILE)).as("cut at %s", at).isFalse();
     }
   }
 }

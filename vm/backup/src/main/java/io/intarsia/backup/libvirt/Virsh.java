@@ -20,7 +20,7 @@ public record Virsh(String uri) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** The default connection: {@code LIBVIRT_DEFAULT_URI}, or else {@code qemu:///system}. */
-  public static Virsh usual() {
+  public static Virsh forDefaultUri() {
     return new Virsh(System.getenv().getOrDefault("LIBVIRT_DEFAULT_URI", "qemu:///system"));
   }
 

@@ -22,10 +22,10 @@ public final class FileBytes {
   public static final long MAX_BYTES = 1L << 44;
 
   /** The default overlay capacity. Each TiB takes a host file, and most files are smaller. */
-  private static final long USUAL_ROOM = 1L << 40;
+  private static final long DEFAULT_CAPACITY = 1L << 40;
 
   /** Files up to this size get the default capacity. */
-  private static final long USUAL_BYTES = USUAL_ROOM / 4;
+  private static final long SMALL_FILE_BYTES = DEFAULT_CAPACITY / 4;
 
   private static final byte[] NO_KEY = new byte[0];
 
@@ -200,7 +200,9 @@ public final class FileBytes {
         } else {
           Files.createDirectory(files.host().path(number));
           LayeredDisk.create(
-              files.host().path(number), size() > USUAL_BYTES ? MAX_BYTES : USUAL_ROOM, NO_KEY);
+              files.host().path(number),
+              size() > SMALL_FILE_BYTES ? MAX_BYTES : DEFAULT_CAPACITY,
+              NO_KEY);
           files.host().sync(); // before the database refers to it
         }
         DirectoryOwner.give(files.host().path(number));

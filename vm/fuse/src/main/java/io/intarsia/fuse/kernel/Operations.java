@@ -247,7 +247,7 @@ final class Operations {
   void xattr(Message message) throws IOException {
     Node node = nodes.node(message.node());
     byte[] name = message.getName(8);
-    int most = message.getInt(0) == 0 ? node.mostBytesOf(name) : 0;
+    int most = message.getInt(0) == 0 ? node.maxBytesOf(name) : 0;
     byte @Nullable [] value = most > 0 ? new byte[most] : node.xattr(name);
     if (value == null) {
       throw new Refusal(Refusal.ENODATA);

@@ -52,7 +52,7 @@ record DiskNode(Place place, long size, @Nullable Flush flush, Opening opening) 
   }
 
   @Override
-  public int mostBytesOf(byte[] xattr) {
+  public int maxBytesOf(byte[] xattr) {
     return flush != null && Arrays.equals(xattr, FLUSH) ? MAX_VERSION_BYTES : 0;
   }
 

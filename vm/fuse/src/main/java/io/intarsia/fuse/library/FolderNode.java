@@ -7,7 +7,7 @@ import io.intarsia.fuse.node.Node;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A synthetic directory, listed anew each time the kernel needs it. */
+/** A synthetic directory, listed again each time the kernel needs it. */
 record FolderNode(Place place, Opening opening) implements Node {
   private static final int RIGHTS = 5;
 

@@ -50,7 +50,7 @@ public interface Node {
   }
 
   /** The maximum length of an attribute whose read has side effects, for size probes; else 0. */
-  default int mostBytesOf(byte[] xattr) {
+  default int maxBytesOf(byte[] xattr) {
     return 0;
   }
 }

@@ -83,13 +83,13 @@ public final class PeerClient {
     return ask(address, new PeerRequest.ForHealth(peer), 0, silence) != null;
   }
 
-  private byte @Nullable [] ask(String address, PeerRequest question, int mostBytes)
+  private byte @Nullable [] ask(String address, PeerRequest question, int maxBytes)
       throws IOException {
-    return ask(address, question, mostBytes, SILENCE_MILLIS);
+    return ask(address, question, maxBytes, SILENCE_MILLIS);
   }
 
   private byte @Nullable [] ask(
-      String address, PeerRequest question, int mostBytes, int silenceMillis) throws IOException {
+      String address, PeerRequest question, int maxBytes, int silenceMillis) throws IOException {
     byte[] sealed = cipher.seal(question.encode(), new byte[0]);
     HttpURLConnection connection =
         (HttpURLConnection)
@@ -106,7 +106,7 @@ public final class PeerClient {
     switch (status) {
       case HttpURLConnection.HTTP_OK -> {
         try (InputStream in = connection.getInputStream()) {
-          byte[] answer = in.readNBytes(PeerCipher.sealedLength(mostBytes));
+          byte[] answer = in.readNBytes(PeerCipher.sealedLength(maxBytes));
           return cipher.open(answer, PeerCipher.salt(sealed));
         }
       }

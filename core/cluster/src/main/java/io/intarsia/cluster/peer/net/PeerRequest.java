@@ -10,10 +10,10 @@ import java.io.IOException;
 
 /** A request from one node to another. */
 sealed interface PeerRequest {
-  int MOST_BYTES = 1 << 10;
+  int MAX_BYTES = 1 << 10;
 
   /** Longer ranges are never read at once. */
-  int MOST_RANGE_BYTES = 64 << 20;
+  int MAX_RANGE_BYTES = 64 << 20;
 
   /** Requests a range, optionally to be fetched from the store if missing. */
   record ForRange(String asker, ObjectRange range, boolean fetches) implements PeerRequest {}
@@ -66,7 +66,7 @@ sealed interface PeerRequest {
         || range.object().contains("..")
         || range.position() < 0
         || range.length() < 1
-        || range.length() > MOST_RANGE_BYTES) {
+        || range.length() > MAX_RANGE_BYTES) {
       throw new IOException("a node sent an invalid request");
     }
     return new ForRange(asker, range, kind == 2);

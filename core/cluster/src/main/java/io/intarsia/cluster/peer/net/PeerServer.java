@@ -103,7 +103,7 @@ public final class PeerServer implements AutoCloseable {
     byte[] sealed;
     PeerRequest question;
     try (InputStream in = Request.asInputStream(request)) {
-      sealed = in.readNBytes(PeerRequest.MOST_BYTES + 1);
+      sealed = in.readNBytes(PeerRequest.MAX_BYTES + 1);
       question = PeerRequest.decode(cipher.open(sealed, new byte[0]));
     } catch (IOException e) {
       end(response, callback, HttpStatus.FORBIDDEN_403);

@@ -25,7 +25,7 @@ final class AllocationMap {
 
   /** Verifies the map, then visits the device's free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
-    requireSound();
+    requireValid();
     TreeRoot extents = tree(EXTENT_TREE);
     boolean apart = (superblock.compatRo() & COMPAT_RO_BLOCK_GROUP_TREE) != 0;
     TreeRoot groups = apart ? tree(BLOCK_GROUP_TREE) : extents;
@@ -34,7 +34,7 @@ final class AllocationMap {
     sweepDevice(extents, visitor);
   }
 
-  private void requireSound() throws IOException {
+  private void requireValid() throws IOException {
     if ((superblock.compatRo() & ~COMPAT_RO_KNOWN) != 0) {
       throw new UnsupportedException(
           volume.source().description(), "free space with unknown btrfs features");

@@ -23,13 +23,13 @@ final class AllocationMap {
 
   /** Verifies all bitmaps, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
-    requireSound();
+    requireValid();
     List<MetadataBlocks.Range> metadata = volume.metadata().ranges();
     sweep(metadata, new FreeRanges(superblock, (offset, length) -> {}));
     sweep(metadata, new FreeRanges(superblock, visitor));
   }
 
-  private void requireSound() throws IOException {
+  private void requireValid() throws IOException {
     String where = volume.source().description();
     if (!superblock.features().onlyKnownRoCompat()) {
       throw new UnsupportedException(where, "free space with unknown ext4 features");

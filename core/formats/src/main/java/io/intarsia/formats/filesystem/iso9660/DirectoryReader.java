@@ -47,7 +47,7 @@ final class DirectoryReader {
     int at = 0;
     while (at + MIN_RECORD <= length && bytes[at] != 0) {
       DirectoryRecord record = new DirectoryRecord(number * BLOCK + at, bytes, at);
-      if (!record.isSound()) {
+      if (!record.isValid()) {
         damage = volume.malformed("record " + record.position() + " of a directory is damaged");
         return;
       }

@@ -12,7 +12,7 @@ record DirectoryRecord(long position, byte[] bytes, int at) {
   }
 
   /** Whether it lies in its block and holds its name. */
-  boolean isSound() {
+  boolean isValid() {
     return length() >= MIN_RECORD
         && at + length() <= bytes.length
         && nameLength() > 0

@@ -110,7 +110,7 @@ final class Volume {
     }
     DirectoryRecord record =
         new DirectoryRecord(position, block(position / BLOCK), (int) (position % BLOCK));
-    boolean fits = record.at() <= BLOCK - MIN_RECORD && record.isSound();
+    boolean fits = record.at() <= BLOCK - MIN_RECORD && record.isValid();
     if (!fits) {
       throw malformed("record " + position + " of a directory is damaged");
     }

@@ -37,7 +37,7 @@ final class FileEntry {
   static FileEntry read(Volume volume, Partition partition, long block) throws IOException {
     byte[] bytes = volume.block(partition, block);
     int kind = Tag.read(bytes);
-    if (kind == INDIRECT_ENTRY || LittleEndian.u16(bytes, FE_STRATEGY) != USUAL_STRATEGY) {
+    if (kind == INDIRECT_ENTRY || LittleEndian.u16(bytes, FE_STRATEGY) != DEFAULT_STRATEGY) {
       if (kind == INDIRECT_ENTRY || kind == FILE_ENTRY || kind == EXTENDED_FILE_ENTRY) {
         throw new UnsupportedException(
             volume.source().description(), "indirect entries of write-once media");

@@ -79,7 +79,7 @@ final class UdfLayout {
   static final int EFE_MODIFIED = 92;
   static final int EFE_ATTRIBUTE_BYTES = 208;
   static final int EFE_DATA = 216;
-  static final int USUAL_STRATEGY = 4;
+  static final int DEFAULT_STRATEGY = 4;
 
   static final int FLAG_ALLOCATION = 7;
   static final int SHORT_PIECES = 0;

@@ -16,7 +16,7 @@ final class AllocationMap {
 
   /** Verifies all groups, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
-    requireSound();
+    requireValid();
     long groups = volume.superblock().agCount();
     for (long group = 0; group < groups; group++) {
       new GroupAllocation(volume, group, (offset, length) -> {}).visit();
@@ -26,7 +26,7 @@ final class AllocationMap {
     }
   }
 
-  private void requireSound() throws IOException {
+  private void requireValid() throws IOException {
     Superblock superblock = volume.superblock();
     if ((superblock.roCompat() & ~RO_COMPAT_KNOWN) != 0) {
       throw new UnsupportedException(

@@ -76,7 +76,7 @@ public final class TarReader {
     byte[] header = file.read(0, BLOCK);
     boolean boots =
         header[BOOT_SIGNATURE_OFFSET] == 0x55 && header[BOOT_SIGNATURE_OFFSET + 1] == (byte) 0xAA;
-    return !boots && header[0] != 0 && hasSoundChecksum(header);
+    return !boots && header[0] != 0 && hasValidChecksum(header);
   }
 
   /** All regular files in order, except macOS metadata. Invalid headers are malformed. */
@@ -103,7 +103,7 @@ public final class TarReader {
   }
 
   private long next(long place, byte[] header) throws IOException {
-    if (!hasSoundChecksum(header)) {
+    if (!hasValidChecksum(header)) {
       throw new MalformedException(
           file.description(),
           "the tar header at byte " + place + " is damaged; " + Archives.NO_ARCHIVE);
@@ -311,7 +311,7 @@ public final class TarReader {
     }
   }
 
-  private static boolean hasSoundChecksum(byte[] header) {
+  private static boolean hasValidChecksum(byte[] header) {
     long sum = 0;
     for (int i = 0; i < BLOCK; i++) {
       boolean own = i >= CHECKSUM_OFFSET && i < CHECKSUM_OFFSET + CHECKSUM_BYTES;

@@ -44,7 +44,7 @@ record VdiHeader(
             LittleEndian.i32(bytes, VdiLayout.BLOCK_EXTRA_OFFSET),
             bytes[VdiLayout.DESCRIPTION_OFFSET] != 0);
     long blocks = LittleEndian.u32(bytes, VdiLayout.BLOCKS_OFFSET);
-    header.requireSound(where, file.size(), blocks);
+    header.requireValid(where, file.size(), blocks);
     return header;
   }
 
@@ -82,7 +82,7 @@ record VdiHeader(
     return new UUID(high, buffer.order(ByteOrder.BIG_ENDIAN).getLong(offset + 8));
   }
 
-  private void requireSound(String where, long fileSize, long blocks) throws MalformedException {
+  private void requireValid(String where, long fileSize, long blocks) throws MalformedException {
     if (blockBytes < VdiLayout.MIN_BLOCK_BYTES
         || blockBytes > VdiLayout.MAX_BLOCK_BYTES
         || Integer.bitCount(blockBytes) != 1

@@ -44,11 +44,11 @@ record DynamicHeader(long table, long entries, int blockBytes, UUID parentUuid, 
                 BigEndian.i64(bytes, VhdLayout.PARENT_UUID_OFFSET),
                 BigEndian.i64(bytes, VhdLayout.PARENT_UUID_OFFSET + 8)),
             parentName(file, bytes));
-    header.requireSound(where, file.size(), diskSize);
+    header.requireValid(where, file.size(), diskSize);
     return header;
   }
 
-  private void requireSound(String where, long fileSize, long diskSize) throws MalformedException {
+  private void requireValid(String where, long fileSize, long diskSize) throws MalformedException {
     if (blockBytes < VhdLayout.SECTOR
         || blockBytes > VhdLayout.MAX_BLOCK_BYTES
         || Integer.bitCount(blockBytes) != 1) {

@@ -41,7 +41,7 @@ record VhdxHeader(
     }
     byte[] bytes = file.read(place, VhdxLayout.HEADER_BYTES);
     if (LittleEndian.i32(bytes, 0) != VhdxLayout.HEADER_MAGIC
-        || !VhdxLayout.hasSoundChecksum(bytes)) {
+        || !VhdxLayout.hasValidChecksum(bytes)) {
       return null;
     }
     return new VhdxHeader(

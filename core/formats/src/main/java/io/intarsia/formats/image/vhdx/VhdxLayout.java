@@ -95,7 +95,7 @@ final class VhdxLayout {
     return (int) crc.getValue();
   }
 
-  static boolean hasSoundChecksum(byte[] bytes) {
+  static boolean hasValidChecksum(byte[] bytes) {
     return LittleEndian.i32(bytes, CHECKSUM_OFFSET) == checksum(bytes);
   }
 

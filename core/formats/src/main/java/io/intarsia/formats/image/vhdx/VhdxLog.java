@@ -157,7 +157,7 @@ final class VhdxLog {
       return null;
     }
     byte[] bytes = whole(place, (int) length);
-    if (!VhdxLayout.hasSoundChecksum(bytes) || !hasSoundDescriptors(bytes, sequence)) {
+    if (!VhdxLayout.hasValidChecksum(bytes) || !hasValidDescriptors(bytes, sequence)) {
       return null;
     }
     return new Entry(
@@ -194,7 +194,7 @@ final class VhdxLog {
   }
 
   /** All of them known, with the entry's number, and each with its data sector. */
-  private static boolean hasSoundDescriptors(byte[] bytes, long sequence) {
+  private static boolean hasValidDescriptors(byte[] bytes, long sequence) {
     long count = descriptors(bytes);
     long data = dataStart(count);
     if (data > bytes.length) {
@@ -208,7 +208,7 @@ final class VhdxLog {
         return false;
       }
       if (magic == DATA_DESCRIPTOR) {
-        if (data + SECTOR > bytes.length || !isSoundData(bytes, (int) data, sequence)) {
+        if (data + SECTOR > bytes.length || !isValidData(bytes, (int) data, sequence)) {
           return false;
         }
         data += SECTOR;
@@ -217,7 +217,7 @@ final class VhdxLog {
     return true;
   }
 
-  private static boolean isSoundData(byte[] bytes, int at, long sequence) {
+  private static boolean isValidData(byte[] bytes, int at, long sequence) {
     long number =
         LittleEndian.u32(bytes, at + 4) << 32 | LittleEndian.u32(bytes, at + TRAILING_OFFSET);
     return LittleEndian.i32(bytes, at) == DATA_MAGIC && number == sequence;

@@ -46,7 +46,7 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
       if (file.size() >= place + VhdxLayout.TABLE_BYTES) {
         byte[] table = file.read(place, VhdxLayout.TABLE_BYTES);
         if (LittleEndian.i32(table, 0) == VhdxLayout.REGION_MAGIC
-            && VhdxLayout.hasSoundChecksum(table)) {
+            && VhdxLayout.hasValidChecksum(table)) {
           return table;
         }
       }

@@ -84,7 +84,7 @@ record SparseHeader(
             VmdkLayout.MAX_TABLE_ENTRIES,
             -1,
             LittleEndian.u32(bytes, VmdkLayout.ESX_DIRECTORY_OFFSET));
-    header.requireSound(file.description(), file.size());
+    header.requireValid(file.description(), file.size());
     return header;
   }
 
@@ -116,7 +116,7 @@ record SparseHeader(
             LittleEndian.i32(bytes, VmdkLayout.TABLE_ENTRIES_OFFSET),
             redundant ? LittleEndian.i64(bytes, VmdkLayout.REDUNDANT_DIRECTORY_OFFSET) : -1,
             LittleEndian.i64(bytes, VmdkLayout.DIRECTORY_OFFSET));
-    header.requireSound(where, file.size());
+    header.requireValid(where, file.size());
     return header;
   }
 
@@ -137,7 +137,7 @@ record SparseHeader(
     }
   }
 
-  private void requireSound(String where, long fileSize) throws IOException {
+  private void requireValid(String where, long fileSize) throws IOException {
     if (capacity < 0 || capacity > VmdkLayout.MAX_SECTORS) {
       throw new MalformedException(where, "invalid VMDK capacity: " + capacity);
     }
@@ -148,11 +148,11 @@ record SparseHeader(
       throw new MalformedException(where, "the VMDK descriptor is outside the file");
     }
     if (capacity > 0) {
-      requireSoundGrains(where);
+      requireValidGrains(where);
     }
   }
 
-  private void requireSoundGrains(String where) throws IOException {
+  private void requireValidGrains(String where) throws IOException {
     if (grainSectors < 1
         || grainSectors > VmdkLayout.MAX_GRAIN_SECTORS
         || Integer.bitCount(grainSectors) != 1) {

@@ -18,7 +18,7 @@ final class ExtImage {
   private static final String SBIN = ":/usr/sbin:/sbin";
 
   /** How lines begin that debugfs writes when all is well. */
-  private static final List<String> USUAL =
+  private static final List<String> DEFAULT =
       List.of("debugfs", "Allocated inode", "Setting csum", "Filesystem features");
 
   private final Path file;
@@ -57,7 +57,7 @@ final class ExtImage {
     StringBuilder complaints = new StringBuilder();
     for (String line : output.split("\n", -1)) {
       boolean usual = false;
-      for (String start : USUAL) {
+      for (String start : DEFAULT) {
         usual |= line.startsWith(start);
       }
       complaints.append(usual ? "" : line);

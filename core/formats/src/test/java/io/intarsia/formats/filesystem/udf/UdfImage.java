@@ -81,7 +81,7 @@ final class UdfImage {
         1);
     int entry = image.length;
     LittleEndian.put16(changed, entry, UdfLayout.FILE_ENTRY);
-    LittleEndian.put16(changed, entry + UdfLayout.FE_STRATEGY, UdfLayout.USUAL_STRATEGY);
+    LittleEndian.put16(changed, entry + UdfLayout.FE_STRATEGY, UdfLayout.DEFAULT_STRATEGY);
     LittleEndian.put64(changed, entry + UdfLayout.FE_SIZE, (long) blocks * BLOCK);
     LittleEndian.put32(changed, entry + UdfLayout.FE_DATA - 4, UdfLayout.SHORT_BYTES);
     LittleEndian.put32(changed, entry + UdfLayout.FE_DATA, blocks * BLOCK);

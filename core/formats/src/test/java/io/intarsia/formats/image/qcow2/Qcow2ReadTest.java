@@ -117,7 +117,7 @@ class Qcow2ReadTest {
     for (int i = 0; i < 10; i++) {
       create(image, options, base, format);
       Qemu.io(image, "qcow2", randomCommands(SIZE));
-      if (Qemu.isSound(image)) {
+      if (Qemu.isValid(image)) {
         return;
       }
     }

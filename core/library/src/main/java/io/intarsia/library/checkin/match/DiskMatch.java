@@ -282,7 +282,7 @@ public final class DiskMatch {
       if (batch.isEmpty()) {
         return;
       }
-      ahead.makeRoom();
+      ahead.awaitCapacity();
       List<Stretch> stretches = batch;
       int length = bytes;
       boolean fits = length <= batchBytes; // else it is one chunk of another chunk size

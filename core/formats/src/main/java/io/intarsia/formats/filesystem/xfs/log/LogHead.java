@@ -34,7 +34,7 @@ final class LogHead {
     int end = first == last ? ring.blocks() : firstOf(last);
     long stale = first == last ? last - 1 : last;
     LogRecord record = lastBefore(firstStale(end, stale, fresh), fresh);
-    return lastSound(record);
+    return lastIntact(record);
   }
 
   /** The first block that has the cycle of the last one. */
@@ -85,7 +85,7 @@ final class LogHead {
   }
 
   /** The last record before the first one in flight that has a wrong checksum. */
-  private LogRecord lastSound(LogRecord last) throws IOException {
+  private LogRecord lastIntact(LogRecord last) throws IOException {
     LogRecord sound = last;
     LogRecord record = last;
     boolean torn = false;
