@@ -94,16 +94,12 @@ public final class HeldMachine {
   /** Covers all data in the changed ranges. */
   private RangeList data(ByteSource disk, RangeList changed) throws IOException {
     CoarseRanges data = new CoarseRanges(SentMachine.MAX_RANGES / machine.disks().size());
-    changed.visit(
-        0,
-        disk.size(),
-        (from, to) -> {
-          for (long pos = disk.nextData(from); pos < to; ) {
-            long hole = Math.min(to, disk.nextHole(pos));
-            data.add(pos, hole);
-            pos = hole < to ? disk.nextData(hole) : to;
-          }
-        });
+    for (long pos = changed.next(0, disk.size()); pos < disk.size(); ) {
+      long start = disk.nextData(pos);
+      long hole = start < disk.size() ? disk.nextHole(start) : start;
+      changed.visit(start, hole, data::add);
+      pos = changed.next(hole, disk.size());
+    }
     return data.list();
   }
 

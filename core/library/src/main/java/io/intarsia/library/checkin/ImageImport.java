@@ -1,11 +1,13 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.Attachment;
 import io.intarsia.library.checkin.assemble.ImageAssembler;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.cut.BatchPlanner;
 import io.intarsia.library.checkin.cut.Cutter;
 import io.intarsia.library.checkin.guide.Guides;
+import io.intarsia.library.checkin.plan.DenseSource;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.progress.ReadProgress;
@@ -52,8 +54,9 @@ final class ImageImport {
       throws IOException {
     int batchBytes = Math.max(BATCH_BYTES, 2 * chunkSize);
     ImageAssembler assembler = new ImageAssembler(inserter, plan, guides, base, chunkSize);
+    ByteSource disk = base == null ? plan.bytes() : new DenseSource(plan.bytes());
     Cutter cutter =
-        new Cutter(progress.of(plan.bytes()), plan.contents(), chunkSize, inserter.fingerprints());
+        new Cutter(progress.of(disk), plan.contents(), chunkSize, inserter.fingerprints());
     try (Pipeline pipeline = new Pipeline(cutter, assembler, threads, batchBytes)) {
       new BatchPlanner(plan, guides.blocks(), base, chunkSize, batchBytes, pipeline::submit).run();
       pipeline.drain();

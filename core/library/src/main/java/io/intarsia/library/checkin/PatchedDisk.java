@@ -50,7 +50,8 @@ final class PatchedDisk extends ForwardingSource {
 
   @Override
   public long nextData(long offset) throws IOException {
-    return holes.nextData(offset);
+    boolean isData = offset < size() && part(offset).source.nextData(offset) == offset;
+    return isData ? offset : holes.nextData(offset);
   }
 
   @Override

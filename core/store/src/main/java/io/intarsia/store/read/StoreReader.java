@@ -1,5 +1,6 @@
 package io.intarsia.store.read;
 
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
@@ -23,6 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class StoreReader implements ChunkReader {
   private static final long CACHE_BYTES = 64L << 20;
 
+  /** Large objects, such as the chunk lists of large files, are needed again for each range. */
+  private static final int LARGE_OBJECT_BYTES = 8 << 10;
+
+  private static final long OBJECT_CACHE_BYTES = 4L << 20;
+
+  /** The heap that a decoded reference takes. */
+  private static final long REFERENCE_BYTES = 56;
+
+  private final RecentlyUsed<Located, StoredObject> largeObjects =
+      new RecentlyUsed<>(OBJECT_CACHE_BYTES, StoreReader::weight);
   private final IndexPlaces places;
   private final PackReader packs;
   private final FrameCache cache;
@@ -92,7 +103,10 @@ public final class StoreReader implements ChunkReader {
 
   @Override
   public byte[] readChunk(Fingerprint fingerprint) throws IOException {
-    Place place = require(fingerprint);
+    return read(fingerprint, require(fingerprint));
+  }
+
+  private byte[] read(Fingerprint fingerprint, Place place) throws IOException {
     try {
       return cut(place);
     } catch (DamagedException e) {
@@ -123,7 +137,22 @@ public final class StoreReader implements ChunkReader {
 
   @Override
   public StoredObject readObject(Fingerprint fingerprint) throws IOException {
-    byte[] encoded = readChunk(fingerprint);
+    Place place = require(fingerprint);
+    return place.length() < LARGE_OBJECT_BYTES
+        ? decode(fingerprint, place)
+        : largeObjects.get(new Located(fingerprint, place), () -> decode(fingerprint, place));
+  }
+
+  /** An object that was moved or repaired is decoded again. */
+  private record Located(Fingerprint fingerprint, Place place) {}
+
+  private static long weight(StoredObject object) {
+    return object.body().length
+        + REFERENCE_BYTES * (object.objectRefs().size() + object.chunkRefs().size());
+  }
+
+  private StoredObject decode(Fingerprint fingerprint, Place place) throws IOException {
+    byte[] encoded = read(fingerprint, place);
     try {
       StoredObject object = StoredObject.decode(encoded);
       if (fingerprints.ofObject(encoded, 0, object.identityLength(encoded)).equals(fingerprint)) {

@@ -46,6 +46,7 @@ public final class BatchPlanner {
   private final BitSet emitted = new BitSet();
   private List<Run> runs = new ArrayList<>();
   private int bytes;
+  private long holeEnd;
 
   /** Plans to read everything. */
   public BatchPlanner(
@@ -190,17 +191,26 @@ public final class BatchPlanner {
           continue;
         }
       }
-      long data = Math.min(end, disk.nextData(pos));
+      long data = Math.min(end, nextData(pos, end));
       long dataCell = data == end ? end : Math.max(pos, zone.grid().lineAtOrBefore(data));
       if (dataCell > pos) {
         add(new Run.GapHole(pos, dataCell - pos));
         pos = dataCell;
         continue;
       }
-      long hole = disk.nextHole(data);
+      // The next hole may lie beyond all remaining changes; a run is at most one batch anyway.
+      long hole = base == null ? disk.nextHole(data) : end;
       long dataEnd = hole >= end ? end : Math.min(end, zone.grid().lineAtOrAfter(hole));
       pos = gapData(pos, dataEnd, zone.grid(), from, to);
     }
+  }
+
+  /** Short changed ranges count as data. Offsets ascend, so a long hole is searched only once. */
+  private long nextData(long from, long to) throws IOException {
+    if (holeEnd <= from && (base == null || to - from > batchBytes)) {
+      holeEnd = plan.bytes().nextData(from);
+    }
+    return Math.max(from, holeEnd);
   }
 
   private long gapData(long from, long to, Run.Grid grid, long gapFrom, long gapTo)

@@ -175,7 +175,7 @@ public final class Contents {
       readElsewhere(content, offset, target, targetOffset, length);
       return;
     }
-    DiskReads reads = new DiskReads(disk, target);
+    DiskReads reads = new DiskReads(new DenseSource(disk), target);
     read(content, offset, reads, targetOffset, length);
     reads.finish();
   }

@@ -9,13 +9,30 @@ import java.util.List;
  * A disk named as in the image ({@code d0}), not by host path. Problems are stored in the manifest,
  * so a host path in them would make identical images differ.
  */
-record NamedDisk(String description, ByteSource disk) implements ByteSource {
+final class NamedDisk implements ByteSource {
+  private final String description;
+  private final ByteSource disk;
+
+  /** The last range found to have no holes. Finding it may pass all changes of a live image. */
+  private volatile Data data = new Data(0, 0);
+
+  private record Data(long from, long to) {}
+
+  private NamedDisk(String description, ByteSource disk) {
+    this.description = description;
+    this.disk = disk;
+  }
   static List<ByteSource> all(List<ByteSource> disks) {
     List<ByteSource> named = new ArrayList<>();
     for (ByteSource disk : disks) {
       named.add(new NamedDisk("d" + named.size(), disk));
     }
     return List.copyOf(named);
+  }
+
+  @Override
+  public String description() {
+    return description;
   }
 
   @Override
@@ -35,7 +52,12 @@ record NamedDisk(String description, ByteSource disk) implements ByteSource {
 
   @Override
   public long nextHole(long offset) throws IOException {
-    return disk.nextHole(offset);
+    Data last = data;
+    if (offset < last.from || offset >= last.to) {
+      last = new Data(offset, disk.nextHole(offset));
+      data = last;
+    }
+    return last.to;
   }
 
   @Override
