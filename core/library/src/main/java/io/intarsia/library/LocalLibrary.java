@@ -205,7 +205,8 @@ final class LocalLibrary implements Library {
   public CheckInResult checkIn(CheckInRequest request, Progress progress) throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
-      return stored(workspace, new CheckIn(workspace, request, progress).run());
+      return stored(
+          workspace, new CheckIn(workspace, request, progress).run(), request.backing() != null);
     });
   }
 
@@ -214,7 +215,10 @@ final class LocalLibrary implements Library {
       throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
-      return stored(workspace, new CheckIn(workspace, request, image, progress).run());
+      return stored(
+          workspace,
+          new CheckIn(workspace, request, image, progress).run(),
+          request.backing() != null);
     });
   }
 
@@ -223,7 +227,8 @@ final class LocalLibrary implements Library {
       throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
-      return stored(workspace, new CheckIn(workspace, request, progress).run(disk));
+      return stored(
+          workspace, new CheckIn(workspace, request, progress).run(disk), disk.base() != null);
     });
   }
 
@@ -232,13 +237,18 @@ final class LocalLibrary implements Library {
       throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
-      return stored(workspace, new CheckIn(workspace, request, progress).run(machine));
+      return stored(
+          workspace, new CheckIn(workspace, request, progress).run(machine), machine.hasChanges());
     });
   }
 
-  private static CheckInResult stored(Workspace workspace, CheckInResult result) {
+  private static CheckInResult stored(
+      Workspace workspace, CheckInResult result, boolean isIncremental) {
     Fingerprint manifest = Fingerprint.parse(result.id());
-    VersionSoftware.prepare(workspace, manifest);
+    if (!isIncremental) {
+      // This walks all files, which would cost more than storing a small change.
+      VersionSoftware.prepare(workspace, manifest);
+    }
     CheckInResult noted = result;
     for (String note : AutomaticRepair.run(workspace, manifest)) {
       noted = noted.withNote(note);

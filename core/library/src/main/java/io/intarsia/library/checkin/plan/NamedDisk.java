@@ -22,6 +22,7 @@ final class NamedDisk implements ByteSource {
     this.description = description;
     this.disk = disk;
   }
+
   static List<ByteSource> all(List<ByteSource> disks) {
     List<ByteSource> named = new ArrayList<>();
     for (ByteSource disk : disks) {
