@@ -18,6 +18,7 @@ import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.SearchVisitor;
+import io.intarsia.library.search.UnhashedFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -122,10 +123,13 @@ public final class SearchCommand extends LibraryCommand {
   }
 
   private void search(
-      Library library, Predicate<@Nullable Integer> isSelected, SearchVisitor visitor)
+      Library library,
+      SearchQuery query,
+      Predicate<@Nullable Integer> isSelected,
+      SearchVisitor visitor)
       throws IOException {
     library.search(
-        query(),
+        query,
         hit -> {
           if (isSelected.test(hit.version())) {
             visitor.hit(hit);
@@ -169,13 +173,13 @@ public final class SearchCommand extends LibraryCommand {
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        search(library, isSelected, hit -> putHit(json, hit));
+        search(library, query, isSelected, hit -> putHit(json, hit));
         json.endArray();
       }
     } else {
       try (TextOutput text = text();
           SearchReport report = new SearchReport(text)) {
-        search(library, isSelected, report::add);
+        search(library, query, isSelected, report::add);
         if (report.isEmpty() && !glob.isAbsent() && glob.get().indexOf('*') < 0) {
           program.note(
               "no file is named '%1$s'; try '*%1$s*' to match part of a name, or -i to ignore case"
@@ -183,6 +187,9 @@ public final class SearchCommand extends LibraryCommand {
         }
       }
     }
+    noteUnhashed(
+        UnhashedFiles.after(
+            query, (large, visitor) -> search(library, large, isSelected, visitor)));
     if (query.text() != null) {
       noteUnread(
           library.withUnreadText(query).stream()
@@ -190,6 +197,19 @@ public final class SearchCommand extends LibraryCommand {
               .toList());
     }
     return ExitStatus.DONE;
+  }
+
+  private void noteUnhashed(List<SearchHit> files) {
+    if (files.isEmpty()) {
+      return;
+    }
+    String count = files.size() == 1 ? "1 large file" : files.size() + " large files";
+    program.note(
+        size.isAbsent()
+            ? "could not compare "
+                + count
+                + " whose SHA-256 is unknown; add --size to hash all files of the size you are looking for"
+            : "the SHA-256 of " + count + " is still unknown; the store is read-only or damaged");
   }
 
   private void noteUnread(List<ImageReference> versions) {

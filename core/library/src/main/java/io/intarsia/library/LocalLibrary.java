@@ -107,6 +107,7 @@ import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.view.ContentBytes;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.FileVisitor;
@@ -375,7 +376,8 @@ final class LocalLibrary implements Library {
     workspaces.run(workspace -> {
       MountedPath start =
           new VersionTree(workspace, find(workspace, path.image())).require(path, false);
-      new FileLister(workspace.objects()).list(start, recursive, visitor);
+      new FileLister(workspace.objects(), new ContentDigests(workspace))
+          .list(start, recursive, visitor);
     });
   }
 

@@ -6,6 +6,7 @@ import io.intarsia.library.search.FileConditions;
 import io.intarsia.library.search.PathRanking;
 import io.intarsia.library.search.RankedPaths;
 import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.search.UnhashedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -92,10 +93,17 @@ final class WantedFiles {
             .toList(),
         found.total(),
         found.unread() == 0
-            ? ""
+            ? unhashedNote(library)
             : "The file contents of %d of %d images are not fully indexed yet."
                 .formatted(found.unread(), found.searched()),
         true);
+  }
+
+  private String unhashedNote(Library library) throws IOException {
+    return UnhashedFiles.after(query, library::search).isEmpty()
+        ? ""
+        : "Some large files were not compared, because their SHA-256 is unknown. Use"
+            + " 'intarsia search --sha256' with --size to include them.";
   }
 
   static String key(byte[] path) {

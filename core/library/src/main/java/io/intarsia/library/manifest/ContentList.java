@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The chunks of one content in order, as its object lists them. Immutable. */
 public final class ContentList {
+  /** From this size on, a content that changed in part is stored without its SHA-256. */
+  public static final long LARGE_BYTES = 32L << 20;
+
   private static final int SHA256_BYTES = 32;
 
   private final ObjectSource objects;

@@ -5,14 +5,17 @@ import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.index.IndexedVersion;
 import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.Paths;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -28,6 +31,10 @@ public final class FileSearch {
   private final SearchQuery query;
   private final ContentVisitor visitor;
   private final @Nullable Glob glob;
+  private final ContentDigests digests;
+
+  /** How many more bytes of large files may be read to compute a missing SHA-256. */
+  private long hashBudget;
 
   public FileSearch(Workspace workspace, SearchQuery query, SearchVisitor visitor) {
     this(workspace, query, (hit, _) -> visitor.hit(hit));
@@ -37,7 +44,10 @@ public final class FileSearch {
     this.workspace = workspace;
     this.query = query;
     this.visitor = visitor;
+    this.digests = new ContentDigests(workspace);
     this.glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
+    this.hashBudget =
+        query.conditions().size() == null ? ContentDigests.QUICK_BYTES : Long.MAX_VALUE;
   }
 
   @FunctionalInterface
@@ -58,6 +68,23 @@ public final class FileSearch {
         .run(IndexFiles.of(workspace, versions), versions, wanted);
   }
 
+  /** The contents without an indexed SHA-256 that have the query's SHA-256, if it has one. */
+  static FingerprintSet unhashedMatches(
+      Workspace workspace, SearchQuery query, FileIndex index, List<VersionFinder.Found> versions)
+      throws IOException {
+    FingerprintSet found = new FingerprintSet();
+    ContentVisitor collector =
+        (_, content) -> {
+          if (content.knownSha256() == null) {
+            found.add(content.requireFingerprint());
+          }
+        };
+    if (query.sha256() != null) {
+      new FileSearch(workspace, query, collector).run(index, versions, null);
+    }
+    return found;
+  }
+
   /** Visits all hits, version by version. */
   public void run() throws IOException {
     List<VersionFinder.Found> versions =
@@ -69,7 +96,7 @@ public final class FileSearch {
   private void run(
       FileIndex index, List<VersionFinder.Found> versions, @Nullable FingerprintSet contents)
       throws IOException {
-    FileLister lister = new FileLister(workspace.objects());
+    FileLister lister = new FileLister(workspace.objects(), digests);
     Owners owners = new Owners(workspace, index, query.conditions().owner());
     Map<Long, Matches> byOwner = new HashMap<>();
     for (VersionFinder.Found found : versions) {
@@ -79,7 +106,9 @@ public final class FileSearch {
         Matches matches =
             byOwner.computeIfAbsent(
                 owner,
-                _ -> new Matches(index, new Matches.Condition(query, glob, contents, owner)));
+                _ ->
+                    new Matches(
+                        index, new Matches.Condition(query, glob, contents, owner, _ -> true)));
         for (IndexedVersion.Root root : version.roots()) {
           new Walk(found, root.partition(), index, matches, lister).run(root.directory());
         }
@@ -178,9 +207,26 @@ public final class FileSearch {
       if (glob == null || !glob.isOfPaths() || glob.matches(path)) {
         int number = (int) version.version().id().number();
         DirectoryEntry file = index.entry(entry);
-        visitor.hit(
-            new SearchHit(version.image().name(), number, partition, lister.describe(path, file)),
-            file.content());
+        if (query.sha256() == null || query.sha256().equals(sha256(file))) {
+          visitor.hit(
+              new SearchHit(version.image().name(), number, partition, lister.describe(path, file)),
+              file.content());
+        }
+      }
+    }
+
+    /** Computes a missing SHA-256; null if the file is damaged or exceeds the budget. */
+    private @Nullable String sha256(DirectoryEntry file) throws IOException {
+      try {
+        String known = lister.sha256(file.content());
+        long cost = file.size() < ContentList.LARGE_BYTES ? 0 : file.size();
+        if (known != null || cost > hashBudget) {
+          return known;
+        }
+        hashBudget -= cost;
+        return digests.compute(file.content());
+      } catch (StoreException e) {
+        return null;
       }
     }
   }

@@ -4,8 +4,10 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
+import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import java.util.BitSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +27,24 @@ final class Matches {
     private final SearchQuery query;
     private final @Nullable FingerprintSet contents;
     private final long owner;
+    private final Predicate<Fingerprint> unhashed;
 
-    /** Null contents and an owner of -1 match everything. */
+    /**
+     * Null contents and an owner of -1 match everything.
+     *
+     * @param unhashed which contents without an indexed SHA-256 match the query's SHA-256
+     */
     Condition(
-        SearchQuery query, @Nullable Glob glob, @Nullable FingerprintSet contents, long owner) {
+        SearchQuery query,
+        @Nullable Glob glob,
+        @Nullable FingerprintSet contents,
+        long owner,
+        Predicate<Fingerprint> unhashed) {
       this.query = query;
       this.glob = glob;
       this.contents = contents;
       this.owner = owner;
+      this.unhashed = unhashed;
     }
 
     private boolean isNamed(FileIndex index, int entry) {
@@ -55,13 +67,20 @@ final class Matches {
           && hasContent(entry);
     }
 
+    private boolean hasSha256(ContentId content) {
+      String known = content.knownSha256();
+      return known != null
+          ? known.equals(query.sha256())
+          : content.kind() == ContentId.Kind.LIST && unhashed.test(content.requireFingerprint());
+    }
+
     private boolean hasContent(DirectoryEntry entry) {
       if (query.sha256() == null && contents == null) {
         return true;
       }
       ContentId content = entry.content();
       return entry.type() == FileType.FILE
-          && (query.sha256() == null || query.sha256().equals(content.knownSha256()))
+          && (query.sha256() == null || hasSha256(content))
           && (contents == null
               || (content.fingerprint() != null && contents.contains(content.fingerprint())));
     }

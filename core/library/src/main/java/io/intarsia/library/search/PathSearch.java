@@ -4,6 +4,7 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.index.FileIndex;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.index.IndexedVersion;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
@@ -67,9 +68,12 @@ public final class PathSearch {
   }
 
   private void walk(
-      FileIndex index, List<VersionFinder.Found> versions, @Nullable FingerprintSet contents) {
+      FileIndex index, List<VersionFinder.Found> versions, @Nullable FingerprintSet contents)
+      throws IOException {
     Glob glob = query.glob() == null ? null : new Glob(query.glob(), query.ignoreCase());
-    Matches matches = new Matches(index, new Matches.Condition(query, glob, contents, -1));
+    FingerprintSet unhashed = FileSearch.unhashedMatches(workspace, query, index, versions);
+    Matches matches =
+        new Matches(index, new Matches.Condition(query, glob, contents, -1, unhashed::contains));
     JointWalk walk = new JointWalk(index, matches, glob);
     for (int i = 0; i < versions.size(); i++) {
       VersionFinder.Found found = versions.get(i);
@@ -97,7 +101,7 @@ public final class PathSearch {
   }
 
   private List<RankedPaths.Found> described(FileIndex index) throws IOException {
-    FileLister lister = new FileLister(workspace.objects());
+    FileLister lister = new FileLister(workspace.objects(), new ContentDigests(workspace));
     List<RankedPaths.Found> found = new ArrayList<>();
     for (Candidate each : best) {
       Root root = roots.get(each.root);

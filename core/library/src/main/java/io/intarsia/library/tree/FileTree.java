@@ -1,11 +1,14 @@
 package io.intarsia.library.tree;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.extract.TreePatch;
+import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.view.StoredFileSystems;
@@ -18,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +33,9 @@ public final class FileTree {
   private final ChunkReader reader;
   private final TreeCache cache;
   private final TreeEntry root;
+
+  /** The last SHA-256 computed: an extended attribute is read twice, first for its length. */
+  private final RecentlyUsed<ContentId, String> computed = new RecentlyUsed<>(1);
 
   /** The directories mounted over others, keyed by the number of the mount point. */
   private final Map<Long, TreeEntry> mounts = new HashMap<>();
@@ -100,11 +107,20 @@ public final class FileTree {
     return new TreePatch(reader, directory, progress);
   }
 
-  /** The SHA-256 of a regular file in hexadecimal; null when the store does not know it. */
+  /** The hexadecimal SHA-256 of a regular file; null if it is unknown and too slow to compute. */
   public @Nullable String sha256(TreeEntry file) throws IOException {
-    return file.type() == FileType.FILE
-        ? new FileLister(reader::readObject).sha256(file.stored().content())
-        : null;
+    if (file.type() != FileType.FILE) {
+      return null;
+    }
+    ContentId content = file.stored().content();
+    String known = new FileLister(reader::readObject).sha256(content);
+    if (known != null
+        || content.kind() != ContentId.Kind.LIST
+        || file.size() > ContentDigests.QUICK_BYTES) {
+      return known;
+    }
+    return computed.get(
+        content, () -> HexFormat.of().formatHex(ContentDigests.sha256(reader, content)));
   }
 
   TreeCache.Part part(Fingerprint directory) throws IOException {

@@ -15,9 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** Lists stored trees. */
 public final class FileLister {
   private final ObjectSource objects;
+  private final @Nullable ContentDigests digests;
 
   public FileLister(ObjectSource objects) {
+    this(objects, null);
+  }
+
+  /** Also lists the SHA-256 of files for which it was computed after their check-in. */
+  public FileLister(ObjectSource objects, @Nullable ContentDigests digests) {
     this.objects = objects;
+    this.digests = digests;
   }
 
   /**
@@ -84,6 +91,9 @@ public final class FileLister {
       return known;
     }
     byte[] sha256 = ContentList.open(objects, content.requireFingerprint()).sha256();
-    return sha256 == null ? null : HexFormat.of().formatHex(sha256);
+    if (sha256 != null) {
+      return HexFormat.of().formatHex(sha256);
+    }
+    return digests == null ? null : digests.cached(content);
   }
 }

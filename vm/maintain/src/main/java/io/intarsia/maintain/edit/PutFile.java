@@ -7,6 +7,7 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.search.SearchHit;
 import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.search.UnhashedFiles;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
@@ -41,7 +42,14 @@ public final class PutFile {
     SearchHit found = find(sha256, false);
     found = found == null ? find(sha256, true) : found;
     if (found == null) {
-      throw new LibraryException("no file in any version has the content " + sha256);
+      boolean isComplete =
+          UnhashedFiles.after(new SearchQuery(null, sha256, null, true), library::search).isEmpty();
+      throw new LibraryException(
+          "no file in any version has the content "
+              + sha256
+              + (isComplete
+                  ? ""
+                  : ", but some large files were not compared; run 'intarsia search --sha256' with --size first"));
     }
     PathReference source =
         new PathReference(

@@ -2,6 +2,7 @@ package io.intarsia.library.checkin.assemble;
 
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.checkin.plan.Contents;
+import io.intarsia.library.manifest.ContentList;
 import java.io.IOException;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +17,10 @@ final class WholeDigest {
   private static final long HOLE_BUDGET = 8L << 30;
 
   /**
-   * The limit on unchanged data that is read only to hash a partly changed file. Without it, one
-   * changed block in a large database would cost a read of the whole file.
+   * The limit on unchanged data that is read only to hash a large file. Without it, one changed
+   * block in a database would cost a read of the whole file.
    */
-  private static final long UNREAD_BUDGET = 256L << 20;
+  private static final long MAX_UNREAD_BYTES = 1L << 20;
 
   private static final int STEP_BYTES = 1 << 18;
 
@@ -27,7 +28,7 @@ final class WholeDigest {
   private MessageDigest digest;
   private byte[] step = new byte[0];
   private long budget = HOLE_BUDGET;
-  private long unread = UNREAD_BUDGET;
+  private long unread;
   private int content;
   private long digested;
   private boolean level;
@@ -41,6 +42,7 @@ final class WholeDigest {
 
   void begin(int newContent) {
     content = newContent;
+    unread = 0;
     digest.reset();
     digested = 0;
     level = false;
@@ -70,8 +72,8 @@ final class WholeDigest {
   /** Takes the next chunk, which was not read because it is stored. */
   void passed(long length) {
     level = false;
-    unread -= length;
-    given |= unread < 0;
+    unread += length;
+    given |= unread > MAX_UNREAD_BYTES && contents.size(content) >= ContentList.LARGE_BYTES;
   }
 
   /** Takes the next hole. */
@@ -86,7 +88,7 @@ final class WholeDigest {
     }
   }
 
-  /** The digest of the complete content; null if its holes exceed the budget. */
+  /** The digest of the complete content; null if its holes or unread data exceed their limits. */
   byte @Nullable [] finish(long size) throws IOException {
     if (given) {
       return null;

@@ -1,0 +1,99 @@
+package io.intarsia.library.checkin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FileSource;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.fixture.Shell;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.search.FileConditions;
+import io.intarsia.library.search.SearchHit;
+import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.search.UnhashedFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The SHA-256 of files that an incremental check-in does not read in full. */
+class PartlyChangedFilesTest {
+  @TempDir private Path directory;
+
+  @Test
+  void smallFilesKeepTheirSha256AndASearchComputesThatOfLargeOnes() throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir tree; seq 1 5000000 > tree/large; seq 2 1000000 > tree/small
+        echo end > tree/sparse; truncate -s 1100M tree/sparse; echo end >> tree/sparse
+        truncate -s 64M before; mke2fs -q -t ext4 -b 4096 -d tree before; cp before after
+        for name in large small; do
+          block=$(debugfs -R "bmap $name 500" before 2> /dev/null)
+          echo changed | dd status=none conv=notrunc bs=4096 of=after seek=$block
+          echo changed | dd status=none conv=notrunc bs=4096 of=tree/$name seek=500
+          sha256sum < tree/$name | cut -c 1-64 > $name.sum
+        done
+        """);
+    String large = Files.readString(directory.resolve("large.sum")).strip();
+    String small = Files.readString(directory.resolve("small.sum")).strip();
+    SearchQuery query = new SearchQuery(null, large, null, false);
+    Path store = directory.resolve("store");
+    try (Library library = Libraries.create(store, 64 << 10)) {
+      checkInBoth(library);
+      assertThat(listedSha256(library, "small")).isEqualTo(small);
+      assertThat(listedSha256(library, "large")).isNull();
+      assertThat(paths(UnhashedFiles.after(query, library::search)))
+          .containsExactly("/large", "/sparse");
+
+      assertThat(library.searchPaths(query, _ -> 0, 10).total()).isEqualTo(1);
+      assertThat(paths(search(library, query))).containsExactly("/large");
+      assertThat(paths(UnhashedFiles.after(query, library::search))).containsExactly("/sparse");
+
+      FileConditions sized =
+          new FileConditions(new FileConditions.Range(1, Long.MAX_VALUE), null, null, null);
+      assertThat(
+              paths(search(library, new SearchQuery(null, small, null, false, false, sized, null))))
+          .containsExactly("/small");
+      assertThat(UnhashedFiles.after(query, library::search)).isEmpty();
+    }
+    try (Library library = Libraries.open(store)) {
+      assertThat(listedSha256(library, "large")).isEqualTo(large);
+    }
+  }
+
+  private void checkInBoth(Library library) throws IOException {
+    Path before = directory.resolve("before");
+    Path after = directory.resolve("after");
+    String base = library.checkIn(CheckInRequest.of(before, "image"), Progress.none()).id();
+    try (ByteSource disk = FileSource.open(after)) {
+      library.checkIn(
+          new ChangedDisk(disk, base, 0, DifferentBlocks.of(before, after)),
+          new CheckInRequest(
+              null, "image", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          Progress.none());
+    }
+  }
+
+  private static @Nullable String listedSha256(Library library, String name) throws IOException {
+    SearchQuery query = new SearchQuery(name.getBytes(StandardCharsets.UTF_8), null, null, false);
+    return search(library, query).getFirst().file().sha256();
+  }
+
+  private static List<SearchHit> search(Library library, SearchQuery query) throws IOException {
+    List<SearchHit> hits = new ArrayList<>();
+    library.search(query, hits::add);
+    return hits;
+  }
+
+  private static List<String> paths(List<SearchHit> hits) {
+    return hits.stream().map(hit -> new String(hit.file().path(), StandardCharsets.UTF_8)).toList();
+  }
+}
