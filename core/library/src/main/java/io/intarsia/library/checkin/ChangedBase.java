@@ -1,19 +1,23 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.checkin.base.BaseDisk;
 import io.intarsia.library.checkin.base.BaseMaps;
 import io.intarsia.library.checkin.base.PatchedBlockMap;
 import io.intarsia.library.checkin.base.SameRanges;
 import io.intarsia.library.checkin.guide.Guides;
-import io.intarsia.library.checkin.kept.KeptDisk;
+import io.intarsia.library.checkin.kept.BaseLayout;
+import io.intarsia.library.checkin.kept.KeptImage;
 import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.Keeping;
+import io.intarsia.library.checkin.plan.PlanLimits;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -21,12 +25,12 @@ import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.StoredDisk;
 import io.intarsia.library.view.StoredImage;
-import io.intarsia.library.view.StoredPlace;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +46,9 @@ final class ChangedBase {
   private final List<GivenMachine.Disk> disks;
   private final ChangedRanges changes;
   private final @Nullable VersionId version;
+
+  /** The base as {@link #keeping} found it in the catalog. */
+  private @Nullable Version inCatalog;
 
   /**
    * @param manifest the base version's image manifest
@@ -90,16 +97,43 @@ final class ChangedBase {
     return bytes;
   }
 
-  /** The non-zero bytes of the stored disk outside {@code renewed}, which is whole segments. */
+  /** The non-zero bytes of the stored disks outside {@code renewed}, which is whole segments. */
   long keptBytes(RangeList renewed) throws IOException {
     StoredImage image = image();
-    BlockMap map = stored(image, only()).manifest().blockMap(workspace.objects());
-    VersionId id = image.disks().size() == 1 ? version(workspace.catalog()) : null;
-    Version known = id == null ? null : workspace.catalog().version(id);
-    long[] inside = {0};
-    renewed.visit(0, map.diskSize(), (from, to) -> inside[0] += map.mappedBytes(from, to));
-    long all = known == null ? map.mappedBytes(0, map.diskSize()) : known.sizes().dataBytes();
-    return Math.max(0, all - inside[0]);
+    List<BaseLayout.Disk> placed = placed(image);
+    List<StoredDisk> sameSize =
+        placed.stream()
+            .filter(disk -> disk.base() != null && disk.base().manifest().size() == disk.size())
+            .map(BaseLayout.Disk::base)
+            .toList();
+    // If each stored disk is used once, subtracting from their total avoids reading whole maps.
+    boolean usesAll =
+        sameSize.size() == image.disks().size() && sameSize.containsAll(image.disks());
+    Version known = usesAll ? inCatalog : null;
+    long[] bytes = {0};
+    for (BaseLayout.Disk disk : placed) {
+      if (disk.base() != null) {
+        BlockMap map = disk.base().manifest().blockMap(workspace.objects());
+        RangeList inside = renewed.slice(disk.start(), disk.end());
+        RangeList all = new RangeList();
+        all.add(0, disk.size());
+        (known == null ? all.without(inside) : inside)
+            .visit(0, disk.size(), (from, to) -> bytes[0] += map.mappedBytes(from, to));
+      }
+    }
+    return known == null ? bytes[0] : Math.max(0, known.sizes().dataBytes() - bytes[0]);
+  }
+
+  private List<BaseLayout.Disk> placed(StoredImage image) throws IOException {
+    List<BaseLayout.Disk> placed = new ArrayList<>();
+    for (GivenMachine.Disk disk : disks) {
+      placed.add(
+          new BaseLayout.Disk(
+              placed.isEmpty() ? 0 : placed.getLast().end(),
+              disk.bytes().size(),
+              disk.changes() == null ? null : stored(image, disk.changes())));
+    }
+    return placed;
   }
 
   /** The {@link DiskManifest#sectorBytes} of a disk's base; 0 if it has no base. */
@@ -153,25 +187,41 @@ final class ChangedBase {
         maps, ranges, plan, guides.files(), reader, known, workspace.store().header().chunkSize());
   }
 
-  /** Finds the parts of a single disk that are unchanged and need not be planned. */
+  /** Finds the parts of the disks that are unchanged and need not be planned. */
   Keeping keeping() throws IOException {
-    if (disks.size() > 1) {
-      return _ -> null;
-    }
     StoredImage image = image();
-    StoredDisk disk = stored(image, only());
-    long diskSize = disks.getFirst().bytes().size();
-    RangeList changed = changedRanges(diskSize);
-    boolean onlyPartitions =
-        image.places().stream()
-            .noneMatch(place ->
-                place.disk() == disk.number() && place.kind() != StoredPlace.Kind.PARTITION);
-    if (!onlyPartitions || changed == null || disk.manifest().size() != diskSize) {
+    ImageManifest places = ImageManifest.get(workspace.objects(), manifest);
+    List<BaseLayout.Disk> placed = placed(image);
+    RangeList changed = changedRanges(placed.getLast().end());
+    if (changed == null || places.inFiles().size() >= PlanLimits.MAX_NESTED) {
       return _ -> null;
     }
+    Catalog catalog = workspace.catalog();
+    VersionId id = version(catalog);
+    inCatalog = id == null ? null : catalog.version(id);
+    List<VersionFileSystem> recorded = id == null ? List.of() : catalog.fileSystems(id);
+    BaseLayout layout = new BaseLayout(placed, places, image.disks(), recorded);
     ChunkReader reader = DiskSession.readerOfTask(workspace.store());
-    return new KeptDisk(
-        reader::readObject, disk.manifest(), disk.open("stored disk", reader), changed);
+    return surveyed -> {
+      List<ByteSource> before = new ArrayList<>();
+      List<ByteSource> opened = new ArrayList<>();
+      try {
+        for (int i = 0; i < placed.size(); i++) {
+          StoredDisk disk = placed.get(i).base();
+          if (disk != null) {
+            opened.add(disk.open("stored disk", reader));
+          }
+          // A disk without a base only fills its part of the address space.
+          before.add(disk == null ? disks.get(i).bytes() : opened.getLast());
+        }
+        return new KeptImage(reader::readObject, layout, JoinedDisks.of(before), changed)
+            .compare(surveyed);
+      } finally {
+        for (ByteSource disk : opened) {
+          disk.close();
+        }
+      }
+    };
   }
 
   /** Returns null if there are too many ranges. */

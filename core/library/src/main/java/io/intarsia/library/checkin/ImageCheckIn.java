@@ -300,7 +300,8 @@ final class ImageCheckIn {
       return read;
     }
     Renewed renewed = plan.renewed();
-    return imported.mappedBytes() + (renewed == null ? 0 : base.keptBytes(renewed.ranges()));
+    long kept = renewed == null ? 0 : base.keptBytes(renewed.ranges());
+    return Math.min(plan.bytes().size(), imported.mappedBytes() + kept);
   }
 
   private Guides guides(ImagePlan plan, @Nullable VersionId derivedFrom, int chunkSize)

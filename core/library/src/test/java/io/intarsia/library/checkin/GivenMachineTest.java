@@ -145,7 +145,7 @@ class GivenMachineTest {
     }
   }
 
-  /** The packs with the data are unreadable: they are not needed until a change lies in a chunk. */
+  /** The packs with the data are unreadable: they are not needed until a block is found in them. */
   @Test
   void unchangedDataIsNotReadAndDamageIsAnError() throws IOException {
     byte[] first = new byte[(1 << 20) + 512];
@@ -160,13 +160,15 @@ class GivenMachineTest {
       checkIn(library, List.of(whole(first), withChange(second, 8 << 20)), base);
       List<Disk> inDamage = List.of(whole(first), withChange(second, 20 << 20));
       assertThatThrownBy(() -> checkIn(library, inDamage, base)).hasMessageContaining("damaged");
+      List<Disk> elsewhere = List.of(whole(first), withChange(second, 8 << 20));
+      assertThatThrownBy(() -> checkIn(library, elsewhere, base)).hasMessageContaining("damaged");
       assertThat(library.versions("vm")).hasSize(2).allMatch(version -> version.lost() > 0);
     }
   }
 
   private static Disk withChange(byte[] disk, int at) {
     RangeList range = new RangeList();
-    range.add(at, at + 512L);
+    range.add(at, at + 4096L);
     return new Disk(
         whole(disk).bytes(), 4096, new Changes(1, ChangedRanges.of(range, disk.length)));
   }

@@ -86,10 +86,14 @@ final class BlockMapAssembler {
     base.visitBlocks(from, from + length, new Copy());
   }
 
-  /** Reuses the next segments of the stored disk's map. */
+  /** Reuses the next segments of the stored disks' maps. */
   void kept(BaseDisk base, long from, long length) throws IOException {
-    placeOwned(from);
-    base.visitSegments(from, from + length, map::segment);
+    for (long pos = from; pos < from + length; ) {
+      placeOwned(pos);
+      long end = Math.min(from + length, disks.get(nodes.size()).end());
+      base.visitSegments(pos, end, map::segment);
+      pos = end;
+    }
   }
 
   /** Ends the maps and returns each disk's nodes. */

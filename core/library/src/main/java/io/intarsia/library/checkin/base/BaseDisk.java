@@ -97,10 +97,11 @@ public final class BaseDisk {
     }
   }
 
-  /** Visits the segments of the first disk's map in a range that is aligned to segments. */
+  /** Visits the segments of a range that lies on one disk and is aligned to its segments. */
   public void visitSegments(long from, long to, BlockMap.SegmentVisitor visitor)
       throws IOException {
-    maps.at(0).map().visitSegments(from, to, visitor);
+    BaseMaps.Placed disk = maps.at(from);
+    disk.map().visitSegments(from - disk.start(), to - disk.start(), visitor);
   }
 
   /** The next chunks from a chunk boundary in a content; null for each that must be read. */

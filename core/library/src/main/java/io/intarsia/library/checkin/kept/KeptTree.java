@@ -86,7 +86,7 @@ final class KeptTree {
     common.push(directory);
   }
 
-  private static Map<ByteBuffer, Long> names(FileSystem fs, Inode directory) throws IOException {
+  static Map<ByteBuffer, Long> names(FileSystem fs, Inode directory) throws IOException {
     Map<ByteBuffer, Long> names = new HashMap<>();
     fs.list(
         directory,

@@ -1,6 +1,6 @@
 /**
- * Finds the unchanged parts of a disk's file systems in a stored version, so that only the rest is
- * planned.
+ * Finds the unchanged parts of an image's file systems in a stored version, so that only the rest
+ * is planned.
  */
 @NullMarked
 package io.intarsia.library.checkin.kept;

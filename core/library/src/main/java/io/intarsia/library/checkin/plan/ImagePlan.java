@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param owned the ranges that belong to contents
  * @param dropped what {@code bytes} hides
  * @param droppedBytes the number of hidden bytes, excluding holes
- * @param renewed the parts of a single disk that are mapped again; null if the whole disk is
- *     planned
+ * @param renewed the parts of the disks that are mapped again; null if everything is planned
  */
 public record ImagePlan(
     ByteSource bytes,

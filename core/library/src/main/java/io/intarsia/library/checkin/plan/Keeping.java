@@ -11,6 +11,6 @@ public interface Keeping {
   /** The kept files of each place (null to list all), and the ranges that are mapped again. */
   record Kept(List<@Nullable KeptFiles> files, Renewed renewed) {}
 
-  /** Compares a disk's places with the stored ones; null if everything must be planned. */
+  /** Compares an image's places with the stored ones; null if everything must be planned. */
   @Nullable Kept of(List<PlacePlan> places) throws IOException;
 }

@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.nio.ByteBuffer;
@@ -15,9 +16,13 @@ public final class KeptFiles {
   private final @Nullable Fingerprint whole;
   private final Map<Long, Map<ByteBuffer, DirectoryEntry>> entries = new HashMap<>();
   private List<List<byte[]>> hardLinks = List.of();
+  private List<Nested> nested = List.of();
   private long files;
   private long directories;
   private long contents;
+
+  /** A file that holds a file system, whose {@code files} are null if they must be listed. */
+  public record Nested(byte[] path, Inode inode, @Nullable KeptFiles files) {}
 
   private KeptFiles(@Nullable Fingerprint whole) {
     this.whole = whole;
@@ -29,10 +34,16 @@ public final class KeptFiles {
   }
 
   /** An unchanged file system, given the fingerprint of its manifest. */
-  public static KeptFiles all(Fingerprint manifest, long contents) {
+  public static KeptFiles all(Fingerprint manifest, long contents, List<Nested> nested) {
     KeptFiles all = new KeptFiles(manifest);
     all.contents = contents;
+    all.nested = nested;
     return all;
+  }
+
+  /** The file systems nested in an unchanged one. */
+  List<Nested> nested() {
+    return nested;
   }
 
   /** The manifest of a file system that did not change, else null. */

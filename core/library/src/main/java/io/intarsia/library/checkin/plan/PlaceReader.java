@@ -94,6 +94,10 @@ final class PlaceReader {
       return opened;
     }
     if (kept != null && kept.whole() != null) {
+      for (KeptFiles.Nested file : kept.nested()) {
+        Place.OfFile place = new Place.OfFile(opened.place(), file.path(), file.inode().size());
+        add(new SpecialFiles.Nested(files.fileSystem(), file.inode(), place, file.files()));
+      }
       PlacePlan.FilePlan all =
           new PlacePlan.FilePlan(
               files.fileSystem(), files.readerVersion(), files.contentOf(), kept.contents(), kept);
@@ -124,12 +128,14 @@ final class PlaceReader {
     }
   }
 
-  private void keep(Place place, SpecialFiles special) {
-    for (SpecialFiles.Nested each : special.nested()) {
-      if (nested.size() < PlanLimits.MAX_NESTED) {
-        nested.add(each);
-      }
+  private void add(SpecialFiles.Nested file) {
+    if (nested.size() < PlanLimits.MAX_NESTED) {
+      nested.add(file);
     }
+  }
+
+  private void keep(Place place, SpecialFiles special) {
+    special.nested().forEach(this::add);
     if (!special.junk().isEmpty()) {
       junk.put(place, special.junk());
     }

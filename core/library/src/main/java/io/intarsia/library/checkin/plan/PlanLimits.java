@@ -5,7 +5,7 @@ package io.intarsia.library.checkin.plan;
  * file or file system that exceeds them is stored as blocks, which reduces deduplication but is
  * still correct.
  */
-final class PlanLimits {
+public final class PlanLimits {
   /**
    * The limit for files and directories in an image: a million with the default heap, more with a
    * larger one.
@@ -19,7 +19,7 @@ final class PlanLimits {
   static final int MAX_PLACES = 16_384;
 
   /** File systems in files. */
-  static final int MAX_NESTED = 64;
+  public static final int MAX_NESTED = 64;
 
   /**
    * The maximum logical size of a file whose chunks are listed. A larger sparse file would have too

@@ -89,7 +89,7 @@ public final class Planner {
         places.set(i, reader.walk(lookAgain(places.get(i)), files, readers));
       }
       for (SpecialFiles.Nested nested : reader.nested()) {
-        places.add(reader.walk(reader.lookIntoNested(nested), null, readers));
+        places.add(reader.walk(reader.lookIntoNested(nested), nested.kept(), readers));
       }
     }
     totals.requireWanted();

@@ -3,9 +3,9 @@ package io.intarsia.library.checkin.plan;
 import io.intarsia.bytes.RangeList;
 
 /**
- * The parts of a stored disk's block map that an incremental check-in rewrites.
+ * The parts of the stored disks' block maps that an incremental check-in rewrites.
  *
- * @param ranges whole segments of the map; all others are reused
+ * @param ranges whole segments of the maps; all others are reused
  * @param left the bytes of changed or deleted files; without remapping, their few remaining blocks
  *     would keep the whole old contents in the store
  */

@@ -37,8 +37,8 @@ final class SpecialFiles {
   private final List<Nested> nested = new ArrayList<>();
   private final List<JunkFile> junk = new ArrayList<>();
 
-  /** A file that holds a file system. */
-  record Nested(FileSystem around, Inode inode, Place.OfFile place) {}
+  /** A file that holds a file system, which is listed unless it is {@code kept}. */
+  record Nested(FileSystem around, Inode inode, Place.OfFile place, @Nullable KeptFiles kept) {}
 
   /** A file that may be dropped, except for its first {@code kept} bytes. */
   record JunkFile(Junk kind, Place place, byte[] path, int content, int kept) {}
@@ -63,7 +63,7 @@ final class SpecialFiles {
       throws IOException {
     if (nest && nested.size() < PlanLimits.MAX_NESTED && isNested(fs, name, inode)) {
       byte[] path = directory.path(name);
-      nested.add(new Nested(fs, inode, new Place.OfFile(place, path, inode.size())));
+      nested.add(new Nested(fs, inode, new Place.OfFile(place, path, inode.size()), null));
     }
     if (!wanted.isEmpty()) {
       junk(fs, directory, name, inode, content);

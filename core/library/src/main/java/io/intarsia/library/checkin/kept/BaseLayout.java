@@ -1,0 +1,140 @@
+package io.intarsia.library.checkin.kept;
+
+import io.intarsia.bytes.RangeGathering;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.catalog.VersionFileSystem;
+import io.intarsia.formats.partition.Partition;
+import io.intarsia.formats.partition.VolumeMap;
+import io.intarsia.library.checkin.plan.Place;
+import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.library.manifest.DiskManifest;
+import io.intarsia.library.manifest.ImageManifest;
+import io.intarsia.library.manifest.PlaceEntry;
+import io.intarsia.library.view.StoredDisk;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locates the base version's file systems on the disks of a new image. They are matched by the disk
+ * ranges that they occupy, never by name, so disks may be reordered and volumes renamed.
+ */
+public final class BaseLayout {
+  /** A disk of the new image, at {@code start} in its address space, and its base if it has one. */
+  public record Disk(long start, long size, @Nullable StoredDisk base) {
+    public long end() {
+      return start + size;
+    }
+  }
+
+  /**
+   * A file system of the base version.
+   *
+   * @param isComplete whether it was listed without problems
+   * @param contents its regular files according to the catalog; null if unknown
+   */
+  record Indexed(
+      Fingerprint manifest,
+      boolean isComplete,
+      @Nullable Long contents,
+      List<PlaceEntry.InFile> nested) {}
+
+  private final List<Disk> disks;
+  private final Map<List<PlaceEntry.Segment>, Indexed> indexed = new HashMap<>();
+
+  /** Takes the base version's manifest, its disks, and its file systems in the catalog. */
+  public BaseLayout(
+      List<Disk> disks,
+      ImageManifest image,
+      List<StoredDisk> stored,
+      List<VersionFileSystem> recorded) {
+    this.disks = disks;
+    Map<String, Long> contents = new HashMap<>();
+    recorded.forEach(fs -> contents.put(fs.disk() + " " + fs.partition(), fs.files()));
+    for (StoredDisk disk : stored) {
+      for (DiskManifest.PartitionEntry entry : disk.manifest().partitions()) {
+        Partition at = entry.partition();
+        PlaceEntry.Area area = new PlaceEntry.Area(disk.number(), at.offset());
+        if (entry.fileSystem() != null) {
+          indexed.put(
+              List.of(new PlaceEntry.Segment(at.length(), at.length(), List.of(area))),
+              new Indexed(
+                  entry.fileSystem(),
+                  entry.problem() == null,
+                  contents.get(disk.number() + " " + at.name()),
+                  nested(image, Place.diskPrefix(disk.number()) + at.name())));
+        }
+      }
+    }
+    for (PlaceEntry.Volume volume : image.volumes()) {
+      if (volume.fileSystem() != null) {
+        indexed.put(
+            volume.segments(),
+            new Indexed(
+                volume.fileSystem(),
+                volume.problem() == null,
+                contents.get(volume.disk() + " " + volume.name()),
+                nested(image, volume.name())));
+      }
+    }
+  }
+
+  private static List<PlaceEntry.InFile> nested(ImageManifest image, String place) {
+    return image.inFiles().stream().filter(file -> file.around().equals(place)).toList();
+  }
+
+  /** The file system that had exactly the same ranges in the same order, or null. */
+  @Nullable Indexed at(VolumeMap map) {
+    List<PlaceEntry.Segment> segments = new ArrayList<>();
+    for (VolumeMap.Segment segment : map.segments()) {
+      List<PlaceEntry.Area> areas = new ArrayList<>();
+      for (long area : segment.areas()) {
+        Disk disk = disks.stream().filter(each -> area < each.end()).findFirst().orElseThrow();
+        if (disk.base == null) {
+          return null;
+        }
+        areas.add(new PlaceEntry.Area(disk.base.number(), area - disk.start));
+      }
+      segments.add(new PlaceEntry.Segment(segment.length(), segment.stripeBytes(), areas));
+    }
+    return indexed.get(segments);
+  }
+
+  /** The ranges of the new image in which the base version has file systems. */
+  RangeList fileSystemAreas() {
+    RangeGathering ranges = new RangeGathering();
+    for (PlaceEntry.Segment segment : indexed.keySet().stream().flatMap(List::stream).toList()) {
+      for (PlaceEntry.Area area : segment.areas()) {
+        for (Disk disk : disks) {
+          if (disk.base != null && disk.base.number() == area.disk()) {
+            long end =
+                Math.min(disk.size, area.offset() + segment.length() / segment.areas().size());
+            ranges.add(disk.start + area.offset(), disk.start + end);
+          }
+        }
+      }
+    }
+    return ranges.list();
+  }
+
+  /** Widens ranges to whole block map segments, and adds those that a resize has cut. */
+  RangeList segments(RangeList ranges) throws IOException {
+    RangeGathering segments = new RangeGathering();
+    for (Disk disk : disks) {
+      ranges
+          .slice(disk.start, disk.end())
+          .widened(BlockMap.SEGMENT_BYTES)
+          .visit(0, disk.size, (from, to) -> segments.add(disk.start + from, disk.start + to));
+      long before = disk.base == null ? 0 : disk.base.manifest().size();
+      if (before != disk.size) {
+        long common = Math.min(before, disk.size);
+        segments.add(disk.start + common - common % BlockMap.SEGMENT_BYTES, disk.end());
+      }
+    }
+    return segments.list();
+  }
+}

@@ -1,0 +1,171 @@
+package io.intarsia.library.checkin.kept;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.OutOfRangeException;
+import io.intarsia.bytes.RangeGathering;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.Ranges;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemChanges;
+import io.intarsia.formats.filesystem.FileSystemReader;
+import io.intarsia.formats.filesystem.FileSystems;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.partition.VolumeMap;
+import io.intarsia.formats.partition.VolumeSource;
+import io.intarsia.library.checkin.plan.Keeping;
+import io.intarsia.library.checkin.plan.KeptFiles;
+import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.checkin.plan.Renewed;
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.store.error.StoreException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the file systems of an incrementally checked-in image with those of its base. This is
+ * only an optimization: in any unusual case, the files are listed again.
+ */
+public final class KeptImage {
+  private final ObjectSource objects;
+  private final BaseLayout base;
+  private final ByteSource stored;
+  private final RangeList changed;
+  private final RangeGathering renewed = new RangeGathering();
+
+  /** The previous ranges of changed files. */
+  private final RangeGathering old = new RangeGathering();
+
+  /** Both {@code stored} and {@code changed} use the address space of the new image. */
+  public KeptImage(ObjectSource objects, BaseLayout base, ByteSource stored, RangeList changed) {
+    this.objects = objects;
+    this.base = base;
+    this.stored = stored;
+    this.changed = changed;
+  }
+
+  /** Finds what need not be listed in the surveyed places. */
+  public Keeping.Kept compare(List<PlacePlan> places) throws IOException {
+    List<@Nullable KeptFiles> files = new ArrayList<>();
+    RangeGathering keptAreas = new RangeGathering();
+    for (PlacePlan place : places) {
+      VolumeMap map = place.place().map();
+      KeptFiles kept = null;
+      if (place.files() != null && map != null) {
+        kept = kept(place.files(), map);
+        for (VolumeMap.Segment segment : map.segments()) {
+          for (long area : segment.areas()) {
+            (kept == null ? renewed : keptAreas).add(area, area + segment.areaBytes());
+          }
+        }
+      }
+      files.add(kept);
+    }
+    old.add(base.fileSystemAreas().without(keptAreas.list()));
+    RangeList left = old.list();
+    renewed.add(changed);
+    renewed.add(left);
+    return new Keeping.Kept(files, new Renewed(base.segments(renewed.list()), left));
+  }
+
+  private @Nullable KeptFiles kept(PlacePlan.FilePlan files, VolumeMap map) throws IOException {
+    BaseLayout.Indexed indexed = base.at(map);
+    if (indexed == null || !indexed.isComplete()) {
+      return null;
+    }
+    try {
+      FileSystemManifest known = FileSystemManifest.get(objects, indexed.manifest());
+      if (!known.reader().equals(files.readerVersion())) {
+        return null;
+      }
+      RangeList inside = changedIn(map);
+      if (inside.count() == 0) {
+        return new KeptWhole(objects).of(files.fileSystem(), indexed, known);
+      }
+      // Only a full listing finds nested file systems in their usual order.
+      return indexed.nested().isEmpty() ? compare(files.fileSystem(), map, known, inside) : null;
+    } catch (MalformedException | UnsupportedException | OutOfRangeException | StoreException e) {
+      return null; // the full listing will report the problem
+    }
+  }
+
+  /** The changed ranges as offsets in a partition or volume. */
+  private RangeList changedIn(VolumeMap map) throws IOException {
+    RangeGathering inside = new RangeGathering();
+    for (VolumeMap.Segment segment : map.segments()) {
+      int stripes = segment.areas().size();
+      long unit = stripes == 1 ? segment.length() : segment.stripeBytes();
+      for (int stripe = 0; stripe < stripes; stripe++) {
+        long area = segment.areas().get(stripe);
+        long first = segment.start() + stripe * unit;
+        changed.visit(
+            area,
+            area + segment.areaBytes(),
+            (from, to) -> {
+              for (long pos = from - area; pos < to - area; ) {
+                long length = Math.min(to - area - pos, unit - pos % unit);
+                long offset = first + pos / unit * unit * stripes + pos % unit;
+                inside.add(offset, offset + length);
+                pos += length;
+              }
+            });
+      }
+    }
+    return inside.list();
+  }
+
+  private @Nullable KeptFiles compare(
+      FileSystem now, VolumeMap map, FileSystemManifest known, RangeList inside)
+      throws IOException {
+    ByteSource source = VolumeSource.open(stored, known.type(), map);
+    Optional<FileSystemReader> reader = FileSystems.recognise(source);
+    if (reader.isEmpty() || !reader.get().version().equals(known.reader())) {
+      return null;
+    }
+    FileSystem before = reader.get().open(source);
+    if (!before.notes().equals(known.notes())) {
+      return null; // something was wrong with a part of it
+    }
+    FileSystemChanges changes = now.changesSince(before, inside);
+    KeptFiles kept =
+        changes == null ? null : new KeptTree(objects, known, now, before, changes).find();
+    if (changes == null || kept == null) {
+      return null;
+    }
+    changes.changed(inode -> {
+      addExtents(now, inode, map, renewed);
+      addExtents(before, inode, map, old);
+    });
+    return kept;
+  }
+
+  /** Adds the disk ranges of a regular file. */
+  private static void addExtents(FileSystem fs, long number, VolumeMap map, RangeGathering ranges)
+      throws IOException {
+    try {
+      Inode inode = fs.inode(number);
+      if (inode.type() == FileType.FILE) {
+        fs.extents(
+            inode,
+            extent -> {
+              if (extent.kind() == Extent.Kind.PLAIN
+                  && Ranges.fits(extent.diskOffset(), extent.length(), map.size())) {
+                map.visit(
+                    extent.diskOffset(),
+                    extent.length(),
+                    (_, at, length) -> ranges.add(at, at + length));
+              }
+            });
+      }
+    } catch (MalformedException | UnsupportedException | OutOfRangeException e) {
+      // It has no bytes, or none that were found before.
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.intarsia.library.checkin.kept;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystems;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.library.checkin.plan.KeptFiles;
+import io.intarsia.library.manifest.FileSystemManifest;
+import io.intarsia.library.manifest.HardLinks;
+import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.manifest.PlaceEntry;
+import io.intarsia.store.chunk.Fingerprint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps an unchanged file system, together with the file systems nested in its files. */
+record KeptWhole(ObjectSource objects) {
+
+  /** Returns null if the file of a nested file system is not found. */
+  @Nullable KeptFiles of(FileSystem fs, BaseLayout.Indexed indexed, FileSystemManifest known)
+      throws IOException {
+    List<KeptFiles.Nested> nested = new ArrayList<>();
+    for (PlaceEntry.InFile entry : indexed.nested()) {
+      Inode file = find(fs, entry.path());
+      if (file == null || file.type() != FileType.FILE || file.size() != entry.length()) {
+        return null;
+      }
+      nested.add(new KeptFiles.Nested(entry.path(), file, nested(fs, file, entry)));
+    }
+    long contents = indexed.contents() != null ? indexed.contents() : contents(known);
+    return KeptFiles.all(indexed.manifest(), contents, nested);
+  }
+
+  private @Nullable KeptFiles nested(FileSystem fs, Inode file, PlaceEntry.InFile entry)
+      throws IOException {
+    Fingerprint manifest = entry.fileSystem();
+    if (manifest == null || entry.problem() != null) {
+      return null;
+    }
+    FileSystemManifest known = FileSystemManifest.get(objects, manifest);
+    try (ByteSource source = fs.open(file)) {
+      return FileSystems.recognise(source).filter(r -> r.version().equals(known.reader())).isEmpty()
+          ? null
+          : KeptFiles.all(manifest, contents(known), List.of());
+    }
+  }
+
+  private static @Nullable Inode find(FileSystem fs, byte[] path) throws IOException {
+    Inode inode = fs.root();
+    String relative = new String(path, StandardCharsets.ISO_8859_1).replaceFirst("^/", "");
+    for (String name : relative.split("/", -1)) {
+      ByteBuffer key = ByteBuffer.wrap(name.getBytes(StandardCharsets.ISO_8859_1));
+      Long number = inode.type() == FileType.DIRECTORY ? KeptTree.names(fs, inode).get(key) : null;
+      if (number == null) {
+        return null;
+      }
+      inode = fs.inode(number);
+    }
+    return inode;
+  }
+
+  /** Regular files, each counted once. */
+  private long contents(FileSystemManifest files) throws IOException {
+    long[] contents = {files.files()};
+    HardLinks.read(objects, files.hardLinks(), paths -> contents[0] -= paths.size() - 1L);
+    return contents[0];
+  }
+}
