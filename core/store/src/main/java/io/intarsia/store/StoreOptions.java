@@ -22,11 +22,11 @@ public record StoreOptions(int chunkSize, int frameSize, long packSize, int comp
     }
     if (frameSize < chunkSize || frameSize > 8 << 20) {
       throw new IllegalArgumentException(
-          "the frame size must be from the chunk size to 8 MiB, not " + frameSize);
+          "the frame size must be between the chunk size and 8 MiB, not " + frameSize);
     }
     if (packSize < frameSize || packSize > 1L << 30) {
       throw new IllegalArgumentException(
-          "the pack size must be from the frame size to 1 GiB, not " + packSize);
+          "the pack size must be between the frame size and 1 GiB, not " + packSize);
     }
     if (compressionLevel < 1 || compressionLevel > 19) {
       throw new IllegalArgumentException(

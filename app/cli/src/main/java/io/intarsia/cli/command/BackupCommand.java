@@ -77,10 +77,11 @@ final class BackupCommand extends LibraryCommand {
         program,
         "backup",
         "Back up a libvirt VM, running or not.",
-        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version of an"
-            + " image. Dirty bitmaps in QEMU's memory track the guest's writes, so later backups"
-            + " read only what has changed until the VM is restarted. By default nothing is written"
-            + " to the VM's disks. The exit status is 1 if any VM failed.");
+        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version"
+            + " of an image. Dirty bitmaps in QEMU's memory track the guest's writes, so later"
+            + " backups read only what has changed. After the VM restarts, the next backup reads"
+            + " the disks in full. By default nothing is written to the VM's disks. The exit"
+            + " status is 1 if any VM failed.");
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",

@@ -65,8 +65,8 @@ final class EditCommand extends LibraryCommand {
         "Run a command on an image's files and store the result.",
         "The changes are stored as a"
             + " new version. If the command fails, the image is left unchanged.",
-        "When run as root, all file systems of the guest are mounted. Other users can mount"
-            + " a single file system, using fuse2fs or ntfs-3g.");
+        "When run as root, all file systems of the guest are mounted. Without root, only one"
+            + " file system is mounted, using fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] -- COMMAND...");
     examples(
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",

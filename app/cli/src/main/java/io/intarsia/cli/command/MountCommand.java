@@ -58,8 +58,8 @@ final class MountCommand extends LibraryCommand {
           "--rw",
           "Mount the version read-write. Changes go to a new live image, which 'commit' turns"
               + " into a version. To mount an existing live image, specify live/NAME.",
-          "When run as root, all file systems of the guest are mounted. Other users can mount"
-              + " a single file system, using fuse2fs or ntfs-3g.");
+          "When run as root, all file systems of the guest are mounted. Without root, only one"
+              + " file system is mounted, using fuse2fs or ntfs-3g.");
 
   private final Argument<Boolean> live =
       flag(

@@ -22,7 +22,7 @@ final class NodesCommand extends Command {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Size the cache filters for a cache of this size. Applies to all nodes. Initial"
+          "The cache capacity that each filter is designed for. Applies to all nodes. Initial"
               + " value: 100GiB.");
   private final Argument<Double> falsePositives =
       option(

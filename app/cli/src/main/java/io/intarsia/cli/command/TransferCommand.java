@@ -39,8 +39,8 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<List<String>> words =
       furtherParameters(
           "[NAME[@V]] STORE",
-          "The version to copy (omit it with --all), and the other store, in any form that"
-              + " --store accepts.");
+          "The version to copy, then the other store. With --all, give only the store. STORE"
+              + " takes the same forms as --store.");
   private final Argument<Boolean> all =
       flag(
           "--all",

@@ -34,7 +34,8 @@ public final class SentData extends BulkInputStream {
   public int read(byte[] target, int offset, int length) throws IOException {
     if (left == 0 && !ended) {
       if (!Wire.DATA.equals(wire.next())) {
-        throw new MalformedMessageException("the data after the call has no end marker");
+        throw new MalformedMessageException(
+            "the data sent with the request ended without an end marker");
       }
       left = wire.dataLength();
       ended = left == 0;

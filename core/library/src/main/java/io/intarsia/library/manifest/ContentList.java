@@ -152,7 +152,10 @@ public final class ContentList {
   private static void requireCovered(long reached, long wanted) throws InvalidObjectException {
     if (reached < wanted) {
       throw new InvalidObjectException(
-          "a content's chunks end at " + reached + ", before " + wanted);
+          "a chunk list is too short: it ends at byte "
+              + reached
+              + " instead of reaching byte "
+              + wanted);
     }
   }
 }

@@ -103,7 +103,8 @@ public final class TreeDirectory {
     if (found instanceof TreeCache.Entries entries && entries.list().size() <= 1 << PART_BITS) {
       return entries.list();
     }
-    throw new InvalidObjectException("a part of a directory is nested or too long");
+    throw new InvalidObjectException(
+        "invalid directory listing: one of its parts is split again or has too many entries");
   }
 
   private TreeEntry entry(DirectoryEntry entry, int position) throws IOException {
