@@ -4,7 +4,6 @@ import io.intarsia.cli.command.FstabLine;
 import io.intarsia.cli.terminal.RawArguments;
 import io.intarsia.command.terminal.Streams;
 
-/** The program {@code intarsia}. */
 public final class Main {
   private Main() {}
 

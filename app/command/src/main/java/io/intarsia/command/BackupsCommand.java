@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** {@code intarsia backups}. */
 final class BackupsCommand extends LibraryCommand {
   private final Argument<Duration> maxAge =
       option(

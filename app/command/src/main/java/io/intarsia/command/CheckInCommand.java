@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia checkin}. */
 public class CheckInCommand extends LibraryCommand {
   protected final Argument<String> file =
       parameter("FILE", "An image file or block device, or - for standard input.");
@@ -170,7 +169,6 @@ public class CheckInCommand extends LibraryCommand {
     return format.orNull();
   }
 
-  /** Checks in FILE. */
   protected CheckInResult checkIn(Library library, CheckInRequest request) throws IOException {
     return program.checkIn(library, request);
   }

@@ -15,10 +15,8 @@ import picocli.CommandLine.TypeConversionException;
  * @param number null without the option
  */
 record ChosenDisk(ImageReference image, @Nullable Integer number) {
-  /** For the help of the option. */
   static final String FORMS = "a number from 0, or a name that 'show' lists, such as d1 or vdb";
 
-  /** Checks the value of the option. */
   static String parse(String text) {
     if (!DiskNames.isValid(text)) {
       throw new TypeConversionException("invalid disk '" + text + "': expected " + FORMS);

@@ -11,7 +11,6 @@ import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 
-/** {@code intarsia clone}. */
 public class CloneCommand extends LibraryCommand {
   protected final Argument<String> image =
       parameter("NAME[@V]", "The version to clone. Omit it with --empty.");

@@ -80,7 +80,6 @@ public final class CommandDocuments {
     return words;
   }
 
-  /** Returns the help text of a command. */
   public static CommandHelp help(String command) {
     PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
     Streams none =

@@ -15,13 +15,11 @@ import picocli.CommandLine;
 public final class Commands {
   private final Map<String, Function<Intarsia, Command>> factories = new LinkedHashMap<>();
 
-  /** Adds a command. */
   public Commands with(String name, Function<Intarsia, Command> factory) {
     factories.put(name, factory);
     return this;
   }
 
-  /** Adds the named commands from another table. */
   public Commands with(Commands others, String... names) {
     for (String name : names) {
       factories.put(name, Objects.requireNonNull(others.factories.get(name)));

@@ -15,7 +15,6 @@ import io.intarsia.live.LiveService;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia commit}. */
 public class CommitCommand extends LibraryCommand {
   protected final Argument<String> live = parameter("LIVE", "The live image to commit.");
   protected final Argument<String> name =

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.library.checkin.CheckInResult;
 import org.jspecify.annotations.Nullable;
 
-/** The exit statuses of the program. */
 public final class ExitStatus {
   public static final int DONE = 0;
   public static final int FAILED = 1;

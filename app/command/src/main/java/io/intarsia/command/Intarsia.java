@@ -289,7 +289,6 @@ public final class Intarsia extends Command {
     }
   }
 
-  /** Opens an existing store. */
   Library open() throws IOException {
     if (given != null) {
       return given.library();
@@ -308,12 +307,10 @@ public final class Intarsia extends Command {
     return Libraries.open(place, keys(), Principal.ofProcess());
   }
 
-  /** The location of the store. */
   StoreLocation place() throws IOException {
     return place(storeDirectory());
   }
 
-  /** The location of another store. */
   public StoreLocation place(Path named) throws IOException {
     return locator.find(named, this);
   }
@@ -333,7 +330,6 @@ public final class Intarsia extends Command {
     return new KeyInput(keyFile.orNull(), streams);
   }
 
-  /** The value of {@code --key-file}, or null. */
   public @Nullable Path keyFile() {
     return keyFile.orNull();
   }

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Base class of commands that open a library. */
 public abstract class LibraryCommand extends Command {
   /** Commands that modify a store, and so must not run on two hosts at once. */
   private static final Set<String> WRITING =
@@ -60,7 +59,6 @@ public abstract class LibraryCommand extends Command {
     this.program = program;
   }
 
-  /** Declares a required version parameter. */
   protected final Argument<ImageReference> imageParameter() {
     return parameter(
         "NAME[@V]",
@@ -71,7 +69,6 @@ public abstract class LibraryCommand extends Command {
             + " version's ID or its disk's SHA-256, in full or abbreviated.");
   }
 
-  /** Declares a parameter for a path in a version. */
   protected final Argument<PathReference> pathParameter() {
     return parameter(
         "NAME[@V]:[PART:]/path",
@@ -80,12 +77,10 @@ public abstract class LibraryCommand extends Command {
             + " root file system.");
   }
 
-  /** Declares an image name parameter. */
   protected final Argument<String> nameParameter() {
     return parameter("NAME", Converters::name, "The image name.");
   }
 
-  /** Declares {@code --keep-default}. */
   protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code intarsia reindex}. */
 public final class ReindexCommand extends LibraryCommand {
   /** The index is committed after each batch of this many bytes. */
   private static final long STEP_BYTES = 1L << 30;

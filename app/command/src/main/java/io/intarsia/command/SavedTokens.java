@@ -44,7 +44,6 @@ final class SavedTokens {
             : token.isEmpty() ? read().get(address.toString()) : requireToken(token));
   }
 
-  /** Returns the connection settings with an explicit token. */
   ServerAccess access(ServerAddress address, @Nullable String token) throws LibraryException {
     String caFile = environment.getOrDefault("SSL_CERT_FILE", "");
     return new ServerAccess(

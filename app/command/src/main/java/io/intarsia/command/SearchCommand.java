@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code intarsia search}. */
 public final class SearchCommand extends LibraryCommand {
   private static final FileConditions.Mode SETUID =
       new FileConditions.Mode(FileConditions.Mode.Match.ALL, 04000);

@@ -8,7 +8,6 @@ import io.intarsia.server.start.StartPages;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The routes of the web UI. */
 final class Pages {
   static final List<Page> ALL =
       Stream.of(StartPages.ALL, ImagePages.ALL, ServerPages.ALL, LivePages.ALL)

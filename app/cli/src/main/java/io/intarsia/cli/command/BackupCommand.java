@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code intarsia backup}. */
 final class BackupCommand extends LibraryCommand {
   private final Argument<String> vm = optionalParameter("VM", "The VM's name or UUID in libvirt.");
   private final Argument<String> name =

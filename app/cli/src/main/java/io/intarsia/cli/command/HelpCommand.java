@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 
-/** {@code intarsia help}. */
 public final class HelpCommand extends Command {
   private final Argument<String> command =
       optionalParameter(

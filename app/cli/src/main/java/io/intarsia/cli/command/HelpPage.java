@@ -24,7 +24,6 @@ public record HelpPage(
   /** The exit statuses common to all commands. */
   public static final String EXIT_STATUS = "0 success, 1 failure, 2 usage error, 3 damage found.";
 
-  /** An argument, option or command, and its description. */
   public record Entry(String term, String text) {}
 
   /** A command line, with an explanation that may be empty. */

@@ -49,7 +49,6 @@ final class MountOptions {
     return new MountOptions(words);
   }
 
-  /** Whether {@code -o} accepts this option. */
   static boolean isKnown(String word) {
     return word.isEmpty()
         || WITHOUT_EFFECT.contains(word)
@@ -70,7 +69,6 @@ final class MountOptions {
     return flag == MountFlag.READ_ONLY ? "rw" : flag.option().substring("no".length());
   }
 
-  /** The restrictions that these options impose. */
   Set<MountFlag> flags() {
     Set<MountFlag> flags = EnumSet.noneOf(MountFlag.class);
     for (String word : words) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a rebase did, or would do. */
 final class RebaseReport {
   private static final int WIDTH = 11;
 

@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** {@code intarsia restore}. */
 final class RestoreCommand extends LibraryCommand {
   private static final String KEY_COMMAND = "INTARSIA_KEY_COMMAND";
 

@@ -25,7 +25,6 @@ final class ScanTally {
 
   private final Map<ImageReference, ScanOutcome> outcomes = new LinkedHashMap<>();
 
-  /** Adds the advisories that affect a version. */
   void add(ImageReference version, Findings.Result result, boolean isComplete) {
     record Hit(int rank, String text) {}
     List<Hit> hits = new ArrayList<>();
@@ -38,7 +37,6 @@ final class ScanTally {
     add(version, hits.stream().map(Hit::text).toList(), isComplete && result.gaps().isEmpty());
   }
 
-  /** Adds the findings for a version. */
   void add(ImageReference version, List<String> findings, boolean isComplete) {
     outcomes.put(version, ScanOutcome.of(version, isComplete, findings));
   }

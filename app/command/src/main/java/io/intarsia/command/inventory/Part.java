@@ -25,7 +25,6 @@ record Part(VersionSummary version, String name) {
     return new Part(version, name + "-" + digest(facts) + ".csv");
   }
 
-  /** Whether a file name has the form of a part's name. */
   static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }

@@ -27,7 +27,6 @@ enum Table {
     return inventory.resolve(name().toLowerCase(Locale.ROOT) + ".csv");
   }
 
-  /** Creates a file with this table's columns. */
   CsvTable begin(Path file, boolean isForSpreadsheets) throws IOException {
     return new CsvTable(file, isForSpreadsheets, columns.split(" "));
   }

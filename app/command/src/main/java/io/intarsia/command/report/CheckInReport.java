@@ -11,7 +11,6 @@ import io.intarsia.library.layers.Layer;
 import java.io.IOException;
 import java.util.List;
 
-/** Reports the result of a check-in. */
 public final class CheckInReport {
   private static final int WIDTH = 9;
 

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Reports the differences between two versions. */
 public final class ComparisonReport {
   private ComparisonReport() {}
 

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Formats damage as text and as JSON. */
 public final class DamageText {
   private static final byte[] NO_FILE = {};
 

@@ -7,7 +7,6 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.view.ListedFile;
 import java.io.IOException;
 
-/** Formats a file in an image. */
 public final class FileReport {
   private static final int SIZE_WIDTH = 10;
   private static final int ID_WIDTH = 6;

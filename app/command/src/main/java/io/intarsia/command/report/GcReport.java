@@ -6,7 +6,6 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
 
-/** Reports the result of gc. */
 public final class GcReport {
   private GcReport() {}
 

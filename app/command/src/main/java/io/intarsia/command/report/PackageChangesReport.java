@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the package differences between two versions. */
 public final class PackageChangesReport {
   private final PackageComparison comparison;
 

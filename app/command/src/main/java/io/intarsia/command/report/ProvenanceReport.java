@@ -43,7 +43,6 @@ public final class ProvenanceReport {
         .array("derived");
   }
 
-  /** A node and its indentation. */
   private record Line(ProvenanceNode node, int depth, boolean beginsBranch) {}
 
   /** Prints a chain of versions in one column. Branches are indented below their parent. */

@@ -9,7 +9,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
 
-/** The settings of {@code intarsia config}. */
 public enum Setting {
   COMPRESSION_LEVEL("compression.level", "zstd level, 1 to 19", Unit.NUMBER),
   FRAME_SIZE("frame.size", "data compressed as one unit, up to 8MiB", Unit.SIZE),
@@ -34,7 +33,6 @@ public enum Setting {
     this.unit = unit;
   }
 
-  /** Returns the setting with this key, or null. */
   public static @Nullable Setting of(String key) {
     for (Setting setting : values()) {
       if (setting.key.equals(key)) {

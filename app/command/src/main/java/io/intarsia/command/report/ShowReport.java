@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Reports the details of a version. */
 public final class ShowReport {
   private static final int WIDTH = 12;
 

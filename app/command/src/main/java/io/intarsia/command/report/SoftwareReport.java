@@ -62,7 +62,6 @@ final class SoftwareReport {
     }
   }
 
-  /** Counts the packages of each package manager. */
   private static Map<String, Integer> count(InstalledSoftware software) {
     Map<String, Integer> counts = new TreeMap<>();
     for (InstalledPackage each : software.packages()) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reports the result of verify. */
 public final class VerifyReport {
   private VerifyReport() {}
 

@@ -3,7 +3,6 @@ package io.intarsia.command.report;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.history.VersionSummary;
 
-/** The JSON keys of a version. */
 final class VersionJson {
   private VersionJson() {}
 

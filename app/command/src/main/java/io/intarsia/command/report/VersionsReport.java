@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Lists of versions. */
 public final class VersionsReport {
   private VersionsReport() {}
 
@@ -25,7 +24,6 @@ public final class VersionsReport {
     json.endArray();
   }
 
-  /** Versions of one image. */
   public static void text(TextOutput text, List<VersionSummary> versions) throws IOException {
     List<String[]> rows = new ArrayList<>();
     rows.add(

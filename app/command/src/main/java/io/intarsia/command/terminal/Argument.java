@@ -26,13 +26,11 @@ public final class Argument<T> {
     return Objects.requireNonNull(orNull());
   }
 
-  /** Returns the value, or {@code other} if there is none. */
   public T orElse(T other) {
     T value = orNull();
     return value == null ? other : value;
   }
 
-  /** Returns the value, or null. */
   public @Nullable T orNull() {
     T value = argument.getValue();
     return value == null ? absent : value;

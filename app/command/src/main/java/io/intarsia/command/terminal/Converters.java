@@ -77,12 +77,10 @@ public final class Converters {
     };
   }
 
-  /** The values that {@code --drop} accepts. */
   public static Iterator<String> drops() {
     return Arrays.stream(Junk.values()).map(Junk::label).iterator();
   }
 
-  /** Parses a value of {@code --drop}. */
   public static Junk drop(String text) {
     for (Junk junk : Junk.values()) {
       if (junk.label().equals(text)) {

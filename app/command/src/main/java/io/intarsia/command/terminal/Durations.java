@@ -5,7 +5,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Formats and parses durations. */
 public final class Durations {
   private static final Pattern SYNTAX = Pattern.compile("([1-9]\\d{0,3})([hdw])");
   private static final int DAYS_PER_WEEK = 7;

@@ -17,12 +17,10 @@ public final class Formats {
     return readable().iterator();
   }
 
-  /** Validates an input format. */
   public static String toRead(String text) {
     return oneOf(readable(), text, "input");
   }
 
-  /** Validates an output format. */
   public static String toWrite(String text) {
     return oneOf(CheckOutRequest.formats(), text, "output");
   }

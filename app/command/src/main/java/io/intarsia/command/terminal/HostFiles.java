@@ -29,7 +29,6 @@ public final class HostFiles {
     return Path.of(name);
   }
 
-  /** An image file to read. */
   public static Path imageFile(String name) throws IOException {
     Path file = path(name);
     if (Files.isDirectory(file)) {

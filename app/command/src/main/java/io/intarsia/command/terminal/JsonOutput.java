@@ -50,14 +50,12 @@ public final class JsonOutput implements AutoCloseable {
             .createGenerator(ObjectWriteContext.empty(), this.out);
   }
 
-  /** Begins the document, or an element of an array, as an object. */
   public JsonOutput object() {
     begin();
     generator.writeStartObject();
     return this;
   }
 
-  /** Begins an object under a key. */
   public JsonOutput object(String key) {
     generator.writeObjectPropertyStart(key);
     return this;
@@ -83,7 +81,6 @@ public final class JsonOutput implements AutoCloseable {
     }
   }
 
-  /** Begins an array under a key. */
   public JsonOutput array(String key) {
     hasWarnings |= key.equals(WARNINGS) && isAtTopLevel();
     generator.writeArrayPropertyStart(key);
@@ -159,7 +156,6 @@ public final class JsonOutput implements AutoCloseable {
     return this;
   }
 
-  /** An element of an array. */
   public JsonOutput add(String value) {
     begin();
     generator.writeString(value);

@@ -14,7 +14,6 @@ public final class ProgressBar implements Progress {
 
   private static final int WHAT_CELLS = 24;
 
-  /** The control sequence that clears the current line. */
   private static final String CLEAR_LINE = "\r\u001b[K";
 
   private final PrintStream terminal;

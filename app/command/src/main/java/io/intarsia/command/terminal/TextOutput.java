@@ -30,7 +30,6 @@ public final class TextOutput implements AutoCloseable {
     return text(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes a file name. */
   public TextOutput name(byte[] name) throws IOException {
     return bytes(name, false);
   }

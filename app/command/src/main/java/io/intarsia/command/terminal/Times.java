@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * Formats times such as {@code 2026-12-20 19:26}. They are in UTC, like dates in {@code NAME@V}.
  */
 public final class Times {
-  /** The length of a formatted time. */
   public static final int WIDTH = "2026-12-20 19:26".length();
 
   private Times() {}

@@ -14,7 +14,6 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An open connection to a server. */
 final class Connection implements Closeable {
   private static final int BUFFER_BYTES = (1 << 16) + 64;
 
@@ -67,7 +66,6 @@ final class Connection implements Closeable {
     return socket != null && !socket.isClosed();
   }
 
-  /** Marks the connection as idle. */
   void markIdle() {
     idleSince = System.nanoTime();
   }

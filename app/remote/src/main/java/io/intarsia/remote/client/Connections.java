@@ -96,7 +96,6 @@ final class Connections implements AutoCloseable {
     return next;
   }
 
-  /** Returns a connection to the pool. */
   synchronized void giveBack(Connection connection) throws IOException {
     if (!connection.isReusable() || idle.size() == MAX_IDLE) {
       connection.close();

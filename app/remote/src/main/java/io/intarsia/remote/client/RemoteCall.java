@@ -57,7 +57,6 @@ final class RemoteCall {
     this.damages = damages;
   }
 
-  /** Makes the call and returns its result. */
   @Nullable Object run() throws IOException {
     bind();
     Exchange exchange = Exchange.begin(connections, operation);

@@ -125,7 +125,6 @@ public final class RemoteLibrary implements InvocationHandler {
     }
   }
 
-  /** Calls an operation on the server. */
   @Nullable Object call(Operation operation, @Nullable Object... arguments) throws IOException {
     if (operation.opensDisk()) {
       return reconnecting(operation, arguments);

@@ -24,7 +24,6 @@ public record Failure(Kind kind, String message) {
   /** The kind of the message that carries a failure. */
   public static final String MESSAGE = "error";
 
-  /** The failure categories that callers can distinguish. */
   public enum Kind {
     /** The request cannot be fulfilled; the message says why. */
     REFUSED(409),
@@ -34,15 +33,12 @@ public record Failure(Kind kind, String message) {
     UNKNOWN_USER(401),
     /** The user lacks permission. */
     FORBIDDEN(403),
-    /** The store is damaged. */
     DAMAGED(500),
-    /** The request is malformed. */
     MALFORMED(400),
     /** The user exceeded a rate limit and can retry later. */
     TOO_MANY(429),
     /** The server is overloaded; the request can be retried later. */
     BUSY(503),
-    /** An internal server error. */
     INTERNAL(500);
 
     private final int status;
@@ -51,7 +47,6 @@ public record Failure(Kind kind, String message) {
       this.status = status;
     }
 
-    /** The HTTP status. */
     public int status() {
       return status;
     }
@@ -61,7 +56,6 @@ public record Failure(Kind kind, String message) {
     message = Passwords.hidden(message);
   }
 
-  /** Converts an exception into the failure to send to the peer. */
   public static Failure of(Throwable e) {
     return switch (e) {
       case NotAllowedException _ -> new Failure(Kind.FORBIDDEN, text(e));

@@ -45,7 +45,6 @@ public final class HeldFiles implements AutoCloseable {
     this.unchanged = unchanged;
   }
 
-  /** Offers an image to the peer. */
   public static HeldFiles offer(Wire wire, GivenImage image) throws IOException {
     HeldFiles held = new HeldFiles(wire, image.stream(), image.unchanged());
     ByteSource file = image.file();
@@ -54,7 +53,6 @@ public final class HeldFiles implements AutoCloseable {
     return held;
   }
 
-  /** Offers a disk to the peer. */
   public static HeldFiles offer(Wire wire, ByteSource disk) throws IOException {
     HeldFiles held = new HeldFiles(wire, null, null);
     wire.send(FILE, held.add(new BackingFiles.Backing(disk, BackingFiles.none(""))));

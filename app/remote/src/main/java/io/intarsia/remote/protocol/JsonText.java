@@ -23,7 +23,6 @@ public final class JsonText {
     return of(KIND, record);
   }
 
-  /** Writes a record under the given key. */
   public static String of(String key, Record record) throws IOException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     Wire wire = new Wire(InputStream.nullInputStream(), text, 0);
@@ -41,7 +40,6 @@ public final class JsonText {
     return read(KIND, text, type);
   }
 
-  /** Reads a record that was written under the given key. */
   public static <T extends Record> T read(String key, String text, Class<T> type)
       throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);

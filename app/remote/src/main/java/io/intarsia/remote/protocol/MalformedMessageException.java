@@ -3,7 +3,6 @@ package io.intarsia.remote.protocol;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The peer sent an invalid or unexpected message. */
 public final class MalformedMessageException extends IOException {
   private static final long serialVersionUID = 1L;
 

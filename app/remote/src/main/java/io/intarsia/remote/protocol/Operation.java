@@ -66,7 +66,6 @@ public record Operation(String name, Class<?> service, Method method) {
     return parameters;
   }
 
-  /** The types of the parameters that are sent with the request. */
   public Type[] sentTypes() {
     return parameters().stream()
         .filter(parameter -> parameter.role == Role.VALUE)

@@ -17,7 +17,6 @@ public final class SentData extends BulkInputStream {
     this.wire = wire;
   }
 
-  /** Sends a whole stream. */
   public static void send(InputStream in, Wire wire) throws IOException {
     byte[] part = new byte[Wire.MAX_DATA];
     int length;

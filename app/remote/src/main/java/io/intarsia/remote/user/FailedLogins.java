@@ -57,7 +57,6 @@ public final class FailedLogins {
     return failures == null ? 0 : failures.until() - clock.getAsLong();
   }
 
-  /** The number of recent failures. */
   public synchronized int count(String who) {
     Failures failures = all.get(who);
     return failures == null || clock.getAsLong() - failures.last > FORGOTTEN_NANOS
@@ -65,7 +64,6 @@ public final class FailedLogins {
         : failures.count;
   }
 
-  /** Records a failure. */
   public synchronized void add(String who) {
     long now = clock.getAsLong();
     all.values().removeIf(failures -> now - failures.last > FORGOTTEN_NANOS);

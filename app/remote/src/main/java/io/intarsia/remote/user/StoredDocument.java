@@ -27,7 +27,6 @@ public final class StoredDocument<T extends Record> {
     this.value = empty;
   }
 
-  /** Computes the new record from the current one. */
   @FunctionalInterface
   public interface Change<T> {
     T apply(T before) throws IOException;

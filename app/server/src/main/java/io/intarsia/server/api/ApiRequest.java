@@ -25,7 +25,6 @@ record ApiRequest(
     Map<String, List<String>> query,
     ApiServices services) {
 
-  /** A path parameter. */
   String part(String name) {
     return parts.getOrDefault(name, "");
   }
@@ -44,7 +43,6 @@ record ApiRequest(
     return Content.Source.asInputStream(request);
   }
 
-  /** Parses an integer from a header or URL. */
   static long number(@Nullable String text, String what) throws MalformedMessageException {
     if (text == null || !text.matches("\\d{1,18}")) {
       throw new MalformedMessageException(

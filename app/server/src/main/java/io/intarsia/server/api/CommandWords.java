@@ -26,7 +26,6 @@ record CommandWords(List<String> template, Set<String> options) {
     return template.getFirst();
   }
 
-  /** The names of the template's placeholders. */
   List<String> names() {
     return template.stream()
         .flatMap(word -> PART.matcher(word).results())

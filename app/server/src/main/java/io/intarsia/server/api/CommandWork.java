@@ -14,7 +14,6 @@ import java.util.List;
 public final class CommandWork {
   private CommandWork() {}
 
-  /** A command without arguments. */
   public static JobWork of(String command) {
     return of(List.of(command, "--"));
   }

@@ -22,12 +22,10 @@ record Description(
     int status,
     boolean mayBeJob) {
 
-  /** Describes a route without parameters. */
   static Description of(String summary, @Nullable String document) {
     return new Description(summary, List.of(), null, document, 200, false);
   }
 
-  /** Adds a query parameter. */
   Description with(String name, String text) {
     List<CommandHelp.Option> all = new java.util.ArrayList<>(parameters);
     all.add(new CommandHelp.Option(name, text, false));

@@ -2,7 +2,6 @@ package io.intarsia.server.api;
 
 import java.io.IOException;
 
-/** Handles one API route. */
 interface Endpoint {
   void answer(ApiRequest request) throws IOException;
 

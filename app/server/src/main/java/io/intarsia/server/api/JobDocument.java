@@ -13,7 +13,6 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/** Jobs as JSON. */
 final class JobDocument {
   static final JsonFactory JSON = new JsonFactory();
 
@@ -68,7 +67,6 @@ final class JobDocument {
     json.writeEndObject();
   }
 
-  /** Lines of a log. */
   static String ofLines(List<JobLine> lines) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {

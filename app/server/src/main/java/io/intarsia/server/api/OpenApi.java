@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-/** Generates the OpenAPI document. */
 final class OpenApi {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
   private static final String ERROR = "answer.error";

@@ -42,7 +42,6 @@ final class Definitions {
     this.library = library;
   }
 
-  /** Modifies the set of namespaces. */
   @FunctionalInterface
   private interface Change {
     void apply(Map<String, @Nullable Object> namespaces) throws IOException;

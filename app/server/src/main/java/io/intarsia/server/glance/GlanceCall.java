@@ -32,18 +32,15 @@ record GlanceCall(
     ImageCatalogue images) {
   private static final int MAX_BODY = 1 << 20;
 
-  /** Handles a request. */
   @FunctionalInterface
   interface Action {
     void run(GlanceCall call) throws IOException;
   }
 
-  /** A path parameter. */
   String part(String name) {
     return Objects.requireNonNull(path.get(name), name);
   }
 
-  /** The user's project. */
   String project() {
     return Projects.project(user.name());
   }

@@ -203,7 +203,6 @@ record ImageProperty(
     }
   }
 
-  /** The property in JSON Schema. */
   Map<String, Object> schema() {
     Map<String, Object> schema = new LinkedHashMap<>();
     schema.put("type", optional ? List.of("null", type) : type);

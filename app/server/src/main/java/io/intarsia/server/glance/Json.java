@@ -37,7 +37,6 @@ final class Json {
     return parse(JSON.createParser(ObjectReadContext.empty(), bytes));
   }
 
-  /** Reads an object that {@link #write} wrote. */
   static Map<String, @Nullable Object> object(String text) throws IOException {
     return asObject(parse(JSON.createParser(ObjectReadContext.empty(), text)));
   }

@@ -33,7 +33,6 @@ public final class Entrance {
     this.log = log;
   }
 
-  /** Work on a user's library. */
   @FunctionalInterface
   public interface Work {
     /**

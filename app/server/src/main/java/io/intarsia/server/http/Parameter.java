@@ -97,7 +97,6 @@ public enum Parameter {
     return parameter;
   }
 
-  /** The type of a query parameter. */
   public static Parameter ofQuery(String name) {
     return OF_QUERIES.getOrDefault(name, TEXT);
   }

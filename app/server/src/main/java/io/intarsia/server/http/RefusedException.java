@@ -14,7 +14,6 @@ public final class RefusedException extends IOException {
     this.failure = failure;
   }
 
-  /** Converts any exception into a failure. */
   public static Failure failure(Throwable e) {
     return e instanceof RefusedException refused ? refused.failure : Failure.of(e);
   }

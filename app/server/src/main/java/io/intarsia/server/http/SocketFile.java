@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** A Unix socket's file. */
 public final class SocketFile {
   /** The kernel's limit, excluding the terminating zero. */
   private static final int MAX_BYTES = 107;

@@ -25,12 +25,10 @@ record IssuerConnection(OutwardConnections outward) implements ResourceRetriever
     return new Resource(ask(url, null, null), "application/json");
   }
 
-  /** Fetches a JSON object. */
   Map<String, Object> get(String address) throws IOException {
     return parsed(ask(IssuerSettings.safe(address).toURL(), null, null));
   }
 
-  /** Fetches a JSON object with a bearer token. */
   Map<String, Object> get(String address, String token) throws IOException {
     return parsed(ask(IssuerSettings.safe(address).toURL(), null, "Bearer " + token));
   }

@@ -51,7 +51,6 @@ public record Job(
     return with(State.STARTED, Instant.now(), null, null, 0, -1, null);
   }
 
-  /** Returns a copy with new progress. */
   Job at(@Nullable String newStep, long done, long total) {
     return with(state, started, finished, newStep, done, total, error);
   }

@@ -5,7 +5,6 @@ import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** What a job does. */
 @FunctionalInterface
 public interface JobWork {
   /**

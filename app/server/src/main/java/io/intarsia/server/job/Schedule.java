@@ -68,7 +68,6 @@ public record Schedule(
     throw new DateTimeException(name);
   }
 
-  /** The next run after the given one. */
   ZonedDateTime next(ZonedDateTime last) {
     if (time == null) {
       return last.plus(Duration.ofHours(hours));

@@ -43,7 +43,6 @@ public final class Scheduler implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Whether a job was started by a schedule. */
   public static boolean isScheduled(Job job) {
     return job.key() != null && job.key().startsWith(MARK);
   }

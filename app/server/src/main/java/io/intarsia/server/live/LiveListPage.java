@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The list of a user's live images. */
 final class LiveListPage {
   private static final int PAGE_SIZE = 100;
 

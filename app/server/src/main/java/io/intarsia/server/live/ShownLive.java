@@ -9,7 +9,6 @@ import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** The view model of a live image. */
 public record ShownLive(LiveState state) {
   /** The live image named in the URL. */
   static ShownLive of(Visit visit) throws IOException {

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Metrics for the backups of each VM. */
 final class BackupMetrics implements MultiCollector {
   private final Library library;
   private List<BackupStatus> known = List.of();

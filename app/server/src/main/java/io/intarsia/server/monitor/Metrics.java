@@ -49,7 +49,6 @@ public final class Metrics extends EventsHandler {
           .help("Bytes sent in response bodies")
           .register(registry);
 
-  /** The registry for the metrics of other server components. */
   public PrometheusRegistry registry() {
     return registry;
   }

@@ -3,7 +3,6 @@ package io.intarsia.server.notify;
 import io.intarsia.remote.client.OutwardConnections;
 import java.io.IOException;
 
-/** A way to deliver a message. */
 public sealed interface Channel permits Webhook, Mail {
   /** {@code webhook} or {@code mail}. */
   String name();

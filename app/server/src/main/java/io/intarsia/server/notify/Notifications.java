@@ -46,7 +46,6 @@ public final class Notifications {
    */
   public record State(Channel channel, @Nullable Instant time, @Nullable String error) {}
 
-  /** Computes new settings from the current ones. */
   @FunctionalInterface
   public interface Change {
     NotifySettings apply(NotifySettings before) throws IOException;
@@ -82,7 +81,6 @@ public final class Notifications {
     }
   }
 
-  /** The status of each configured channel. */
   public List<State> states() throws IOException {
     List<State> states = new ArrayList<>();
     for (Channel channel : settings().channels()) {

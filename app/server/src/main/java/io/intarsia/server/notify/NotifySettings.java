@@ -19,7 +19,6 @@ public record NotifySettings(
     @Nullable Webhook webhook, @Nullable Mail mail, @Nullable String link) {
   static final NotifySettings OFF = new NotifySettings(null, null, null);
 
-  /** The configured channels. */
   public List<Channel> channels() {
     return Stream.<Channel>of(webhook, mail).filter(Objects::nonNull).toList();
   }

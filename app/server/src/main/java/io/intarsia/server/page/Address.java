@@ -47,7 +47,6 @@ public final class Address {
     return this;
   }
 
-  /** Appends a query parameter. */
   public Address with(String name, Object value) {
     text.append(separator).append(encoded(name)).append('=').append(encoded(value));
     separator = '&';

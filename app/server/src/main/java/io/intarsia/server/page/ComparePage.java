@@ -8,7 +8,6 @@ import java.util.Map;
 
 /** Compares two versions: files by directory, and packages. */
 final class ComparePage {
-  /** How many images the form suggests. */
   private static final int MAX_SUGGESTIONS = 1000;
 
   private ComparePage() {}

@@ -72,7 +72,6 @@ public record ImageHead(
         .orElse(null);
   }
 
-  /** The tabs that the user may open. */
   public List<Tab> tabs() {
     String name = image.name();
     List<Tab> tabs = new ArrayList<>();
@@ -98,7 +97,6 @@ public record ImageHead(
     return has(AccessRight.ADMIN);
   }
 
-  /** Whether the user may make live images. */
   public boolean mayClone() {
     return new ImageRights(user).mayUse(user.name());
   }

@@ -2,7 +2,6 @@ package io.intarsia.server.page;
 
 import java.util.List;
 
-/** The routes for images, versions and files. */
 public final class ImagePages {
   public static final List<Page> ALL =
       List.of(

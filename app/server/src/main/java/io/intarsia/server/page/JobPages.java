@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The job list and job details. */
 final class JobPages {
   private static final int ON_PAGE = 50;
   private static final int LINES = 200;

@@ -27,7 +27,6 @@ public record LoginForm(
     };
   }
 
-  /** The URL that the form posts to. */
   public String action() {
     return (kind == Kind.FIRST_ACCOUNT ? Address.of("login", "account") : Address.of("login"))
         .toString();

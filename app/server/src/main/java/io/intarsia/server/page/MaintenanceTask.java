@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param last its last run, or null if there is none in the job history
  */
 public record MaintenanceTask(String kind, @Nullable ShownJob last) {
-  /** What it does. */
   public String what() {
     return switch (kind) {
       case "gc" -> "frees the space of unreferenced data";

@@ -2,7 +2,6 @@ package io.intarsia.server.page;
 
 import java.util.List;
 
-/** The navigation bar. */
 public final class Navigation {
   private static final List<Link> ALL =
       List.of(
@@ -36,7 +35,6 @@ public final class Navigation {
     }
   }
 
-  /** The links for the current user. */
   public static List<Link> of(Frame frame) {
     return ALL.stream()
         .filter(link -> !link.forAdministrators() || frame.user().administrator())

@@ -42,7 +42,6 @@ public record SearchFound(
     return Address.of("search").with("q", text.typed()).with("in", kind.key());
   }
 
-  /** The page of a file. */
   public static Address address(SearchHit hit) {
     return Address.of("images", hit.image(), hit.version(), "files")
         .path(NameBytes.decode(hit.file().path()))

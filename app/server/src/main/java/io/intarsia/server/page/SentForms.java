@@ -16,7 +16,6 @@ public final class SentForms {
 
   private SentForms() {}
 
-  /** What a form does. */
   @FunctionalInterface
   public interface Change {
     /** Returns the page to redirect to. */

@@ -2,7 +2,6 @@ package io.intarsia.server.page;
 
 import java.util.List;
 
-/** The routes for the store and its users. */
 public final class ServerPages {
   public static final List<Page> ALL =
       List.of(

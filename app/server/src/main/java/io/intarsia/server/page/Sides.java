@@ -5,7 +5,6 @@ import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 
-/** The two versions that a page compares. */
 public record Sides(VersionSummary before, VersionSummary after) {
 
   /** Resolves a URL such as {@code /compare/debian/1/debian/latest}. */
@@ -13,7 +12,6 @@ public record Sides(VersionSummary before, VersionSummary after) {
     return of(visit.library(), visit.version().toString(), visit.version("other", "to").toString());
   }
 
-  /** Resolves two references. */
   static Sides of(Library library, String before, String after) throws IOException {
     return new Sides(
         library.show(ImageReference.parse(before)).summary(),
@@ -54,7 +52,6 @@ public record Sides(VersionSummary before, VersionSummary after) {
     return Address.of(parts);
   }
 
-  /** The page with the changed lines of a file. */
   public Address lines(ComparedFile file) {
     return in(file, address("lines"));
   }
@@ -76,7 +73,6 @@ public record Sides(VersionSummary before, VersionSummary after) {
     return Address.of("images", version.image(), version.version());
   }
 
-  /** The comparison with the sides swapped. */
   public Address reversed() {
     return new Sides(after, before).address();
   }

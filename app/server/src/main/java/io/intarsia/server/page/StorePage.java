@@ -33,7 +33,6 @@ final class StorePage {
             FormKey.random()));
   }
 
-  /** Starts a maintenance job. */
   static void run(Visit visit) throws IOException {
     String kind = visit.part("work");
     JobWork work =

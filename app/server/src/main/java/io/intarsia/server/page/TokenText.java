@@ -5,11 +5,9 @@ import io.intarsia.remote.account.TokenRights;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Describes tokens in the web UI. */
 public final class TokenText {
   private TokenText() {}
 
-  /** Describes a token's permissions. */
   public static String allows(TokenRights rights) {
     return switch (rights) {
       case FEED -> "read the outdated images feed only";

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * JavaScript, the form posts here. Both ways end in a check-in job.
  */
 final class UploadPage {
-  /** How many images the form suggests. */
   private static final int MAX_SUGGESTIONS = 1000;
 
   private static final String CHECK_IN = "checkin";

@@ -34,9 +34,6 @@ public final class Visit {
   private final Jobs jobs;
   private final Uploads uploads;
 
-  /**
-   * @param parts the path parameters
-   */
   Visit(
       Request request,
       Response response,
@@ -78,7 +75,6 @@ public final class Visit {
     return uploads;
   }
 
-  /** A path parameter. */
   public String part(String name) {
     return parts.getOrDefault(name, "");
   }
@@ -94,7 +90,6 @@ public final class Visit {
     return ImageReference.parse(part(image) + (version.equals("default") ? "" : "@" + version));
   }
 
-  /** A query parameter, or null. */
   @Nullable String query(String name) throws MalformedMessageException {
     try {
       return Request.extractQueryParameters(request).getValue(name);

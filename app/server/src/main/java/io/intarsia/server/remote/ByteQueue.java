@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/** A FIFO queue of bytes. */
 final class ByteQueue {
   private final Deque<byte[]> waiting = new ArrayDeque<>();
   private int usedOfFirst;

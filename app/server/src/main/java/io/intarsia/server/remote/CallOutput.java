@@ -39,7 +39,6 @@ final class CallOutput {
     }
   }
 
-  /** A stream to the client. */
   OutputStream output() {
     return new OutputStream() {
       @Override

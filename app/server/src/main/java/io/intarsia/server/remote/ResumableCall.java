@@ -73,7 +73,6 @@ final class ResumableCall {
     this.isDisk = isDisk;
   }
 
-  /** Receives a response. */
   interface Reply {
     /**
      * Sets the call's state before the body is written.

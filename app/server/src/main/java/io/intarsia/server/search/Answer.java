@@ -24,7 +24,6 @@ public record Answer(List<? extends Hit> best, int total, String note, boolean i
     return new Answer(List.of(), 0, why, false);
   }
 
-  /** A result row. */
   public sealed interface Hit {}
 
   public record ImageHit(ImageSummary image) implements Hit {}

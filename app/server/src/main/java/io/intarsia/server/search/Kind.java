@@ -3,7 +3,6 @@ package io.intarsia.server.search;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of search result. */
 public enum Kind {
   VERSIONS("Versions", "version"),
   IMAGES("Images", "image with that name"),
@@ -19,7 +18,6 @@ public enum Kind {
     this.one = one;
   }
 
-  /** The kind with that key, or null. */
   public static @Nullable Kind of(String key) {
     for (Kind kind : values()) {
       if (kind.key().equals(key)) {

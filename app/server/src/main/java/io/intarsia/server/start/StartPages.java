@@ -3,7 +3,6 @@ package io.intarsia.server.start;
 import io.intarsia.server.page.Page;
 import java.util.List;
 
-/** The routes for the start page and its detail pages. */
 public final class StartPages {
   public static final List<Page> ALL =
       List.of(

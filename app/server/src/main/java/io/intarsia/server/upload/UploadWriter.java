@@ -9,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Appends to an upload's file. */
 final class UploadWriter {
   private static final int STEP_BYTES = 256 << 10;
 

@@ -5,7 +5,6 @@ import io.intarsia.bytes.FileSource;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The content of a complete upload. */
 final class UploadedFile implements ByteSource {
   private final ByteSource file;
   private final byte[] key;

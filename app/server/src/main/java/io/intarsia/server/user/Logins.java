@@ -51,7 +51,6 @@ public final class Logins implements Users {
     return all.of(request);
   }
 
-  /** Signs a browser in with a password. */
   public void logIn(Request request, Response response, String name, String password)
       throws IOException {
     SameOrigin.require(request);
