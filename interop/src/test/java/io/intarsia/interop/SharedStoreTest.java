@@ -27,8 +27,9 @@ class SharedStoreTest {
       Cli shared = Cli.at(point.resolve("store"));
       assertThat(shared.run("init").err())
           .hasLineCount(1)
-          .contains("the store is on FUSE", "use it from only one host at a time");
-      assertThat(shared.run("gc").err()).contains("the store is on FUSE");
+          .contains(
+              "the store is on a shared file system (FUSE)", "use it from only one host at a time");
+      assertThat(shared.run("gc").err()).contains("the store is on a shared file system (FUSE)");
       assertThat(shared.run("list").err()).isEmpty();
     } finally {
       Tool.run("umount", point);
