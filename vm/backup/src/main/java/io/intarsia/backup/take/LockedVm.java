@@ -104,6 +104,11 @@ record LockedVm(
     return isRunning() ? vm.uuid() : TransientDomain.of(vm).uuid();
   }
 
+  /** Whether a VM that was running has stopped since it was locked. */
+  boolean hasStopped() {
+    return isRunning() && Files.notExists(directory);
+  }
+
   Monitor monitor() {
     return new Monitor(virsh, uuid());
   }

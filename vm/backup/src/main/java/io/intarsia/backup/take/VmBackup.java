@@ -11,7 +11,6 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -133,12 +132,12 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       ChangeTracking.Policy policy,
       Consistency unfrozen)
       throws IOException {
-    vm.requireNoJob();
     long logBytes = vm.logBytes();
     ScratchSpace scratch = new ScratchSpace(vm, request.scratch());
     ChangeTracking tracking = new ChangeTracking(vm, last, policy, progress::note);
     BackupResult result = null;
     try {
+      vm.requireNoJob();
       try (BackupJob job = new BackupJob(vm, tracking, scratch)) {
         scratch.reserve();
         tracking.start();
@@ -161,6 +160,9 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
         }
         result = stored;
         tracking.commit();
+      }
+      if (vm.hasStopped()) {
+        progress.note("the VM stopped while its backup was ending; check libvirt's log of the VM");
       }
       tracking.removeOld();
       return result;
@@ -204,7 +206,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
               + " was running out; choose another directory with --scratch",
           failure);
     }
-    return vm.isRunning() && Files.notExists(vm.directory())
+    return vm.hasStopped()
         ? new LibraryException("the VM stopped during its backup", failure)
         : failure;
   }

@@ -6,6 +6,15 @@ trap '' HUP INT TERM PIPE
 
 v() { virsh --quiet --connect "$uri" "$@" </dev/null 2>/dev/null; }
 has_job() { v backup-dumpxml "$vm" | grep -qF "/intarsia.sock'"; }
+qmp() { v qemu-monitor-command "$vm" "{\"execute\":\"$1\",\"arguments\":{${2-}}}"; }
+
+# Closes the NBD exports one at a time. With I/O threads, QEMU 7.2 may crash if it closes several at once.
+close_exports() {
+  for export in $(qmp query-block-exports | sed 's/].*//' | grep -oE '"id":"(libvirt-nbd-|intarsia-)[^"]*"'); do
+    qmp block-export-del "$export,\"mode\":\"hard\"" >/dev/null
+    for _ in $(seq 100); do qmp query-block-exports | grep -qF "$export" && sleep 0.1 || break; done
+  done
+}
 
 # Ends Intarsia's backup job and waits until libvirt has deleted the scratch files. A restarting daemon gets a minute.
 end_job() {
@@ -14,6 +23,7 @@ end_job() {
     if ! v uri >/dev/null; then
       sleep 1
     elif has_job; then
+      if v dumpxml "$vm" | grep -q '<iothreads>'; then close_exports; fi
       v domjobabort "$vm" >/dev/null
     else
       rm -f "$directory/intarsia.sock"
@@ -31,7 +41,7 @@ watch() {
       # QEMU would hang until a suspended backup has read its replies.
       kill -CONT "$backup" 2>/dev/null
       # While libvirt ends the job, its exports would serve what the guest has written since the backup began.
-      v qemu-monitor-command "$vm" '{"execute":"nbd-server-stop"}' >/dev/null
+      close_exports
       end_job
       return
     fi
