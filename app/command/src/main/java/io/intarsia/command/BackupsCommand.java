@@ -28,9 +28,8 @@ final class BackupsCommand extends LibraryCommand {
         "backups",
         "List the backup status of each VM.",
         "Shows each VM's last good backup, last error and warnings. A removed or damaged"
-            + " version does not count as good. The exit status is 1 if the latest backup of any"
-            + " VM failed, if its last good backup is missing or too old, or if no VM has been"
-            + " backed up.");
+            + " version does not count as good. The exit status is 1 if any VM's latest backup"
+            + " failed, if any VM has no recent good backup, or if no VM has been backed up.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 

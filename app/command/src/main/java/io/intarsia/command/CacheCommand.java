@@ -21,7 +21,7 @@ final class CacheCommand extends LibraryCommand {
       optionalParameter(
           "DIR",
           "The cache directory, for later use with 'deploy --cache'. In a cluster, omit it to"
-              + " fill this host's cache, even while its node is running.");
+              + " fill this host's node cache; the node can keep running.");
   private final Argument<Long> size =
       option(
           "--size",
@@ -39,7 +39,7 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Prefetch the most widely shared data into a local cache.",
-        "Files are ranked by the number of default versions that contain them. The report"
+        "A file ranks higher the more images contain it in their default version. The report"
             + " shows how much of each image is cached. Running the command again, for example"
             + " after an interruption, fetches only what is missing.");
     examples(

@@ -54,8 +54,8 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--free-space",
                   "keep|drop",
-                  "Whether to store blocks that a file system marks as unused. With 'drop', they read"
-                      + " back as zeros.",
+                  "Whether to keep or drop the blocks that a file system marks as unused. Dropped"
+                      + " blocks read back as zeros.",
                   "Default: keep.")
               .type(FreeSpaceOption.class)
               .defaultValue("keep"));
@@ -64,7 +64,8 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--drop",
                   "WHAT",
-                  "Replace this data with zeros: a comma-separated list of swap, pagefile and hibernation.",
+                  "Store zeros in place of swap space, page files or hibernation files. Takes a"
+                      + " comma-separated list of: swap, pagefile, hibernation.",
                   "'intarsia show' lists what was dropped.")
               .splitRegex(",")
               .converters(Converters::drop)
@@ -77,7 +78,7 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "Allow reading this backing file, or any backing file in this directory. Repeatable.")
+                  "Allow FILE to use this backing file, or any backing file in this directory. Repeatable.")
               .auxiliaryTypes(Path.class));
 
   protected final Argument<ImageReference> backing =

@@ -21,7 +21,7 @@ public class CommitCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to add the version to. Default: the image that LIVE is backed by.");
+          "The image to add the version to. Default: the image of the version that backs LIVE.");
   protected final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();

@@ -25,8 +25,8 @@ final class DeployCommand extends LibraryCommand {
           "--cache",
           "DIR",
           "A directory that contains previously deployed disks or data from 'cache fill'. Data"
-              + " is copied from the most similar disk and from the cache before it is read from the"
-              + " store.");
+              + " found in the most similar disk or in the cache is copied from there instead of"
+              + " being read from the store.");
   private final Argument<String> disk =
       option(
           "--disk",

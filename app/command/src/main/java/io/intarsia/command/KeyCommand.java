@@ -54,9 +54,10 @@ final class KeyCommand extends LibraryCommand {
         "A store can have several keys, and any one of them unlocks it. 'add' adds a"
             + " passphrase or key file, and 'remove' removes one. Neither rewrites any"
             + " data.",
-        "Removing a key does not lock out someone who has that key and an old copy of"
-            + " the store. Use 'rotate' to encrypt future data with a new data key, and add"
-            + " --reencrypt to protect existing data too. Old copies remain readable.");
+        "Removing a key does not lock out someone who has that key and an old copy of the"
+            + " store. To lock them out, use 'rotate', which encrypts future data with a new data"
+            + " key; add --reencrypt to protect existing data too. The old copy itself remains"
+            + " readable.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",

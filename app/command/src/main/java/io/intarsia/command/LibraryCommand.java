@@ -84,7 +84,7 @@ public abstract class LibraryCommand extends Command {
   protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
-        "Keep the current default version. Use 'intarsia default' to switch to the new one later.");
+        "Do not make the new version the default. Use 'intarsia default' to switch to it later.");
   }
 
   /** Declares the retention options, which yield {@link Retention#NOTHING} if none is given. */

@@ -23,7 +23,8 @@ final class ListCommand extends LibraryCommand {
           described(
                   "--label",
                   "KEY[=VALUE]",
-                  "List only images that have this label, with this value if one is given. Repeatable.")
+                  "List only images that have this label. If a value is given, it must match too."
+                      + " Repeatable.")
               .auxiliaryTypes(String.class));
   private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions of all images, with the time of removal.");

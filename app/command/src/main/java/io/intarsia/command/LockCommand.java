@@ -8,7 +8,8 @@ import java.io.IOException;
 final class LockCommand extends LibraryCommand {
   private final Argument<String> name = nameParameter();
   private final Argument<String> reason =
-      option("--reason", "TEXT", "The reason for the lock, shown to anyone it blocks.");
+      option(
+          "--reason", "TEXT", "The reason for the lock, shown to users whose changes it blocks.");
   private final Argument<Boolean> mine =
       flag("--mine", "Lock out only other users; you can still add versions.");
 

@@ -22,8 +22,8 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "If either store is encrypted and one is not a copy of the other, chunks must be"
-                      + " found by content, which may mean reading every image in the other store.")
+                  "If either store is encrypted and neither is a copy of the other, the repair may"
+                      + " have to read every image in the other store.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =

@@ -72,8 +72,8 @@ public final class SearchCommand extends LibraryCommand {
           "--mode",
           "MODE",
           FileRanges::mode,
-          "Find files by permission bits: 0644 matches exactly, /6000 matches any of these"
-              + " bits, and --mode=-022 matches all of them.");
+          "Find files by permission bits: 0644 matches that exact mode, /6000 matches if any"
+              + " of those bits is set, and --mode=-022 matches if all of them are set.");
   private final Argument<Boolean> setuid =
       flag("--setuid", "Find files that have the setuid bit set.");
 

@@ -32,20 +32,20 @@ final class TokenCommand extends LibraryCommand {
       optionalParameter(
           "ID|PURPOSE",
           "For 'revoke', the token's ID. For 'create', a note on what the token is for.");
-  private final Argument<Boolean> readOnly = flag("--read-only", "Allow only reading.");
+  private final Argument<Boolean> readOnly = flag("--read-only", "Restrict the token to reading.");
   private final Argument<Boolean> writing =
-      flag("--write", "Allow only reading and adding versions.");
+      flag("--write", "Restrict the token to reading and to adding versions.");
   private final Argument<Boolean> feed =
       flag(
           "--feed",
-          "Allow only reading the feed of outdated images. Such a token can be included in the"
-              + " feed's URL.");
+          "Restrict the token to reading the feed of outdated images. Such a token can be"
+              + " included in the feed's URL.");
   private final Argument<Duration> expires =
       option(
           "--expires",
           "TIME",
           Durations::parse,
-          "Expire the token after this time, such as 12h, 30d or 8w.");
+          "How long the token is valid, such as 12h, 30d or 8w.");
   private final Argument<List<String>> images =
       options(
           described(

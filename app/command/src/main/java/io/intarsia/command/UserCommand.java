@@ -43,12 +43,12 @@ final class UserCommand extends LibraryCommand {
           "--same-as",
           "USER",
           "With 'change': merge the OpenID Connect account USER into this account. USER is"
-              + " removed, and its login then opens this account.");
+              + " removed, and that person logs in to this account from then on.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
-          "With 'add' or 'change': give the user the images and permissions of a removed user"
-              + " with the same name.");
+          "With 'add' or 'change': let the user inherit the images and permissions of a"
+              + " removed user who had the same name.");
   private final Argument<Path> passwordFile =
       option(
           "--password-file",

@@ -48,8 +48,9 @@ final class BackupCommand extends LibraryCommand {
           "--scratch",
           "DIR",
           Path.class,
-          "Where QEMU saves the blocks that the guest overwrites during the backup. Default: next"
-              + " to each disk, or in one of libvirt's directories if that has more space.");
+          "The directory for QEMU's scratch files, which hold the old contents of blocks that"
+              + " the guest overwrites during the backup. Default: next to each disk, or one of"
+              + " libvirt's directories if that has more space.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",

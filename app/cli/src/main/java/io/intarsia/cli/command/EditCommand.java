@@ -33,8 +33,8 @@ final class EditCommand extends LibraryCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command to run in the root directory of"
-              + " each. With --all or --derived-from, give only the command.");
+          "The images to edit, then '--', then the command. The command runs in the root"
+              + " directory of each image. With --all or --derived-from, omit the images.");
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
@@ -55,8 +55,8 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip those whose newest version was already created by"
-              + " this command.");
+          "When editing several images, skip each image whose newest version was created by"
+              + " the same command. Use this to retry only the images that failed.");
 
   EditCommand(Intarsia program) {
     super(

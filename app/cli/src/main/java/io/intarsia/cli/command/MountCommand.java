@@ -72,15 +72,16 @@ final class MountCommand extends LibraryCommand {
           "--store-after",
           "SECONDS",
           Converters.number(1, "a number of seconds, at least 1"),
-          "With --live: the maximum time before written data is moved into the store. Idle"
-              + " files are stored after a few seconds. Default: 300.");
+          "With --live: how long a continuously written file may wait before it is"
+              + " deduplicated. Idle files are deduplicated after a few seconds. Default: 300.");
 
   private final Argument<Long> storeOver =
       option(
           "--store-over",
           "SIZE",
           Sizes::parseLong,
-          "With --live: store a file early once it exceeds this size. Default: 8GiB.");
+          "With --live: deduplicate files larger than this after a few seconds, even while"
+              + " they are still being written. Default: 8GiB.");
 
   private final Argument<MountOptions> options =
       option(
@@ -93,8 +94,8 @@ final class MountCommand extends LibraryCommand {
   private final Argument<Boolean> background =
       flag(
           "--background",
-          "Return once the directory is mounted and keep serving it in the background. Later"
-              + " messages are logged only if standard error is redirected to a file.");
+          "Return once the directory is mounted, and continue in the background. To log later"
+              + " messages, redirect standard error to a file.");
 
   MountCommand(Intarsia program) {
     super(

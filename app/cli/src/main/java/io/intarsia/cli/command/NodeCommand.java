@@ -79,7 +79,10 @@ final class NodeCommand extends Command {
       return address;
     }
     throw new TypeConversionException(
-        "" + text + " is reachable from other hosts; use 'intarsia nbd' with TLS to serve them");
+        ""
+            + text
+            + " is reachable from other hosts; to serve disks to other hosts, use 'intarsia nbd'"
+            + " with TLS");
   }
 
   @Override

@@ -22,14 +22,14 @@ final class NodesCommand extends Command {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "The cache capacity that each filter is designed for. Applies to all nodes. Initial"
-              + " value: 100GiB.");
+          "Size the Bloom filters of all nodes for a cache of this size. Initial value: 100GiB.");
   private final Argument<Double> falsePositives =
       option(
           "--filter-errors",
           "PERCENT",
           NodesCommand::percent,
-          "The false-positive rate of a full filter, in percent. Initial value: 1.");
+          "The false-positive rate of a Bloom filter when the cache is full, in percent."
+              + " Initial value: 1.");
   private final Intarsia program;
 
   NodesCommand(Intarsia program) {
@@ -37,9 +37,8 @@ final class NodesCommand extends Command {
         "nodes",
         "List a cluster's nodes and servers.",
         "Shows whether each one is responding and how" + " much data it has cached.",
-        "Each node publishes a filter, a compact summary of its"
-            + " cache that tells other nodes what they can fetch from it. The options tune these"
-            + " filters.");
+        "Each node publishes a Bloom filter, a compact summary of its cache that tells other"
+            + " nodes what they can fetch from it. The options tune these filters.");
     examples(
         "intarsia --store cluster.toml nodes",
         "intarsia --store cluster.toml nodes --filter-cache-size 500GiB");

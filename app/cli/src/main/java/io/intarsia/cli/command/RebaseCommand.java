@@ -46,8 +46,8 @@ final class RebaseCommand extends LibraryCommand {
           "--resolve",
           "COMMAND",
           "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three"
-              + " files: the image's, the common ancestor and the base's. It must write the result"
-              + " to the first.");
+              + " versions of the file: from the image, the common ancestor and the base. It must"
+              + " write the result to the first.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =

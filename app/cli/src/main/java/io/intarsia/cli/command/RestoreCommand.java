@@ -37,8 +37,8 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<String> backup =
       parameter(
           "NAME[@V]",
-          "The name or UUID of the VM, or the name of its image. V is a version number, 'latest',"
-              + " or a date (UTC) for the last backup up to that day.");
+          "The name or UUID of the VM, or the name of its image. V is a version number,"
+              + " 'latest', or a date, which selects the last backup taken on or before that day (UTC).");
   private final Argument<Path> copy =
       option(
           "--copy",
@@ -57,7 +57,7 @@ final class RestoreCommand extends LibraryCommand {
           described(
                   "--network",
                   "OLD=NEW",
-                  "Move the NICs from the network or bridge OLD to NEW. Repeatable.")
+                  "Connect NICs that used the network or bridge OLD to NEW instead. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Argument<Path> definition =
       option(
@@ -71,8 +71,9 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Let the VM use all host files, devices and programs listed in its definition. This"
-              + " gives libvirt's privileges to anyone who could have written the backup.");
+          "Let the VM use all host files, devices and programs listed in its definition. Use"
+              + " this only for backups you trust: anyone who could have written the backup gains"
+              + " libvirt's privileges.");
   private final Argument<String> connect =
       option(
           "--connect",

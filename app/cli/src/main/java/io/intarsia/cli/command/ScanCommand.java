@@ -57,8 +57,8 @@ final class ScanCommand extends LibraryCommand {
           described(
                   "--with-version",
                   "V",
-                  "The version of the scanner's rules, such as the date of its signatures. Files"
-                      + " already scanned with the same version are skipped.")
+                  "A label for the scanner's current rules, such as the date of its signatures. Files"
+                      + " already scanned under the same label are skipped.")
               .defaultValue(""));
 
   private final Argument<Integer> exitCode =

@@ -45,8 +45,8 @@ final class TransferCommand extends LibraryCommand {
       flag(
           "--all",
           "Copy all images with their versions, names, default versions, locks, labels,"
-              + " descriptions, owners and permissions. This metadata is overwritten at the"
-              + " destination. Images and versions that exist only there are kept.");
+              + " descriptions, owners and permissions. This replaces the same metadata at the"
+              + " destination. Images and versions that exist only at the destination are kept.");
   private final Argument<String> as =
       option("--as", "NAME", Converters::name, "The name of the image in the destination store.");
   private final Argument<Path> otherKeyFile =

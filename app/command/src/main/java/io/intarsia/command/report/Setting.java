@@ -16,8 +16,8 @@ public enum Setting {
   PACK_SIZE("pack.size", "size of a pack file, up to 1024MiB", Unit.SIZE),
   HEALING("healing", "add 4% parity to packs so that damage can be repaired", Unit.ON_OFF),
   GC_REWRITE_BELOW(
-      "gc.rewrite-below", "gc repacks packs with less live data than this", Unit.PERCENT),
-  GC_SLACK("gc.slack", "unused data that gc may leave, relative to live data", Unit.PERCENT),
+      "gc.rewrite-below", "gc repacks a pack if less than this share is in use", Unit.PERCENT),
+  GC_SLACK("gc.slack", "unused data that gc may leave, relative to used data", Unit.PERCENT),
   GC_AUTO("gc.auto", "run gc after a removal once this much data is unused", Unit.PERCENT_OR_OFF),
   GC_KEEP_DAYS(
       "gc.keep-days", "days that a cluster retains deleted files for backups", Unit.NUMBER),

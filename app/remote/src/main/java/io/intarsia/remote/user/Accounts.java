@@ -119,7 +119,10 @@ public final class Accounts implements AccountService {
     }
     for (String group : account.groups()) {
       if (!Account.isGroup(group) || account.groups().size() > Account.MAX_GROUPS) {
-        throw new LibraryException("invalid group '" + group + "' for this user");
+        throw new LibraryException(
+            "invalid group '"
+                + group
+                + "' for this user: the name is not allowed, or the user has too many groups");
       }
     }
     if (!account.administrator() && ownsTheServer(account.name())) {

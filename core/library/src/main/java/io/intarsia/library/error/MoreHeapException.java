@@ -16,7 +16,7 @@ public final class MoreHeapException extends LibraryException {
   /** Takes the maximum heap size for the restarted process. */
   public MoreHeapException(long heapBytes) {
     super(
-        "this image has too many files for the Java heap; its limit in bytes is "
+        "this image has too many files for the Java heap; the heap limit in bytes is "
             + Runtime.getRuntime().maxMemory());
     this.heapBytes = heapBytes;
   }

@@ -50,7 +50,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       progress.note(
           "skipped: the VM is off here, its disks may be shared, and its last backup came from "
               + host
-              + ", where it may be running; to take over, back it up once while it runs here");
+              + ", where it may be running; to take over its backups, back it up once while it runs here");
       return null;
     }
     return storeStopped(state, disks, last);
@@ -116,7 +116,8 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     if (mayCreate
         && !virsh.lines("snapshot-list", request.vm().uuid(), "--internal", "--name").isEmpty()) {
       progress.note(
-          "no checkpoint is created: QEMU could not revert to the VM's internal snapshots");
+          "no checkpoint is created, because it would prevent QEMU from reverting to the VM's"
+              + " internal snapshots");
       mayCreate = false;
     }
     return new ChangeTracking.Policy(request.tracking(), names, existing, mayWrite, mayCreate);

@@ -113,8 +113,8 @@ final class GuestPackages implements AutoCloseable {
     return new LibraryException(
         "the image would lose "
             + String.join(", ", gone)
-            + ": the base image has no compatible version. Use --online to fetch packages from the"
-            + " image's own sources, or --allow-removals to remove them");
+            + ": the base image has no compatible version of these packages. Use --online to fetch"
+            + " packages from the image's own sources, or --allow-removals to remove them");
   }
 
   private static String script() throws IOException {

@@ -145,7 +145,11 @@ public final class Rebase {
       if (ancestor.image().equals(base.name()) && !ancestor.removed()) {
         Integer onto = base.version();
         if (onto != null && onto < ancestor.version()) {
-          throw new LibraryException(image + " is derived from " + ancestor + ", which is newer");
+          throw new LibraryException(
+              image
+                  + " is derived from "
+                  + ancestor
+                  + ", which is newer than the version to rebase onto");
         }
         return new ImageReference(ancestor.image(), ancestor.version());
       }
