@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.library.error.LibraryException;
+import java.net.SocketException;
 import org.jspecify.annotations.Nullable;
 
 /** A failure to reach the server or start a call that may succeed if retried. */
@@ -41,7 +42,7 @@ final class TransientException extends LibraryException {
             + " the operation completed, then try again",
         0,
         false,
-        null);
+        new SocketException("call reset"));
   }
 
   int afterSeconds() {

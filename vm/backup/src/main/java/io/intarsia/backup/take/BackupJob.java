@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** libvirt's pull-mode backup job: a point-in-time view of a VM's disks, served over NBD. */
@@ -19,6 +21,7 @@ final class BackupJob implements AutoCloseable {
   private final ScratchSpace scratch;
   private final List<RemoteDisk> opened = new ArrayList<>();
   private final @Nullable SocketKeeper keeper;
+  private final Set<VmDisk> exported = new HashSet<>();
   private @Nullable Xml running;
 
   BackupJob(LockedVm vm, ChangeTracking tracking, ScratchSpace scratch) {
@@ -98,7 +101,9 @@ final class BackupJob implements AutoCloseable {
   RemoteDisk open(VmDisk disk) throws IOException {
     if (tracking.plan(disk) instanceof DiskPlan.Bitmap(String name)) {
       try {
-        tracking.bitmaps().export(disk, name, scratchNode(disk), exportedBitmap(disk));
+        if (exported.add(disk)) {
+          tracking.bitmaps().export(disk, name, scratchNode(disk), exportedBitmap(disk));
+        }
         return open(exportedBitmap(disk), exportedBitmap(disk));
       } catch (LibvirtException e) {
         tracking.readInFull(disk, "cannot export its dirty bitmap: " + e.getMessage());

@@ -14,6 +14,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.nbd.RemoteDisk;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,11 @@ record JobCheckIn(
     try {
       return store(image, machine, consistency);
     } catch (IOException e) {
+      if (e.getCause() instanceof SocketException) {
+        // The store's server was restarted. The job still serves the same point in time.
+        progress.note("the connection was lost; starting the transfer again");
+        return store(image, machine, consistency);
+      }
       if (last == null || tracking.incremental().isEmpty() || e instanceof InterruptedIOException) {
         throw e;
       }
