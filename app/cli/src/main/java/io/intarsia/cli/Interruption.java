@@ -20,7 +20,6 @@ final class Interruption {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> interrupt(command), "interruption"));
   }
 
-  /** Whether a signal has aborted the command. */
   static boolean isUnderWay() {
     return underWay && !Signals.areAwaited();
   }

@@ -32,7 +32,6 @@ final class LargerHeap {
     System.setProperty(MoreHeapException.ALLOWED, "true");
   }
 
-  /** Runs the command again and returns its exit status. */
   static int run(MoreHeapException e, Streams streams) {
     long mebibytes = e.heapBytes() / MEBIBYTE;
     streams

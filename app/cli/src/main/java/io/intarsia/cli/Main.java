@@ -19,7 +19,6 @@ public final class Main {
     }
   }
 
-  /** Runs one command and returns its exit status. */
   static int run(String[] args, Streams streams) {
     return Invocation.run(FstabLine.command(RawArguments.recover(args)), streams);
   }

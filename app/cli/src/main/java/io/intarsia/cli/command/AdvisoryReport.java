@@ -53,7 +53,6 @@ final class AdvisoryReport {
     gaps.computeIfAbsent(new Gap("", reason), _ -> new ArrayList<>()).add(image);
   }
 
-  /** Records an advisory file that could not be read. */
   void addGap(AdvisoryFiles.Unread file) {
     gaps.put(new Gap(file.name(), file.reason()), List.of());
   }

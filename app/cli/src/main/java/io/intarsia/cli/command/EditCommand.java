@@ -26,7 +26,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 final class EditCommand extends LibraryCommand {
-  /** Separates the image names from the command. */
   private static final String END_OF_NAMES = "--";
 
   private final Argument<List<String>> words =

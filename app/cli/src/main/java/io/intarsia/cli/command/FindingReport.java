@@ -56,7 +56,6 @@ final class FindingReport implements ScanVisitor {
         .add(hit.version());
   }
 
-  /** The findings of each version that was scanned. */
   ScanTally tally(List<ImageReference> scanned, boolean isComplete) {
     Map<ImageReference, List<String>> found = new HashMap<>();
     files.forEach((file, versions) -> {

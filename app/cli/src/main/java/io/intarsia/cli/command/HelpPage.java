@@ -21,7 +21,6 @@ public record HelpPage(
     List<Entry> globalOptions,
     List<Example> examples) {
 
-  /** The exit statuses common to all commands. */
   public static final String EXIT_STATUS = "0 success, 1 failure, 2 usage error, 3 damage found.";
 
   public record Entry(String term, String text) {}

@@ -33,7 +33,6 @@ import java.util.EnumSet;
 import java.util.Set;
 
 final class MountCommand extends LibraryCommand {
-  /** Set for the process that serves in the background. */
   private static final String IN_BACKGROUND = "INTARSIA_IN_BACKGROUND";
 
   /** Files that other users may have created must not confer root privileges. */
@@ -256,7 +255,6 @@ final class MountCommand extends LibraryCommand {
     return flags;
   }
 
-  /** The user or group of this process. */
   private static int own(String which) throws IOException {
     return (Integer) Files.getAttribute(Path.of("/proc/self"), "unix:" + which);
   }

@@ -59,7 +59,6 @@ record WritableMount(String live, @Nullable String part) {
     }
   }
 
-  /** Tells the user how to keep or discard the changes. */
   static String nextSteps(String live) {
     return "your changes are in the live image '"
         + live

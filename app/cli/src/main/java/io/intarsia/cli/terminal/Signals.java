@@ -19,7 +19,6 @@ public final class Signals {
     void run() throws InterruptedException, IOException;
   }
 
-  /** Blocks until a signal arrives. */
   public static void await() throws IOException {
     await(() -> new CountDownLatch(1).await());
   }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** The width to which help is wrapped. */
 public final class TerminalWidth {
   private static final int DEFAULT = 80;
   private static final int MIN = 40;

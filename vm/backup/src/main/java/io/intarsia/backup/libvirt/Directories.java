@@ -11,28 +11,28 @@ import java.util.Map;
  */
 public record Directories(String uri, Map<String, String> environment) {
 
-  /** Whether it is the daemon of the whole machine, and not that of one user. */
+  /** Whether it is the system daemon, as opposed to a user's session daemon. */
   public boolean areOfSystem() {
     return uri.matches("[^?]*/system(\\?.*)?");
   }
 
-  /** A directory for sockets in which no other user can write. */
+  /** A directory for sockets that no other user can write to. */
   public Path sockets() {
     return of("/run", "XDG_RUNTIME_DIR", ".cache");
   }
 
-  /** That in which each running VM has a directory of its own. */
+  /** The parent of each running VM's private directory. */
   public Path running() {
     return of("/var/lib", "XDG_CONFIG_HOME", ".config")
         .resolve(areOfSystem() ? "libvirt/qemu" : "libvirt/qemu/lib");
   }
 
-  /** That of the variables of firmware. */
+  /** The directory of UEFI variable stores. */
   public Path variables() {
     return of("/var/lib", "XDG_CONFIG_HOME", ".config").resolve("libvirt/qemu/nvram");
   }
 
-  /** Where disks usually lie. */
+  /** The default directory for disk images. */
   public Path images() {
     return of("/var/lib", "XDG_DATA_HOME", ".local/share").resolve("libvirt/images");
   }

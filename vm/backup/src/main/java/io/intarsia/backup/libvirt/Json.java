@@ -22,7 +22,6 @@ public record Json(String text, List<Json> elements, Map<String, Json> members) 
   public static final Json EMPTY = new Json("", List.of(), Map.of());
   private static final JsonFactory FACTORY = JsonFactory.builder().build();
 
-  /** Parses a document. */
   public static Json parse(String document) throws LibraryException {
     try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), document)) {
       return in.nextToken() == null ? EMPTY : read(in);
@@ -58,7 +57,6 @@ public record Json(String text, List<Json> elements, Map<String, Json> members) 
     return found;
   }
 
-  /** The text of the value at a path. */
   public String text(String path) {
     return at(path).text;
   }

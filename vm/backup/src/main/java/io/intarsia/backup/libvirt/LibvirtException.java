@@ -7,9 +7,6 @@ import java.util.stream.Collectors;
 public final class LibvirtException extends LibraryException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * @param said what {@code virsh} wrote to its standard error
-   */
   public LibvirtException(String said) {
     super(
         "libvirt: "

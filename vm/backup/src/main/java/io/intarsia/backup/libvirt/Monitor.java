@@ -25,7 +25,6 @@ public record Monitor(Virsh virsh, String uuid) {
     return reply.at("return");
   }
 
-  /** One step of a {@link #transaction}. */
   public static String action(String command, String arguments) {
     return "{'type':'" + command + "','data':{" + arguments + "}}";
   }
@@ -37,7 +36,6 @@ public record Monitor(Virsh virsh, String uuid) {
     }
   }
 
-  /** All block nodes. */
   public List<Json> nodes() throws IOException {
     return run("query-named-block-nodes", "'flat':true").elements();
   }

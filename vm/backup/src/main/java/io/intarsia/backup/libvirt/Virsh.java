@@ -38,7 +38,7 @@ public record Virsh(String uri) {
     return send("", words);
   }
 
-  /** The lines that a command prints, without empty ones. */
+  /** The non-empty lines that a command prints. */
   public List<String> lines(String... words) throws IOException {
     return run(words).lines().filter(line -> !line.isBlank()).toList();
   }
@@ -79,7 +79,6 @@ public record Virsh(String uri) {
     }
   }
 
-  /** Starts {@code virsh}, or a program that runs it. */
   public static Process start(List<String> command) throws LibraryException {
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("LC_ALL", "C.UTF-8");

@@ -27,7 +27,7 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** An element of one of libvirt's documents, to read and to change. Used by one thread. */
+/** A mutable element of a libvirt XML document. Not thread-safe. */
 public final class Xml {
   private final Element element;
 
@@ -35,7 +35,6 @@ public final class Xml {
     this.element = element;
   }
 
-  /** The root of a new document. */
   public static Xml create(String name) {
     Document document = builder().newDocument();
     return new Xml((Element) document.appendChild(document.createElement(name)));
@@ -71,7 +70,6 @@ public final class Xml {
     return element.getTagName();
   }
 
-  /** All elements directly below this one. */
   public List<Xml> children() {
     List<Xml> found = new ArrayList<>();
     for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
@@ -95,41 +93,38 @@ public final class Xml {
     return found;
   }
 
-  /** The first element at a path. */
   public @Nullable Xml first(String path) {
     return all(path).stream().findFirst().orElse(null);
   }
 
-  /** An attribute; empty where there is none. */
+  /** An attribute; empty if it is missing. */
   public String get(String attribute) {
     return element.getAttribute(attribute);
   }
 
-  /** An attribute of the first element at a path; empty where there is none. */
+  /** An attribute of the first element at a path; empty if either is missing. */
   public String get(String path, String attribute) {
     Xml found = first(path);
     return found == null ? "" : found.get(attribute);
   }
 
-  /** The text of the first element at a path; empty where there is none. */
+  /** The text of the first element at a path; empty if there is none. */
   public String text(String path) {
     Xml found = first(path);
     return found == null ? "" : found.element.getTextContent();
   }
 
-  /** Sets an attribute, and returns this element. */
   public Xml set(String attribute, String value) {
     element.setAttribute(attribute, value);
     return this;
   }
 
-  /** Takes attributes away, and returns this element. */
   public Xml unset(String... attributes) {
     List.of(attributes).forEach(element::removeAttribute);
     return this;
   }
 
-  /** All attributes by their names, declarations of namespaces too. */
+  /** All attributes by name, including namespace declarations. */
   public Map<String, String> attributes() {
     Map<String, String> found = new TreeMap<>();
     NamedNodeMap all = element.getAttributes();
@@ -139,17 +134,15 @@ public final class Xml {
     return found;
   }
 
-  /** This element and all below it, at any depth. */
+  /** This element and all its descendants. */
   public Stream<Xml> tree() {
     return Stream.concat(Stream.of(this), children().stream().flatMap(Xml::tree));
   }
 
-  /** The text of this element and of those below it. */
   public String content() {
     return element.getTextContent();
   }
 
-  /** Sets the text, and returns this element. */
   public Xml setText(String text) {
     element.setTextContent(text);
     return this;
@@ -166,12 +159,10 @@ public final class Xml {
     return new Xml((Element) element.appendChild(copy));
   }
 
-  /** Takes this element out of its document. */
   public void remove() {
     element.getParentNode().removeChild(element);
   }
 
-  /** The element as a document. */
   @Override
   public String toString() {
     try {

@@ -41,7 +41,6 @@ final class Hypervisor {
     this.capabilities = Xml.parse(virsh.run("capabilities"));
   }
 
-  /** Its current VMs. */
   Host host() throws IOException {
     List<String> uuids =
         virsh.lines("list", "--all", "--uuid").stream().map(String::strip).toList();

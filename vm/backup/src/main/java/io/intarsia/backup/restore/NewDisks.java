@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 record NewDisks(
     Library library, LiveService live, Hypervisor hypervisor, RestoreRequest.Disks kind) {
 
-  /** Chooses unused names for them. */
   Places places(String vm, StoredMachine machine) throws IOException {
     if (kind instanceof RestoreRequest.Copies copies) {
       Path directory = copies.directory().toAbsolutePath();

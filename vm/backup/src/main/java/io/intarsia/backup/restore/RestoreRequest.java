@@ -23,7 +23,6 @@ public record RestoreRequest(
     boolean start,
     boolean trusted) {
 
-  /** What the VM runs from. */
   public sealed interface Disks {}
 
   /** Files in a directory, which is created if necessary. */

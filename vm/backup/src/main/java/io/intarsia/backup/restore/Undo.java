@@ -13,7 +13,6 @@ final class Undo implements AutoCloseable {
   private final Deque<Made> made = new ArrayDeque<>();
   private final Consumer<String> warnings;
 
-  /** Removes one thing. */
   @FunctionalInterface
   interface Step {
     void run() throws IOException;

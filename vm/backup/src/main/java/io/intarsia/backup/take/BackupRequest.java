@@ -22,7 +22,6 @@ public record BackupRequest(
     Tracking tracking,
     boolean freeze) {
 
-  /** How writes are tracked until the next backup. */
   public enum Tracking {
     /** With dirty bitmaps in QEMU's memory. */
     BITMAPS,

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 public record BackupResult(
     CheckInResult version, Consistency consistency, List<Disk> disks, @Nullable String error) {
 
-  /** The state of the file systems in a backup. */
   public enum Consistency {
     OFF("off", "while it was off"),
     FROZEN("frozen", "with frozen file systems"),

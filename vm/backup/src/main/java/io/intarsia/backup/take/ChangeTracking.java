@@ -149,7 +149,6 @@ final class ChangeTracking {
     return bitmaps;
   }
 
-  /** The disks that are not read in full. */
   List<VmDisk> incremental() {
     return vm.disks().stream().filter(disk -> !(plan(disk) instanceof DiskPlan.Full)).toList();
   }
@@ -207,7 +206,6 @@ final class ChangeTracking {
     return vm.disks().stream().anyMatch(this::keepsOldCheckpoint) ? oldCheckpoint() : "";
   }
 
-  /** What the new version records about its disks. */
   List<StoredMachine.Disk> storedDisks() {
     List<StoredMachine.Disk> stored = new ArrayList<>();
     for (VmDisk disk : vm.disks()) {

@@ -69,7 +69,6 @@ final class Checkpoints {
     return found.isEmpty() ? qcow2 : found;
   }
 
-  /** The XML that describes a checkpoint of some disks. */
   static Xml document(String name, List<VmDisk> disks, Function<VmDisk, String> target) {
     Xml checkpoint = Xml.create("domaincheckpoint");
     checkpoint.add("name").setText(name);

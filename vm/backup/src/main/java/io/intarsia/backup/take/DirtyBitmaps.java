@@ -59,7 +59,6 @@ final class DirtyBitmaps {
     return topNode(disk).text("node-name");
   }
 
-  /** Whether {@link #start} can add a bitmap to a disk. */
   boolean canTrack(VmDisk disk) {
     return disk.whyUntrackable() == null && !nodeName(disk).isEmpty();
   }
@@ -115,7 +114,6 @@ final class DirtyBitmaps {
             .formatted(copy, scratchNode));
   }
 
-  /** Removes a bitmap from each of some disks. */
   void remove(Map<VmDisk, String> bitmaps) throws IOException {
     try {
       monitor.transaction(removals(bitmaps));

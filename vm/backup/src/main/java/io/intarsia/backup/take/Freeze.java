@@ -25,7 +25,6 @@ final class Freeze implements AutoCloseable {
 
   /** How a freeze went. The names are stored with the backup. */
   enum Outcome {
-    /** None was attempted. */
     NONE,
     /** The file systems were frozen until the job had begun. */
     HELD,

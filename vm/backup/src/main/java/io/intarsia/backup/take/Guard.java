@@ -81,7 +81,6 @@ final class Guard implements AutoCloseable {
     return fullDirectory;
   }
 
-  /** Ends Intarsia's backup job, if the VM has one. */
   void endJob() throws IOException {
     send("end-job");
     String reply = replies.readLine();

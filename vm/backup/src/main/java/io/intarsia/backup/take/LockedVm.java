@@ -32,7 +32,6 @@ record LockedVm(
     @Nullable TransientDomain transientDomain)
     implements AutoCloseable {
 
-  /** Locks a running VM, given its live XML. */
   static LockedVm running(Virsh virsh, Vm vm, Xml state, List<VmDisk> disks) throws IOException {
     Path directory = directory(virsh, state.get("id"));
     Guard guard = Guard.start(virsh, vm.uuid(), directory);
@@ -113,7 +112,6 @@ record LockedVm(
     return new Monitor(virsh, uuid());
   }
 
-  /** The target of a disk in that domain. */
   String target(VmDisk disk) {
     return isRunning() ? disk.target() : TransientDomain.target(disks.indexOf(disk));
   }

@@ -99,7 +99,6 @@ final class Disks {
     }
   }
 
-  /** Whether it has removable media. */
   private static boolean isDrive(Xml disk) {
     return List.of("cdrom", "floppy").contains(disk.get("device"));
   }

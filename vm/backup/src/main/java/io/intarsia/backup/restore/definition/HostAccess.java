@@ -94,7 +94,6 @@ final class HostAccess {
     }
   }
 
-  /** Whether a file is known not to exist. */
   static boolean isMissing(String file) {
     return Files.notExists(Path.of(file));
   }

@@ -29,7 +29,6 @@ public record Networks(
   private static final Map<String, String> SOURCES =
       Map.of("network", "network", "bridge", "bridge", "direct", "dev");
 
-  /** Those of this host. */
   public static Networks of(Virsh virsh) throws IOException {
     Set<String> bridges = new TreeSet<>();
     Set<String> interfaces = new TreeSet<>();
