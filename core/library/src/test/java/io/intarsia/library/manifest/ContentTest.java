@@ -172,6 +172,6 @@ class ContentTest {
 
     assertThatThrownBy(() -> read(content, 0, 100))
         .isInstanceOf(InvalidObjectException.class)
-        .hasMessageContaining("end at 99, before 100");
+        .hasMessageContaining("ends at byte 99 instead of reaching byte 100");
   }
 }
