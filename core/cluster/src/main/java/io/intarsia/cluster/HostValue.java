@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 final class HostValue {
   private HostValue() {}
 
-  /** Reads the value, or writes one if it is missing or invalid (as after a power failure). */
+  /** Reads the value, or writes one if it is missing or invalid (for example after a crash). */
   static String of(Path file, Predicate<String> valid, String otherwise) throws IOException {
     try {
       String kept = Files.readString(file).strip();

@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The schemas that the API shows are what docs/reference/json.md says. Where they are not, the test
- * writes them anew: look at the difference, and commit it.
+ * regenerates them: review the difference, and commit it.
  */
 class SchemasTest {
   private static final Path SCHEMAS =
@@ -47,7 +47,7 @@ class SchemasTest {
       Files.writeString(SCHEMAS, expected);
     }
     assertThat(found.equals(expected))
-        .as("%s was as docs/reference/json.md says; it is written anew now", SCHEMAS)
+        .as("%s did not match docs/reference/json.md and was regenerated", SCHEMAS)
         .isTrue();
   }
 

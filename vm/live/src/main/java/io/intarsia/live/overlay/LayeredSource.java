@@ -5,7 +5,7 @@ import io.intarsia.bytes.Ranges;
 import java.io.IOException;
 
 /**
- * A layer combined with what lies below it. Reads need no lock: bits are set after the data is
+ * A layer combined with the layers below it. Reads need no lock: bits are set after the data is
  * written and never cleared, and lower layers are immutable. A racing read sees old or new bytes.
  */
 final class LayeredSource implements ByteSource {

@@ -97,7 +97,7 @@ public final class BaseDisk {
     }
   }
 
-  /** Visits the segments of a range that lies on one disk and is aligned to its segments. */
+  /** Visits the segments of a range that is within one disk and is aligned to its segments. */
   public void visitSegments(long from, long to, BlockMap.SegmentVisitor visitor)
       throws IOException {
     BaseMaps.Placed disk = maps.at(from);
