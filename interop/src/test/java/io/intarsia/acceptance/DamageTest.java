@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -173,7 +174,12 @@ class DamageTest {
       List<Path> files = kind.getValue();
       for (Path file : Sample.of(1, files.subList(0, Math.min(FILES_PER_KIND, files.size())))) {
         String name = sound.relativize(file).toString();
-        List<Damage> damages = Sample.of(SAMPLED_DAMAGES, damages((int) Files.size(file), random));
+        List<Damage> all = damages((int) Files.size(file), random);
+        if (name.equals("condemned")) {
+          all.remove(Damage.MISSING); // see missingListOfCondemnedPacks
+        }
+        Collections.shuffle(all, random); // so that files get different kinds of damage
+        List<Damage> damages = Sample.of(SAMPLED_DAMAGES, all);
         tests.add(DynamicTest.dynamicTest(name, () -> assertEach(name, damages)));
       }
     }
@@ -218,6 +224,19 @@ class DamageTest {
       damages.add(new Damage("flipped at " + place + " of " + size, place, random.nextInt(8)));
     }
     return damages;
+  }
+
+  /**
+   * An absent {@code condemned} is a valid, empty list. Verify can therefore only report its
+   * effect: the packs that gc has deleted, and that the index still lists, appear to be missing.
+   */
+  @Test
+  void missingListOfCondemnedPacks() throws IOException {
+    Files.delete(sound.resolve("condemned"));
+    assertThat(verified(sound))
+        .isNotEmpty()
+        .allMatch(damage -> damage.file().startsWith("packs/") && damage.versions().isEmpty());
+    assertMended(sound, "condemned missing");
   }
 
   /** It looks as if an older Intarsia wrote the catalog, and at last a newer one. */

@@ -7,13 +7,13 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * What is tried of a long list of cases: some of them, chosen by a seed that is printed, so that
- * many runs try them all. {@code -Dintarsia.long=true} tries all at once, {@code -Dintarsia.seed=N}
- * repeats a choice.
+ * Samples long lists of test cases with a fixed seed, so that every run of a commit tries the same
+ * cases. {@code -Dintarsia.seed=N} selects another sample, and {@code -Dintarsia.long=true} runs
+ * all cases.
  */
 public final class Sample {
   private static final boolean ALL = Boolean.getBoolean("intarsia.long");
-  private static final long SEED = Long.getLong("intarsia.seed", System.nanoTime() & 0xFFFF_FFFFL);
+  private static final long SEED = Long.getLong("intarsia.seed", 1);
 
   static {
     System.out.println(ALL ? "all cases are tried" : "cases are chosen by -Dintarsia.seed=" + SEED);
@@ -21,7 +21,10 @@ public final class Sample {
 
   private Sample() {}
 
-  /** So many of the cases, in their order; all of them with {@code -Dintarsia.long=true}. */
+  /**
+   * {@code count} of the cases, in their original order; all of them with {@code
+   * -Dintarsia.long=true}.
+   */
   public static <T> List<T> of(int count, List<T> cases) {
     if (ALL || cases.size() <= count) {
       return cases;
@@ -31,12 +34,12 @@ public final class Sample {
     return places.subList(0, count).stream().sorted().map(cases::get).toList();
   }
 
-  /** How often something is done at random moments: {@code some}, or {@code all} of it. */
+  /** A number of repetitions: {@code some} by default, {@code all} in a long run. */
   public static int count(int some, int all) {
     return ALL ? all : some;
   }
 
-  /** Random numbers that follow from the seed, for one purpose. */
+  /** A generator derived from the seed; each {@code purpose} gets its own sequence. */
   public static Random random(long purpose) {
     return new Random(SEED * 31 + purpose);
   }
