@@ -57,9 +57,13 @@ final class BreakingProxy implements AutoCloseable {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       byte[] part = new byte[1 << 13];
-      long left = most;
-      for (int n = in.read(part); n >= 0 && left > 0; n = in.read(part)) {
-        out.write(part, 0, (int) Math.min(n, left));
+      // No read after the limit: the sender may be waiting for an answer to the bytes cut off.
+      for (long left = most; left > 0; ) {
+        int n = in.read(part, 0, (int) Math.min(part.length, left));
+        if (n < 0) {
+          return;
+        }
+        out.write(part, 0, n);
         left -= n;
       }
     } catch (IOException e) {

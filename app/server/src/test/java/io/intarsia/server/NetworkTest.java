@@ -128,7 +128,8 @@ class NetworkTest {
   /** A disk arrives, and comes back, although connections break meanwhile. */
   @Test
   void brokenConnectionsAreMadeAgain() throws Exception {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     byte[] bytes = new byte[5 * SIZE];
     new Random(seed).nextBytes(bytes);
     Path disk = Files.write(directory.resolve("long"), bytes);

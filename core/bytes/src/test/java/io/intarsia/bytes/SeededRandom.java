@@ -8,7 +8,8 @@ final class SeededRandom {
   private SeededRandom() {}
 
   static Random create() {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     return new Random(seed);
   }

@@ -136,7 +136,8 @@ class GcChainTest {
   void gcLeavesHardlyMoreThanAFreshStoreTakes(long seed, int percent, int changed)
       throws IOException {
     make(seed, percent, changed);
-    long choice = Long.getLong("intarsia.seed", System.nanoTime());
+    long choice =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + choice);
     int first = 1 + new Random(choice).nextInt(ONE_SET_IN);
     for (int kept = first; kept < 1 << VERSIONS; kept += ONE_SET_IN) {

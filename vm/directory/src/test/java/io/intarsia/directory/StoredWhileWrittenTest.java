@@ -121,7 +121,8 @@ class StoredWhileWrittenTest {
 
   @Test
   void readsWhatWasWrittenLast() throws IOException {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     List<Model> models = new ArrayList<>();

@@ -82,6 +82,7 @@ class AddressRightsTest {
           caller("administrator ALL open", "PUBLIC USER FEED SEND"));
 
   @TempDir static Path home;
+  private final HttpClient client = HttpClient.newHttpClient();
   private final Map<String, String> tokens = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private Library library;
@@ -189,6 +190,7 @@ class AddressRightsTest {
 
   @AfterAll
   void stop() throws Exception {
+    client.close();
     server.close();
     library.close();
   }
@@ -204,9 +206,12 @@ class AddressRightsTest {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    // a server may end a connection on which it refused a body, just when the next request comes
-    try (HttpClient client = HttpClient.newHttpClient()) {
+    if (method.equals("GET")) {
       return client.send(request.build(), BodyHandlers.ofString());
+    }
+    // a server may end a connection on which it refused a body, just when the next request comes
+    try (HttpClient once = HttpClient.newHttpClient()) {
+      return once.send(request.build(), BodyHandlers.ofString());
     }
   }
 
@@ -335,7 +340,10 @@ class AddressRightsTest {
   }
 
   private static String body(String method, String path) {
-    if (method.equals("GET") || !path.startsWith("/image/")) {
+    if (method.equals("GET")) {
+      return "";
+    }
+    if (!path.startsWith("/image/")) {
       return "x";
     }
     return method.equals("PATCH")

@@ -72,7 +72,8 @@ public final class Qemu {
 
   /** A random number generator whose seed is printed; {@code -Dintarsia.seed=N} replays. */
   public static Random random() {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     return new Random(seed);
   }

@@ -16,7 +16,8 @@ class PartitionTablesFuzzTest {
 
   @Test
   void randomlyDamagedTablesAreSurvived() throws IOException {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     TestDisk disk = new TestDisk(200 * 512);

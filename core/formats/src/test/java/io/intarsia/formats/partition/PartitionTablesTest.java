@@ -61,7 +61,8 @@ class PartitionTablesTest {
 
   @Test
   void readsManyRandomTablesAsSfdiskDoes() throws IOException {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     for (int i = 0; i < 25; i++) {

@@ -129,6 +129,10 @@ class CheckInTest {
     Random random = Seeded.random();
     int number = 0;
     for (int size : new int[] {1, 511, 4096, 65_537, 4 << 20, (4 << 20) + 1, 9_000_000}) {
+      // A store for each disk: block matching against other disks is a heuristic, and may split the
+      // same bytes differently the second time.
+      library.close();
+      library = Libraries.create(temporary.resolve("store" + number), CHUNK);
       Path disk = temporary.resolve("disk" + number++);
       Files.write(disk, Seeded.disk(random, size));
       assertThat(checkIn(disk, "any" + number).virtualBytes()).isEqualTo(size);

@@ -48,7 +48,8 @@ class GatheredBlocksTest {
 
   @Test
   void whatSeveralThreadsWriteIsAllThere() throws Exception {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] expected = new byte[BLOCKS * BLOCK];

@@ -29,7 +29,8 @@ class ExtractRandomTreeTest {
 
   @TempDir private Path temporary;
 
-  private final long seed = Long.getLong("intarsia.seed", System.nanoTime());
+  private final long seed =
+      Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
   private final Random random = new Random(seed);
 
   @Test

@@ -16,7 +16,8 @@ class KnownDirectoriesTest {
 
   @Test
   void numbersStayUntilTheKernelForgetsThem() {
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("-Dintarsia.seed=" + seed);
     Random random = new Random(seed);
     KnownDirectories known = new KnownDirectories();

@@ -2,6 +2,8 @@ package io.intarsia.formats.filesystem.ext4;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FileSource;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
@@ -120,8 +122,13 @@ class Ext4MatrixTest {
   }
 
   private static void assertTree(ExtImage image, String type) throws IOException {
-    byte[] bytes = image.bytes();
-    FileSystem fileSystem = ExtImage.open(bytes);
+    try (ByteSource disk = FileSource.open(image.file())) {
+      assertTree(image, disk, type);
+    }
+  }
+
+  private static void assertTree(ExtImage image, ByteSource disk, String type) throws IOException {
+    FileSystem fileSystem = new Ext4Reader().open(disk);
     assertThat(fileSystem.type()).isEqualTo(type);
     assertThat(fileSystem.uuid()).isEqualTo("0f1e2d3c-0000-4000-8000-0123456789ab");
     assertThat(fileSystem.label()).isEqualTo("Marquetry");
@@ -133,7 +140,7 @@ class Ext4MatrixTest {
         expected.add(name);
         Tree.Node node = Objects.requireNonNull(nodes.get(name), name);
         if (!name.equals("/")) {
-          assertFile(fileSystem, bytes, path, node.inode());
+          assertFile(fileSystem, disk, path, node.inode());
         }
       }
     }
@@ -142,7 +149,7 @@ class Ext4MatrixTest {
     assertThat(fileSystem.notes()).isEmpty();
   }
 
-  private static void assertFile(FileSystem fileSystem, byte[] disk, Path path, Inode inode)
+  private static void assertFile(FileSystem fileSystem, ByteSource disk, Path path, Inode inode)
       throws IOException {
     assertThat(inode.mtimeSeconds())
         .isEqualTo(Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS).toMillis() / 1000);
@@ -163,7 +170,7 @@ class Ext4MatrixTest {
   }
 
   private static void assertContent(
-      FileSystem fileSystem, byte[] disk, byte[] expected, Inode inode) throws IOException {
+      FileSystem fileSystem, ByteSource disk, byte[] expected, Inode inode) throws IOException {
     assertThat(Arrays.equals(Tree.content(fileSystem, inode), expected)).isTrue();
     byte[] pieces = new byte[expected.length];
     long end = 0;
@@ -171,12 +178,7 @@ class Ext4MatrixTest {
       assertThat(extent.fileOffset()).isGreaterThanOrEqualTo(end);
       end = extent.fileOffset() + extent.length();
       if (extent.kind() == Extent.Kind.PLAIN) {
-        System.arraycopy(
-            disk,
-            (int) extent.diskOffset(),
-            pieces,
-            (int) extent.fileOffset(),
-            (int) extent.length());
+        disk.read(extent.diskOffset(), pieces, (int) extent.fileOffset(), (int) extent.length());
       } else if (extent.kind() == Extent.Kind.ELSEWHERE) {
         byte[] part =
             fileSystem.open(inode).read(extent.fileOffset(), Math.toIntExact(extent.length()));

@@ -198,7 +198,8 @@ class LvmReaderTest {
   @Test
   void textsWithoutSenseAreSurvived() throws IOException {
     first.text(group(1, LINEAR + STRIPED), 512);
-    long seed = Long.getLong("intarsia.seed", System.nanoTime());
+    long seed =
+        Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
     Random random = new Random(seed);
     byte[] text = group(1, LINEAR + STRIPED).getBytes(StandardCharsets.US_ASCII);
