@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,22 +29,36 @@ class BackupTest {
   @SuppressWarnings("NullAway.Init")
   private static Libvirt libvirt;
 
+  @SuppressWarnings("NullAway.Init")
+  private static ResidentCli resident;
+
+  /** First in the resident JVM's PATH, for scripts that stand in for other programs. */
+  @TempDir static Path programs;
+
   @TempDir Path work;
   private Cli cli;
 
   @BeforeAll
   static void startLibvirt() throws IOException {
     libvirt = Libvirt.start();
+    resident = new ResidentCli(environment(programs));
   }
 
   @AfterAll
   static void stopLibvirt() {
+    resident.close();
     libvirt.close();
   }
 
   @BeforeEach
   void createStore() {
     cli = Cli.create(work.resolve("store"));
+  }
+
+  @AfterEach
+  void removePrograms() throws IOException {
+    Files.deleteIfExists(programs.resolve("virsh"));
+    Files.deleteIfExists(programs.resolve("stat"));
   }
 
   @Test
@@ -118,13 +133,13 @@ class BackupTest {
     assertHas("off@2", system, data);
 
     // A writer that ignores QEMU's locks, as one on another host does.
-    List<String> writing =
-        withVirsh(
-            """
-            case $* in *backup-begin*) echo new | dd of=data.raw conv=notrunc status=none ;; esac
-            exec /usr/bin/virsh "$@"
-            """);
-    Cli.Outcome torn = Cli.end(cli.start(writing, "backup", "off"));
+    program(
+        programs.resolve("virsh"),
+        """
+        case $* in *backup-begin*) echo new | dd of=data.raw conv=notrunc status=none ;; esac
+        exec /usr/bin/virsh "$@"
+        """);
+    Cli.Outcome torn = resident.run(cli, "backup", "off");
     assertThat(torn.status()).isEqualTo(1);
     assertThat(torn.err()).contains("vdb was modified");
     assertThat(cli.json("versions", "off")).hasSize(2);
@@ -197,16 +212,13 @@ class BackupTest {
     backUp("mail");
     libvirt.write("mail", 0, 1, MIB, CLUSTER);
 
-    Cli.Running killed =
-        cli.start(
-            withVirsh(
-                """
-                /usr/bin/virsh "$@" || exit
-                case $* in *backup-begin*) touch begun; tail --pid=$PPID -f /dev/null ;; esac
-                """),
-            "backup",
-            "mail",
-            "--checkpoint");
+    List<String> hanging =
+        withVirsh(
+            """
+            /usr/bin/virsh "$@" || exit
+            case $* in *backup-begin*) touch begun; tail --pid=$PPID -f /dev/null ;; esac
+            """);
+    Cli.Running killed = cli.start(hanging, "backup", "mail", "--checkpoint");
     while (Files.notExists(work.resolve("begun"))) {
       assertThat(killed.process().isAlive()).isTrue();
       Thread.sleep(20);
@@ -262,27 +274,27 @@ class BackupTest {
     libvirt.define("win", disk("system.raw"));
     libvirt.virsh("start", "--paused", "win");
     // An agent like that of Windows, which ends a freeze by itself, from the second thaw on.
-    List<String> agent =
-        withVirsh(
-            """
-            case $* in
-            *domfsfreeze*) echo freeze >>calls ;;
-            *backup-begin*) echo begin >>calls; exec /usr/bin/virsh "$@" ;;
-            *domfsthaw*) echo thaw >>calls; mkdir once 2>&- || { echo 'error: too late' >&2; exit 1; } ;;
-            *domtime* | *--state-paused*) ;;
-            *" dumpxml "*) /usr/bin/virsh "$@" |
-              sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
-            *) exec /usr/bin/virsh "$@" ;;
-            esac
-            """);
-    assertThat(backUp(agent, "win").path("consistency").asString()).isEqualTo("frozen");
-    JsonNode lapsed = backUp(agent, "win");
+    program(
+        programs.resolve("virsh"),
+        """
+        case $* in
+        *domfsfreeze*) echo freeze >>calls ;;
+        *backup-begin*) echo begin >>calls; exec /usr/bin/virsh "$@" ;;
+        *domfsthaw*) echo thaw >>calls; mkdir once 2>&- || { echo 'error: too late' >&2; exit 1; } ;;
+        *domtime* | *--state-paused*) ;;
+        *" dumpxml "*) /usr/bin/virsh "$@" |
+          sed "s|<devices>|&<channel><target name='org.qemu.guest_agent.0' state='connected'/></channel>|" ;;
+        *) exec /usr/bin/virsh "$@" ;;
+        esac
+        """);
+    assertThat(backUp("win").path("consistency").asString()).isEqualTo("frozen");
+    JsonNode lapsed = backUp("win");
     assertThat(lapsed.path("consistency").asString()).isEqualTo("crash");
     assertThat(lapsed.path("warnings").toString()).contains("too late");
     assertThat(cli.good("cat", "win:attachments:/backup.xml"))
         .asString()
         .contains("freeze=\"lapsed\"");
-    backUp(agent, "win", "--no-freeze");
+    backUp("win", "--no-freeze");
     assertThat(Files.readAllLines(work.resolve("calls")))
         .containsExactly("freeze", "begin", "thaw", "freeze", "begin", "thaw", "begin");
   }
@@ -292,29 +304,33 @@ class BackupTest {
     libvirt.define("full", disk("system.raw"));
     libvirt.virsh("start", "--paused", "full");
     // The guard sees no free space. The backup waits until the guard has ended the job.
-    program("stat", "echo '0 * 4096'");
-    List<String> waiting =
-        withVirsh(
-            """
-            /usr/bin/virsh "$@" || exit
-            case $* in *backup-begin*) while /usr/bin/virsh backup-dumpxml full; do sleep 0.1; done >/dev/null 2>&1 ;; esac
-            """);
-    Cli.Outcome outcome = Cli.end(cli.start(waiting, "backup", "full"));
+    program(programs.resolve("stat"), "echo '0 * 4096'");
+    program(
+        programs.resolve("virsh"),
+        """
+        /usr/bin/virsh "$@" || exit
+        case $* in *backup-begin*) while /usr/bin/virsh backup-dumpxml full; do sleep 0.1; done >/dev/null 2>&1 ;; esac
+        """);
+    Cli.Outcome outcome = resident.run(cli, "backup", "full");
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains("scratch space");
     assertThat(cli.json("list")).isEmpty();
     assertNothingLeft("full");
   }
 
-  /** The test's environment, with a script in place of {@code virsh}. */
+  /** The environment for a backup in its own process, with a script in place of {@code virsh}. */
   private List<String> withVirsh(String script) throws IOException {
-    program("virsh", script);
-    String path = "PATH=" + work.resolve("bin") + ":" + System.getenv("PATH");
+    Path bin = Files.createDirectory(work.resolve("bin"));
+    program(bin.resolve("virsh"), script);
+    return environment(bin);
+  }
+
+  private static List<String> environment(Path bin) {
+    String path = "PATH=" + bin + ":" + System.getenv("PATH");
     return Stream.concat(libvirt.environment().stream(), Stream.of(path)).toList();
   }
 
-  private void program(String name, String script) throws IOException {
-    Path file = Files.createDirectories(work.resolve("bin")).resolve(name);
+  private void program(Path file, String script) throws IOException {
     Files.writeString(file, "#!/bin/sh\ncd '" + work + "'\n" + script);
     Tool.run("chmod", "+x", file);
   }
@@ -329,7 +345,7 @@ class BackupTest {
     Stream<String> words = Stream.of("--json", "backup", "--all", "--keep-last", "1");
     Object[] command = Stream.concat(words, others.map(vm -> "--exclude=" + vm)).toArray();
 
-    Cli.Outcome outcome = Cli.end(cli.start(libvirt.environment(), command));
+    Cli.Outcome outcome = resident.run(cli, command);
 
     JsonNode vms = JsonMapper.shared().readTree(outcome.out());
     assertThat(outcome.status()).isEqualTo(1);
@@ -346,12 +362,8 @@ class BackupTest {
   }
 
   private JsonNode backUp(String... words) {
-    return backUp(libvirt.environment(), words);
-  }
-
-  private JsonNode backUp(List<String> environment, String... words) {
     Object[] command = Stream.concat(Stream.of("--json", "backup"), Stream.of(words)).toArray();
-    Cli.Outcome outcome = Cli.end(cli.start(environment, command));
+    Cli.Outcome outcome = resident.run(cli, command);
     assertThat(outcome.status()).as(outcome.err()).isZero();
     return JsonMapper.shared().readTree(outcome.out()).path(0);
   }

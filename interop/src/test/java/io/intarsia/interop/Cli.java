@@ -26,14 +26,14 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Cli {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
+  private static final String MAIN = "io.intarsia.cli.Main";
   private static final String CLASS_PATH =
       System.getProperty("surefire.test.class.path", System.getProperty("java.class.path", ""));
 
   /** Another command to test, such as the launcher; else the classes of this build. */
   private static final @Nullable String COMMAND = System.getenv("INTARSIA_COMMAND");
 
-  private static final boolean ALWAYS_PROCESSES =
-      COMMAND != null || Boolean.getBoolean("intarsia.long");
+  static final boolean ALWAYS_PROCESSES = COMMAND != null || Boolean.getBoolean("intarsia.long");
 
   /** Longer than anything takes, also where others have nearly all of the machine. */
   private static final long LIMIT_MINUTES = 20;
@@ -82,7 +82,7 @@ public final class Cli {
     return new Outcome(status, out.toByteArray(), err.toString(StandardCharsets.UTF_8));
   }
 
-  private List<String> words(Object... args) {
+  List<String> words(Object... args) {
     List<String> words = new ArrayList<>(List.of("--store", store.toString()));
     for (Object arg : args) {
       words.add(arg.toString());
@@ -144,7 +144,7 @@ public final class Cli {
    */
   public Running start(List<String> wrapper, Object... args) {
     List<String> words = new ArrayList<>(wrapper);
-    words.addAll(PROGRAM == null ? jvm() : List.of(PROGRAM));
+    words.addAll(PROGRAM == null ? jvm(MAIN) : List.of(PROGRAM));
     words.addAll(words(args));
     try {
       Path out = Files.createTempFile("intarsia-out", "");
@@ -160,8 +160,9 @@ public final class Cli {
   }
 
   /**
-   * Assembles this build's jars into a launcher with AOT caches, once for all test JVMs. That takes
-   * up to a minute and halves the CPU time of each process, so it suits only the complete suite.
+   * Assembles this build's jars into a launcher with an AOT cache, once for all test JVMs. That
+   * takes half a minute and halves the CPU time of each process, so it suits only the complete
+   * suite.
    */
   private static String assemble() {
     Path directory = Path.of("target/launcher").toAbsolutePath();
@@ -193,14 +194,15 @@ public final class Cli {
    * @param directory takes it
    */
   public static Path program(Path directory) throws IOException {
-    String words = "'" + (PROGRAM == null ? String.join("' '", jvm()) : PROGRAM) + "'";
+    String words = "'" + (PROGRAM == null ? String.join("' '", jvm(MAIN)) : PROGRAM) + "'";
     Path program = directory.resolve("intarsia");
     Files.writeString(program, "#!/bin/sh\nexport LC_ALL=C.UTF-8\nexec " + words + " \"$@\"\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     return program;
   }
 
-  private static List<String> jvm() {
+  /** The command that runs a class of this build. */
+  static List<String> jvm(String mainClass) {
     return List.of(
         Path.of(System.getProperty("java.home", ""), "bin", "java").toString(),
         "-XX:+UseSerialGC",
@@ -215,7 +217,7 @@ public final class Cli {
         "-Dorg.sqlite.tmpdir=" + NATIVE,
         "-cp",
         CLASS_PATH,
-        "io.intarsia.cli.Main");
+        mainClass);
   }
 
   /** A command that was started, and the files that take its output. */
