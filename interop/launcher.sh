@@ -1,6 +1,6 @@
 #!/bin/sh
 # launcher.sh DIR: assembles the jars of the current Maven build into the program DIR/intarsia, unless that exists.
-# It starts like the released program, with the same JVM options and AOT caches. JAVA_HOME must point to a JDK.
+# It starts like the released program, with the same JVM options and an AOT cache. JAVA_HOME must point to a JDK.
 set -eu
 app=$1
 cli=$(cd -- "$(dirname -- "$0")/../app/cli" && pwd -P)
@@ -9,7 +9,7 @@ exec 9>"$app/lock"
 flock 9
 [ ! -x "$app/intarsia" ] || exit 0
 
-sh "$cli/src/build/app.sh" "$app" "$JAVA_HOME/bin/java" "$cli"/target/intarsia-cli-*[0-9].jar "$cli"/target/app/*.jar 9>&-
+REHEARSAL=short sh "$cli/src/build/app.sh" "$app" "$JAVA_HOME/bin/java" "$cli"/target/intarsia-cli-*[0-9].jar "$cli"/target/app/*.jar 9>&-
 cat >"$app/intarsia" <<END
 #!/bin/sh
 launcher=\$0 app=\${0%/*} java='$JAVA_HOME/bin/java'

@@ -1,3 +1,4 @@
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -120,7 +121,7 @@ final class MergeJars {
   }
 
   private void write(Path jar) throws IOException {
-    try (OutputStream file = Files.newOutputStream(jar);
+    try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(jar));
         var out = new ZipOutputStream(file)) {
       for (var entry : entries.entrySet()) {
         out.putNextEntry(new ZipEntry(entry.getKey()));

@@ -26,8 +26,10 @@ for jar in "$@"; do
   esac
   [ "$jar" = "$bouncycastle" ] || set -- "$@" "$jar"
 done
-"$JAVA_HOME/bin/java" "$home/app/cli/src/build/MergeJars.java" "$app/bouncycastle.jar" "$bouncycastle"
-"$JAVA_HOME/bin/java" "$home/app/cli/src/build/MergeJars.java" "$app/intarsia.jar" "$@"
+# These runs are too short to gain from the optimizing compiler.
+merge() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms300m "$home/app/cli/src/build/MergeJars.java" "$@"; }
+merge "$app/bouncycastle.jar" "$bouncycastle"
+merge "$app/intarsia.jar" "$@"
 
 # library JAR ENTRY FILE
 library() {

@@ -1,6 +1,8 @@
 #!/bin/sh
 # rehearse.sh APP JAVA: the AOT training run. A JVM runs real commands and writes APP/intarsia.aot. A second JVM writes APP/cluster.aot.
 # The images are small and built from the JDK's own files, which every build machine has.
+#
+# With REHEARSAL=short, as for the tests, the images are smaller, and both names refer to the cluster's cache.
 set -eu
 app=$1 java=$2
 PATH=$PATH:/usr/sbin:/sbin
@@ -8,6 +10,8 @@ stage=$(mktemp -d "$app/rehearsal.XXXXXX")
 trap 'wait; rm -rf "$stage" "$stage.cluster"' EXIT
 disk_bytes=$((96 << 20))
 mebibyte=$((1 << 20))
+library_mebibytes=40
+[ "${REHEARSAL-}" != short ] || library_mebibytes=2
 first_sector=$((mebibyte / 512))
 
 # disk NAME: creates a disk with an unrecognized boot loader partition and a second partition that holds the tree. If the tools are
@@ -32,7 +36,7 @@ ln "$stage/tree/etc/os-release" "$stage/tree/etc/release"
 # too long to be stored in the inode
 ln -s ../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/../etc/os-release "$stage/tree/usr/far-os-release"
 cp -r "$JAVA_HOME/legal" "$JAVA_HOME/conf" "$JAVA_HOME/bin" "$stage/tree/usr/"
-find "$JAVA_HOME/lib" -name '*.so' -size -40M -exec cp {} "$stage/tree/usr/" \;
+find "$JAVA_HOME/lib" -name '*.so' -size "-${library_mebibytes}M" -exec cp {} "$stage/tree/usr/" \;
 disk first.raw
 mv "$stage/tree/usr/bin" "$stage/tree/usr/sbin"
 cp -r "$JAVA_HOME/include" "$stage/tree/usr/"
@@ -112,10 +116,10 @@ printf -- '--store\t%s\tinit\n' "$stage.cluster/cluster.toml" >>"$stage.cluster/
 (
   unset http_proxy HTTP_PROXY https_proxy HTTPS_PROXY AWS_DEFAULTS_MODE # these would send the S3 client to other hosts
   mkfifo "$stage.cluster/described"
-  "$JAVA_HOME/bin/java" "$(dirname -- "$0")/EmptyCluster.java" >"$stage.cluster/described" &
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$(dirname -- "$0")/EmptyCluster.java" >"$stage.cluster/described" &
   cat "$stage.cluster/described" >"$stage.cluster/cluster.toml"
   rehearse "$stage.cluster" cluster.aot
   kill $!
 ) &
-rehearse "$stage" intarsia.aot
+if [ "${REHEARSAL-}" = short ]; then ln -sf cluster.aot "$app/intarsia.aot"; else rehearse "$stage" intarsia.aot; fi
 wait $!
