@@ -133,10 +133,10 @@ class FullDiskTest {
   private void assertCheckOutRefused() throws IOException {
     Path store = directory.resolve("store");
     Stored.create(store);
-    Path image = Images.random(directory.resolve("image"), SEED, 30_000_000);
+    Path image = Images.random(directory.resolve("image"), SEED, 3_000_000);
     Stored.checkIn(store, image, "image");
     Path out = directory.resolve("checked-out");
-    List<String> bounded = List.of("sh", "-c", "ulimit -f 20000; exec \"$@\"", "sh");
+    List<String> bounded = List.of("sh", "-c", "ulimit -f 2000; exec \"$@\"", "sh");
     for (String format : List.of("raw", "qcow2", "vmdk", "vmdk-stream")) {
       Cli.Outcome refused =
           Cli.end(Cli.at(store).start(bounded, "checkout", "image", out, "--format", format));

@@ -129,7 +129,8 @@ class KilledMaintenanceTest {
     keys = () -> Secret.of(Files.readAllBytes(key));
     keyWords = List.of("--key-file", key);
     Cli.at(store).good(with("init", "--encrypt"));
-    images.put("image", Images.random(directory.resolve("image"), SEED, 4 * IMAGE_BYTES));
+    int size = Sample.count(2, 4) * IMAGE_BYTES;
+    images.put("image", Images.random(directory.resolve("image"), SEED, size));
     Stored.checkIn(store, keys, images.getOrDefault("image", store), "image");
     return store;
   }

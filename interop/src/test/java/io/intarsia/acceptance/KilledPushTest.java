@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledPushTest {
   private static final long SEED = 20261220;
   private static final int KILLS = Sample.count(2, 20);
-  private static final int IMAGE_BYTES = 100_000_000;
+  private static final int IMAGE_BYTES = Sample.count(40_000_000, 100_000_000);
 
   @TempDir Path directory = Path.of("");
 

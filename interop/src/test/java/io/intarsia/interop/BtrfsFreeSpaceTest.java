@@ -9,7 +9,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** What {@code --free-space drop} leaves out of btrfs is nothing that anybody can see. */
@@ -22,8 +21,8 @@ class BtrfsFreeSpaceTest {
   @TempDir Path directory = Path.of("");
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
+  @SampleSource(
+      count = 1,
       value = {
         "-m dup | compress=zstd",
         "-M -m dup -d dup -n 4096 | noatime",

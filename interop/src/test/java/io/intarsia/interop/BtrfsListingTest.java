@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code ls -R --json} of btrfs of many kinds says what the kernel says. */
@@ -34,8 +33,8 @@ class BtrfsListingTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
+  @SampleSource(
+      count = 2,
       value = {
         "-m dup | compress-force=zlib",
         "-n 4096 -O ^no-holes -m single | compress-force=lzo",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +103,7 @@ class DeployTest {
   @Tag("root")
   void devicesAreUpdatedInPlace() throws IOException {
     Kernel.required();
-    Files.copy(before, file);
+    Files.copy(before, file, StandardCopyOption.REPLACE_EXISTING);
     Tool.run("truncate", "-s", "41M", file);
     Path device = Path.of(Tool.run("losetup", "-f", "--show", file).text().strip());
     try {

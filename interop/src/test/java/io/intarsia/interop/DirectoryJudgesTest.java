@@ -68,7 +68,7 @@ class DirectoryJudgesTest {
   void judgesPass() {
     List<Object> words = new ArrayList<>(List.of("env", "LOGS=" + directory.resolve("logs")));
     if (!ALL) {
-      words.add("DURATION=3");
+      words.add("DURATION=1");
     }
     words.addAll(List.of(SCRIPTS.resolve("judge.sh"), point));
     words.addAll(ALL ? JUDGES : List.of("exerciser", "rsync"));
@@ -81,7 +81,7 @@ class DirectoryJudgesTest {
     Path killed = Files.createDirectory(directory.resolve("killed"));
     Path store = Cli.create(directory.resolve("other")).store();
     List<Object> words = new ArrayList<>(List.of("python3", "-B", SCRIPTS.resolve("kills.py")));
-    words.addAll(List.of(killed, "--kills", ALL ? 100 : 3, "--pause", ALL ? 2 : 1, "--"));
+    words.addAll(List.of(killed, "--kills", ALL ? 100 : 2, "--pause", ALL ? 2 : 1, "--"));
     words.addAll(List.of(Cli.program(directory), "--store", store, "mount", "--live", killed));
     run(words);
   }

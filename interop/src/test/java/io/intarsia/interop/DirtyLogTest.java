@@ -54,7 +54,7 @@ class DirtyLogTest {
 
   static List<Arguments> crashes() {
     return Sample.of(
-        2,
+        1,
         List.of(
             Arguments.of("-b size=4096", "shutdown -f"),
             Arguments.of("-b size=4096 -l size=10m", "shutdown"),

@@ -92,7 +92,8 @@ class EditTest {
     cli.good("checkout", type, edited);
     Tool.run("cmp", "-n", MIB, disk, edited);
     Tool.script(
-        directory, "dd status=none if=" + edited + " of=part bs=1M skip=40 count=" + megabytes);
+        directory,
+        "dd status=none conv=sparse if=" + edited + " of=part bs=1M skip=40 count=" + megabytes);
     Tool.script(directory, check + " part; e2fsck -fn " + cut(edited));
   }
 
@@ -125,7 +126,7 @@ class EditTest {
 
   private static Path cut(Path disk) {
     Path boot = directory.resolve("boot");
-    Tool.run("dd", "if=" + disk, "of=" + boot, "bs=1M", "skip=1", "count=38");
+    Tool.run("dd", "if=" + disk, "of=" + boot, "bs=1M", "skip=1", "count=38", "conv=sparse");
     return boot;
   }
 

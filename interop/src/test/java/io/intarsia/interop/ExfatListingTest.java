@@ -12,7 +12,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code ls -R --json} of exFAT says what a mount by exfat-fuse shows; only free space drops. */
@@ -54,11 +53,13 @@ class ExfatListingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "-c 512 -L label, 8",
-    "-c 4096, 20",
-    "-c 131072 --pack-bitmap, 64",
-  })
+  @SampleSource(
+      count = 1,
+      value = {
+        "-c 512 -L label | 8",
+        "-c 4096 | 20",
+        "-c 131072 --pack-bitmap | 64",
+      })
   void listsWhatTheMountShows(String options, int mebibytes) throws IOException {
     Path image = Images.random(directory.resolve("volume"), mebibytes, mebibytes << 20);
     Tool.script(Path.of("/"), "mkfs.exfat " + options + " " + image);

@@ -35,7 +35,7 @@ class ExtListingTest {
   /** Options of mke2fs. */
   static List<String> kinds() {
     return Sample.of(
-        3,
+        2,
         List.of(
             "-t ext2 -b 1024",
             "-t ext2 -b 4096 -I 128",

@@ -144,11 +144,10 @@ class FailingFileSystemTest {
     JsonNode again = other.json("reindex", "disk").get(0);
     assertThat(again.get("id").asString()).isNotEqualTo(blocks);
     // The block maps differ: one refers to blocks of the version stored before.
-    Cli third = Cli.create(directory.resolve("third"));
-    third.json("checkin", disk, "disk");
     for (int partition = 1; partition <= 5; partition++) {
-      String root = "disk:p" + partition + ":/";
-      assertThat(other.json("ls", "-R", root)).isEqualTo(third.json("ls", "-R", root));
+      String root = ":p" + partition + ":/";
+      assertThat(other.json("ls", "-R", "disk" + root))
+          .isEqualTo(cli.json("ls", "-R", "sound" + root));
     }
     assertThat(other.json("digest", "disk").get("sha256").asString()).isEqualTo(Tool.sha256(disk));
   }

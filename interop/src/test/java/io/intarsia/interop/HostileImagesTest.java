@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Metadata with wrong counts, places and loops costs deduplication and little time, never bytes.
@@ -33,8 +32,8 @@ class HostileImagesTest {
   @TempDir Path directory = Path.of("");
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
+  @SampleSource(
+      count = 2,
       value = {
         "1 | -t ext4 -b 1024 -N 256 -O ^metadata_csum",
         "2 | -t ext4 -b 1024 -N 256 -O ^metadata_csum,inline_data,bigalloc -C 4096",

@@ -1,16 +1,23 @@
 package io.intarsia.interop;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Random;
 
 /** Disk images for tests that need some content rather than a certain one. */
 public final class Images {
+  private static final int BUFFER_BYTES = 64 << 10;
+  private static final byte[] ZEROS = new byte[BUFFER_BYTES];
+
   private Images() {}
 
   /** A file of bytes that nothing compresses or deduplicates. */
@@ -56,9 +63,23 @@ public final class Images {
     return file;
   }
 
-  /** Copies the whole of a file into another at an offset in bytes. */
+  /** Copies the whole of a file into another at an offset in bytes. Holes stay holes. */
   public static void put(Path source, Path target, long offset) throws IOException {
-    put(Files.readAllBytes(source), target, offset);
+    byte[] wanted = new byte[BUFFER_BYTES];
+    byte[] present = new byte[BUFFER_BYTES];
+    try (InputStream in = Files.newInputStream(source);
+        RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
+      out.setLength(Math.max(out.length(), offset + Files.size(source)));
+      long position = offset;
+      for (int length; (length = in.readNBytes(wanted, 0, BUFFER_BYTES)) > 0; position += length) {
+        out.seek(position);
+        out.readFully(present, 0, length);
+        if (!Arrays.equals(wanted, 0, length, present, 0, length)) {
+          out.seek(position);
+          out.write(wanted, 0, length);
+        }
+      }
+    }
   }
 
   public static void put(byte[] bytes, Path target, long offset) throws IOException {
@@ -80,11 +101,20 @@ public final class Images {
 
   /** How many bytes of a copy differ and are not zero. */
   public static long differingBytesThatAreNotZero(Path image, Path out) throws IOException {
-    byte[] before = Files.readAllBytes(image);
-    byte[] after = Files.readAllBytes(out);
+    assertThat(out).hasSize(Files.size(image));
+    byte[] before = new byte[BUFFER_BYTES];
+    byte[] after = new byte[BUFFER_BYTES];
     long count = 0;
-    for (int i = 0; i < before.length; i++) {
-      count += after[i] != before[i] && after[i] != 0 ? 1 : 0;
+    try (InputStream original = Files.newInputStream(image);
+        InputStream copy = Files.newInputStream(out)) {
+      for (int length; (length = original.readNBytes(before, 0, BUFFER_BYTES)) > 0; ) {
+        copy.readNBytes(after, 0, length);
+        if (!Arrays.equals(before, after) && !Arrays.equals(ZEROS, after)) {
+          for (int i = 0; i < length; i++) {
+            count += after[i] != before[i] && after[i] != 0 ? 1 : 0;
+          }
+        }
+      }
     }
     return count;
   }

@@ -22,6 +22,17 @@ public final class Kernel {
   private static final Duration PAUSE = Duration.ofMillis(50);
   private static final int UNMOUNT_ATTEMPTS = 200;
 
+  /**
+   * The output of {@code sha256sum -z} for all files below $0. OpenSSL is faster for large ones.
+   */
+  private static final String DIGESTS =
+      """
+      find "$0" -type f ! -size +4M -exec sha256sum -z {} +
+      find "$0" -type f -size +4M -exec sh -euc 'for file; do
+        digest=$(openssl dgst -sha256 -r <"$file"); printf "%.64s  %s\\0" "$digest" "$file"
+      done' sh {} +
+      """;
+
   private Kernel() {}
 
   /** Whether this process can mount images. */
@@ -142,7 +153,7 @@ public final class Kernel {
   /** Everything below a directory, by path; the directory itself is {@code /}. */
   static Map<String, Entry> list(Path root) {
     Map<String, String> digests = new HashMap<>();
-    String sums = bytes("find", root, "-type", "f", "-exec", "sha256sum", "-z", "{}", "+");
+    String sums = bytes("sh", "-euc", DIGESTS, root);
     for (String line : split(sums)) {
       digests.put(line.substring(66 + root.toString().length()), line.substring(0, 64));
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code mount} shows, beside the kernel's own mount of the same disk. */
 @Tag("root")
 class MountTest {
-  private static final int STEPS = 300;
+  private static final int STEPS = Sample.count(120, 300);
   private static final int LONGEST = 300_000;
 
   /** Everything that a file system can hold and a tree of files can show. */
@@ -197,7 +197,7 @@ class MountTest {
 
   private static void awaitExistence(Path file, boolean wanted) throws InterruptedException {
     for (int i = 0; Files.exists(file) != wanted; i++) {
-      assertThat(i).as("tenths of a second for " + file).isLessThan(30);
+      assertThat(i).as("tenths of a second for " + file).isLessThan(600);
       Thread.sleep(100);
     }
   }

@@ -6,13 +6,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code ls -R --json} of NTFS says what a mount by ntfs-3g shows, and drops only free space. */
@@ -81,14 +83,14 @@ class NtfsListingTest {
     cli = Cli.create(directory.resolve("store"));
   }
 
+  /** Options of mkntfs. The first is the usual kind, which supports compression. */
+  static Stream<String> kinds() {
+    List<String> rare = List.of("-c 512", "-c 4096 -s 4096", "-c 65536");
+    return Stream.concat(Stream.of("-c 4096 -L label"), Sample.of(1, rare).stream());
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "-c 512",
-        "-c 4096 -L label",
-        "-c 4096 -s 4096",
-        "-c 65536",
-      })
+  @MethodSource("kinds")
   @Tag("root")
   void listsWhatNtfs3gShows(String options) throws IOException {
     Path image = Ntfs.make(directory.resolve("volume" + options.replace(' ', '_')), options, "64M");
@@ -140,7 +142,9 @@ class NtfsListingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-c 512", "-c 4096"})
+  @SampleSource(
+      count = 1,
+      value = {"-c 512", "-c 4096"})
   @Tag("root")
   void dropsOnlyFreeSpace(String options) throws IOException {
     Path image = Ntfs.make(directory.resolve("dropped"), options, "32M");
@@ -159,13 +163,7 @@ class NtfsListingTest {
     JsonNode result = cli.json("checkin", image, name, "--free-space", "drop");
     Path out = directory.resolve("out");
     cli.good("checkout", name, out);
-    byte[] before = Files.readAllBytes(image);
-    byte[] after = Files.readAllBytes(out);
-    for (int i = 0; i < before.length; i++) {
-      if (after[i] != before[i] && after[i] != 0) {
-        throw new AssertionError("byte " + i + " was changed");
-      }
-    }
+    assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
     Tool.run("ntfsresize", "--info", "--force", out);
     if (Kernel.mounts()) {
       assertThat(result.get("droppedBytes").longValue()).isGreaterThan(DELETED_BYTES * 9L / 10);

@@ -10,7 +10,9 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,10 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomFileSystemsTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final @Nullable Long SEED = Long.getLong("intarsia.seed");
+  private static final int KINDS = RandomFileSystem.Kind.values().length;
   private static final int RUNS =
-      Integer.getInteger("intarsia.runs", SEED != null ? 1 : LONG ? 200 : 5);
+      Integer.getInteger("intarsia.runs", SEED != null ? 1 : LONG ? 200 : KINDS);
 
-  /** With this and the next four seeds the build takes one of each kind, in nine versions. */
+  /** This seed and the next four give one of each kind. A short run takes a sample of them. */
   private static final long FIRST = 20;
 
   private static final int MAX_VERSIONS = 4;
@@ -41,8 +44,9 @@ class RandomFileSystemsTest {
   void listsWhatTheKernelSees() throws IOException {
     Kernel.required();
     long first = SEED != null ? SEED : LONG ? System.nanoTime() & 0xFFFF_FFFF_FFFFL : FIRST;
-    System.out.println(RUNS + " file systems from -Dintarsia.seed=" + first);
-    for (long each = first; each < first + RUNS; each++) {
+    System.out.println("file systems from -Dintarsia.seed=" + first);
+    List<Long> seeds = LongStream.range(first, first + RUNS).boxed().toList();
+    for (long each : RUNS == KINDS ? Sample.of(2, seeds) : seeds) {
       Path home = Files.createDirectory(directory.resolve("seed-" + each));
       run(each, home);
       Tool.run("rm", "-r", home);

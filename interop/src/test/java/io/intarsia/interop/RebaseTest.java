@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -150,8 +149,10 @@ class RebaseTest {
   }
 
   private static void checkIn(String tree, Object... words) {
-    Path disk =
-        Images.ext(directory.resolve(tree + ".raw"), "-t ext4", directory.resolve(tree), "60M");
+    Path disk = directory.resolve(tree + ".raw");
+    if (Files.notExists(disk)) {
+      Images.ext(disk, "-t ext4", directory.resolve(tree), "60M");
+    }
     Object[] all = new Object[words.length + 2];
     all[0] = "checkin";
     all[1] = disk;
@@ -299,7 +300,9 @@ class RebaseTest {
    * directory is a partition of its own.
    */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @SampleSource(
+      count = 1,
+      value = {"1", "2"})
   void bothSidesKeepTheirChanges(long seed) throws IOException {
     RandomGenerator random = new Random(seed);
     Map<String, String> system =

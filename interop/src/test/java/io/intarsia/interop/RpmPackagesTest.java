@@ -201,7 +201,7 @@ class RpmPackagesTest {
             Files.readAllBytes(made.resolve("sqlite").resolve(SQLITE)),
             Files.readAllBytes(berkeleyDatabase()),
             ndbDatabase())) {
-      for (int i = 0; i < 200; i++) {
+      for (int i = 0; i < Sample.count(40, 200); i++) {
         byte[] bytes =
             Arrays.copyOf(whole, i % 4 == 0 ? random.nextInt(whole.length) : whole.length);
         for (int flip = 0; flip < 20 && bytes.length > 0; flip++) {

@@ -39,7 +39,7 @@ class SameFilesTest {
     FAT32(""),
     ISO9660("-R"),
     ISO9660_JOLIET("-J"),
-    SQUASHFS("-comp zstd -b 128K"),
+    SQUASHFS("-comp zstd -Xcompression-level 1 -b 128K"),
     LVM("");
 
     private final String options;
@@ -145,7 +145,7 @@ class SameFilesTest {
   /** Copies the tree's files in their order: in a mount, or else with a script. */
   private static void copy(Path image, Kind kind, String otherwise) {
     if (Kernel.mounts()) {
-      String copy = "cd \"$0\"; for f; do mkdir -p \"${f%/*}\"; cp \"$TREE/$f\" \"$f\"; done";
+      String copy = "cd \"$TREE\"; cp --parents -t \"$0\" \"$@\"";
       String options = kind.mount.isEmpty() ? "loop" : "loop," + kind.mount;
       Kernel.mounted(image, options, point -> script(copy.replace("$TREE", tree + ""), point));
     } else if (!otherwise.isEmpty()) {

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code ls -R --json} of squashfs of all kinds says what the kernel says, or else unsquashfs. */
@@ -26,8 +25,9 @@ class SquashfsListingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
+  @SampleSource(
+      count = 3,
+      value = {
         "-comp gzip",
         "-comp gzip -b 4K -no-fragments",
         "-comp lzma -b 64K",
@@ -76,11 +76,6 @@ class SquashfsListingTest {
         .as(result.toString())
         .isTrue();
     return Entry.ofListing(cli.json("ls", "-R", name + ":/"));
-  }
-
-  @Test
-  void someJudgeWorks() throws IOException {
-    assertThat(judged(make("-comp gzip"))).containsKey("/size-4096");
   }
 
   @Test

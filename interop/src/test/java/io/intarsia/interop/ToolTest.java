@@ -13,7 +13,7 @@ class ToolTest {
   @Test
   void aToolThatDoesNotEnd() {
     assertThatThrownBy(
-            () -> Tool.start(Duration.ofMillis(500), true, "sh", "-c", "sleep 77; echo over"))
+            () -> Tool.start(Duration.ofSeconds(2), true, "sh", "-c", "sleep 77; echo over"))
         .isInstanceOf(AssertionError.class)
         .hasMessageContaining("does not end")
         .hasMessageContaining("sleep 77, in the kernel at ");

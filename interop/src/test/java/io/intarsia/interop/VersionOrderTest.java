@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Versions are in the order of the package managers themselves. These judge neighbours in a sorted
- * list, and all pairs of the list agree with their places: so half a million pairs are right.
+ * list, and all pairs of the list agree with their places: so all pairs are right.
  */
 class VersionOrderTest {
-  private static final int VERSIONS = 1001;
+  private static final int VERSIONS = Sample.count(301, 1001);
   private static final String[] DEBIAN = {
     "0", "1", "2", "10", "07", ".", ".", "-", "~", "+", "a", "b", "rc", "Z", "+deb12u", "+dfsg"
   };

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -43,7 +42,7 @@ class XfsListingTest {
   /** Options of mkfs.xfs. */
   static List<String> kinds() {
     return Sample.of(
-        4,
+        2,
         List.of(
             "-m crc=0 -b size=512 -i size=256 -n ftype=0",
             "-m crc=0 -b size=4096 -n size=65536",
@@ -157,8 +156,9 @@ class XfsListingTest {
 
   /** Blocks that mkfs.xfs did not use hold what was there before, and none of it is needed. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
+  @SampleSource(
+      count = 1,
+      value = {
         "-m crc=0 -b size=512 -i size=256",
         "-b size=1024 -d agcount=2",
         "-b size=4096 -m rmapbt=1",
@@ -173,14 +173,7 @@ class XfsListingTest {
     Path out = directory.resolve(name + ".out");
     cli.good("checkout", name, out);
     Tool.run("xfs_repair", "-n", "-o", "force_geometry", out);
-    byte[] before = Files.readAllBytes(image);
-    byte[] after = Files.readAllBytes(out);
-    assertThat(after).hasSize(before.length);
-    for (int i = 0; i < before.length; i++) {
-      if (after[i] != before[i] && after[i] != 0) {
-        throw new AssertionError("byte " + i + " was changed");
-      }
-    }
+    assertThat(Images.differingBytesThatAreNotZero(image, out)).isZero();
     if (Kernel.mounts() && Kernel.takes(image, READ_ONLY)) {
       assertThat(Entry.differences(Kernel.list(out, READ_ONLY), Kernel.list(image, READ_ONLY)))
           .isEmpty();
