@@ -100,7 +100,7 @@ class LayersTest {
   void aFileWithSomethingElseStays() throws IOException {
     Path file = Files.createDirectories(chain).resolve("base@1.qcow2");
     Files.writeString(file, "mine");
-    cli.refused("cannot be identified as base@1", "checkout", "web", chain, "--layers");
+    cli.refused("is not recognized as base@1", "checkout", "web", chain, "--layers");
     assertThat(file).hasContent("mine");
     cli.misused("--layers writes qcow2", "checkout", "web", chain, "--layers", "--disk", "0");
   }

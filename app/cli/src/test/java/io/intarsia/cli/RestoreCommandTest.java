@@ -110,7 +110,12 @@ class RestoreCommandTest {
     String stored = Run.good(home, "cat", "web:attachments:/domain.xml").text();
     Path refused = Files.writeString(other.resolve("refused.xml"), stored.replace("8192", "much"));
     assertRefused(
-        "refuses the VM's definition", "restore", "web", files, "--definition=" + refused, LIBVIRT);
+        "rejected the VM's definition",
+        "restore",
+        "web",
+        files,
+        "--definition=" + refused,
+        LIBVIRT);
     String nic = "<interface type='bridge'><source bridge='no such'/></interface></devices>";
     Path bridged = Files.writeString(other.resolve("nic.xml"), stored.replace("</devices>", nic));
     assertRefused(

@@ -222,7 +222,7 @@ final class CheckOutCommand extends LibraryCommand {
       throw new LibraryException(
           "the disk "
               + disk.get()
-              + " has a different number in "
+              + " is at a different position in "
               + backing.get()
               + "; check it out without --backing");
     }

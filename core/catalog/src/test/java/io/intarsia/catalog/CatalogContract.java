@@ -157,7 +157,7 @@ public abstract class CatalogContract {
 
   @Test
   void idsAreTheNextOnesAndNumbersAreUsedOnce() throws CatalogException {
-    refused(Changes.added(2, 1, "web"), "id 2 is not the next one");
+    refused(Changes.added(2, 1, "web"), "id 2 is out of sequence");
     refused(derived(new VersionId(1, 1), "web", new VersionId(1, 1), List.of()), "is unknown");
     apply(Changes.added(1, 4, "web"));
     apply(Changes.added(1, 2, "web"));

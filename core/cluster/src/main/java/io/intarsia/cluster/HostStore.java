@@ -42,7 +42,7 @@ final class HostStore {
   private static ClusterException another(Path directory) {
     return new ClusterException(
         directory
-            + " contains local data of another store: set a different local.directory in the"
+            + " contains local data from another store: set a different local.directory in the"
             + " cluster file, or delete the directory if that store no longer exists");
   }
 }

@@ -95,7 +95,7 @@ public final class LiveImages implements LiveService {
       long before = LayeredDisk.size(directory.layers(now), now.firstLayer());
       if (size <= before) {
         throw new LibraryException(
-            "'" + name + "' has " + before + " bytes, and live images cannot be shrunk");
+            "'" + name + "' is already " + before + " bytes; live images can only grow");
       }
       if (!LayeredDisk.extend(directory.layers(now), now.firstLayer(), size, key)) {
         throw new LibraryException(

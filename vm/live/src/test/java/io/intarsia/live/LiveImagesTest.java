@@ -178,8 +178,7 @@ class LiveImagesTest {
         expected = Arrays.copyOf(read(disk), before + 200_001);
         assertThatThrownBy(() -> images.resize("vm", before + 1)).hasMessageContaining("open in");
       }
-      assertThatThrownBy(() -> images.resize("vm", before))
-          .hasMessageContaining("cannot be shrunk");
+      assertThatThrownBy(() -> images.resize("vm", before)).hasMessageContaining("can only grow");
       images.resize("vm", expected.length);
       try (WritableDisk disk = images.open("vm")) {
         assertThat(read(disk)).isEqualTo(expected);

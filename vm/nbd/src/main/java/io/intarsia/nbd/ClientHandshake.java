@@ -136,7 +136,7 @@ final class ClientHandshake {
       size = in.readLong();
     } catch (EOFException e) {
       throw new LibraryException(
-          "the NBD server refuses " + what + ": it closed the connection; check the export name",
+          "the NBD server refused " + what + ": it closed the connection; check the export name",
           e);
     }
     in.skipNBytes(Short.BYTES + ((flags & Protocol.FLAG_NO_ZEROES) == 0 ? RESERVED_BYTES : 0));
@@ -214,7 +214,7 @@ final class ClientHandshake {
   /** Reads a message of bounded length. */
   static byte[] message(DataInputStream in, int length) throws IOException {
     if (length < 0 || length > MAX_MESSAGE) {
-      throw new IOException("the NBD server sent a message of " + length + " bytes");
+      throw new IOException("invalid NBD message length: " + length);
     }
     byte[] data = new byte[length];
     in.readFully(data);

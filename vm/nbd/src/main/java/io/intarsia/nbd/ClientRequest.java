@@ -86,7 +86,7 @@ final class ClientRequest {
   /** Where in the target these bytes belong. */
   private int position(long start, int count) throws IOException {
     if (start < offset || count < 0 || start - offset > length - (long) count) {
-      throw new IOException("it sent data that was not requested");
+      throw new IOException("the server sent data that was not requested");
     }
     received += count;
     return targetOffset + (int) (start - offset);
@@ -95,7 +95,7 @@ final class ClientRequest {
   private void takeExtents(DataInputStream in, int count) throws IOException {
     List<Extent> list = new ArrayList<>();
     if (extents.put(in.readInt(), list) != null || extents.size() > MAX_CONTEXTS) {
-      throw new IOException("it sent extents that were not requested");
+      throw new IOException("the server sent extents that were not requested");
     }
     long at = offset;
     for (int i = 0; i < count; i++) {
@@ -120,7 +120,7 @@ final class ClientRequest {
   /** Ends the wait after the last reply. */
   void finish() throws IOException {
     if (problem == null && target != null && received != length) {
-      throw new IOException("it sent " + received + " of " + length + " bytes");
+      throw new IOException("the server sent only " + received + " of " + length + " bytes");
     }
     done.countDown();
   }

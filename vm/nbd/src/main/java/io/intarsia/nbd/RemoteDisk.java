@@ -99,7 +99,8 @@ public final class RemoteDisk implements ByteSource {
     Ranges.check(this, offset, length);
     long clean = map.dirty().nextOutside(offset);
     if (clean < offset + length) {
-      throw new IOException("byte " + clean + " of " + description() + " is not in the bitmap");
+      throw new IOException(
+          "byte " + clean + " of " + description() + " is not in the dirty bitmap");
     }
     wanted.unpack(fetched::read, offset, target, targetOffset, length);
   }

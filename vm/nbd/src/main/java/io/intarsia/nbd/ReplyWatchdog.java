@@ -61,7 +61,7 @@ final class ReplyWatchdog implements Closeable {
   /** Returns a timeout error if the watchdog closed the connection, else the failure itself. */
   IOException explain(IOException failure) {
     return wasSilent
-        ? new IOException("it did not respond for " + silence.toSeconds() + " s", failure)
+        ? new IOException("the server did not respond for " + silence.toSeconds() + " s", failure)
         : failure;
   }
 

@@ -116,7 +116,7 @@ public final class TlsIdentity {
     try (InputStream in = new ByteArrayInputStream(WrittenText.plain(Files.readAllBytes(file)))) {
       all = CertificateFactory.getInstance("X.509").generateCertificates(in);
     } catch (CertificateException e) {
-      throw new IOException(file + " contains no certificate (PEM): " + e.getMessage(), e);
+      throw new IOException(file + " contains no valid PEM certificate: " + e.getMessage(), e);
     }
     if (all.isEmpty()) {
       throw new IOException(file + " contains no certificate");
@@ -149,7 +149,7 @@ public final class TlsIdentity {
       socket.startHandshake();
       return socket;
     } catch (GeneralSecurityException e) {
-      throw new IOException("the certificates in " + directory + ": " + e.getMessage(), e);
+      throw new IOException("invalid certificates in " + directory + ": " + e.getMessage(), e);
     }
   }
 

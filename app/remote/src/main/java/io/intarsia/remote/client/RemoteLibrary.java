@@ -148,7 +148,7 @@ public final class RemoteLibrary implements InvocationHandler {
     return new ReconnectingDisk(() -> {
       if (isOpened[0] && !proxy().show(exact).summary().id().equals(version.summary().id())) {
         throw new LibraryException(
-            exact + " now refers to a version of a different image with the same name");
+            exact + " now refers to a different image that has taken over the name");
       }
       isOpened[0] = true;
       return (ByteSource) Objects.requireNonNull(once(operation, again));

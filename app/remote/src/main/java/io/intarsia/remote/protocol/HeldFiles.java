@@ -151,7 +151,7 @@ public final class HeldFiles implements AutoCloseable {
   private static int length(@Nullable Object value) throws MalformedMessageException {
     int length = (Integer) Objects.requireNonNull(value);
     if (length < 1 || length > Wire.MAX_DATA) {
-      throw new MalformedMessageException(length + " bytes cannot be read at once");
+      throw new MalformedMessageException("invalid read length: " + length);
     }
     return length;
   }

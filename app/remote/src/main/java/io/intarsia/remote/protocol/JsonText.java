@@ -46,7 +46,7 @@ public final class JsonText {
     Wire wire =
         new Wire(new ByteArrayInputStream(bytes), OutputStream.nullOutputStream(), bytes.length);
     if (!key.equals(wire.next())) {
-      throw new MalformedMessageException("the JSON text is not a record");
+      throw new MalformedMessageException("expected a JSON object");
     }
     return type.cast(Objects.requireNonNull(wire.value(type)));
   }

@@ -85,7 +85,7 @@ public final class ReadFiles {
     int sent = wire.dataLength();
     if (sent > length) {
       throw new MalformedMessageException(
-          sent + " bytes were sent in reply to a request for " + length);
+          "received " + sent + " bytes, but requested only " + length);
     }
     wire.data(target, offset, sent);
     return sent;

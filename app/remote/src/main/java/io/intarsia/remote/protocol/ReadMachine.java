@@ -31,7 +31,7 @@ public final class ReadMachine {
   public static GivenMachine of(Wire wire) throws IOException {
     if (!SentMachine.MESSAGE.equals(wire.next())
         || !(wire.value(SentMachine.class) instanceof SentMachine sent)) {
-      throw new MalformedMessageException("expected a machine description after the arguments");
+      throw new MalformedMessageException("expected a VM description after the arguments");
     }
     sent.requireBounds();
     return new ReadMachine(new ReadFiles(wire).disk(() -> {})).machine(sent);
@@ -80,7 +80,7 @@ public final class ReadMachine {
       long to = table.getLong();
       if (from < end || to <= from || to > diskBytes) {
         throw new MalformedMessageException(
-            "the ranges of a disk are out of order or out of bounds");
+            "a disk's byte ranges are out of order or out of bounds");
       }
       ranges.add(from, to);
       end = to;
@@ -98,7 +98,7 @@ public final class ReadMachine {
   /** Skips the next part of the file and returns its start offset. */
   private long skip(long length) throws MalformedMessageException {
     if (position + length > file.size()) {
-      throw new MalformedMessageException("a file of the machine is truncated");
+      throw new MalformedMessageException("a VM attachment is truncated");
     }
     position += length;
     return position - length;

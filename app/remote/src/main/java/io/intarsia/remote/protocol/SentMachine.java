@@ -59,7 +59,7 @@ record SentMachine(List<Disk> disks, List<File> files, @Nullable String base) {
         || disks.stream().mapToLong(Disk::changedRanges).sum() > MAX_RANGES
         || disks.stream().mapToLong(Disk::dataRanges).sum() > MAX_RANGES) {
       throw new MalformedMessageException(
-          "the machine exceeds the limits on the number or size of disks, files or ranges");
+          "the VM's disks, attachments or changed ranges exceed the server's limits");
     }
   }
 }

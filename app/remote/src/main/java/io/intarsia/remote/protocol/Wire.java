@@ -135,7 +135,7 @@ public final class Wire {
     }
     try {
       if (line.nextToken() != JsonToken.START_ARRAY) {
-        throw new MalformedMessageException("the value of a message is not an array");
+        throw new MalformedMessageException("the message body is not a JSON array");
       }
       @Nullable Object[] values = new @Nullable Object[types.length];
       for (int i = 0; i < types.length; i++) {

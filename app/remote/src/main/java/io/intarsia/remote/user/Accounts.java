@@ -120,9 +120,9 @@ public final class Accounts implements AccountService {
     for (String group : account.groups()) {
       if (!Account.isGroup(group) || account.groups().size() > Account.MAX_GROUPS) {
         throw new LibraryException(
-            "invalid group '"
-                + group
-                + "' for this user: the name is not allowed, or the user has too many groups");
+            Account.isGroup(group)
+                ? "a user can be in at most " + Account.MAX_GROUPS + " groups"
+                : "invalid group name '" + group + "'");
       }
     }
     if (!account.administrator() && ownsTheServer(account.name())) {
@@ -143,10 +143,8 @@ public final class Accounts implements AccountService {
   private static String hash(String password) throws IOException {
     if (password.length() < MIN_PASSWORD_LENGTH || password.length() > MAX_PASSWORD_LENGTH) {
       throw new LibraryException(
-          "the password must have at least "
-              + MIN_PASSWORD_LENGTH
-              + " characters, and at most "
-              + MAX_PASSWORD_LENGTH);
+          "the password must be %d to %d characters long"
+              .formatted(MIN_PASSWORD_LENGTH, MAX_PASSWORD_LENGTH));
     }
     return PasswordHash.of(password);
   }
@@ -231,13 +229,13 @@ public final class Accounts implements AccountService {
     Instant expires =
         life == null ? request.expires() : now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(life);
     if (expires != null && !expires.isAfter(now)) {
-      throw new LibraryException("the lifetime of a token must be positive");
+      throw new LibraryException("the token lifetime must be positive");
     }
     if (request.images().size() > MAX_IMAGES || request.purpose().length() > MAX_PURPOSE_LENGTH) {
       throw new LibraryException(
-          "a token can be limited to at most "
-              + MAX_IMAGES
-              + " images, and its purpose must be one short line");
+          request.images().size() > MAX_IMAGES
+              ? "too many images for one token; the limit is " + MAX_IMAGES
+              : "the token's purpose exceeds " + MAX_PURPOSE_LENGTH + " characters");
     }
     String secret = TOKEN_PREFIX + Secrets.next();
     byte[] hash = Secrets.hash(secret);

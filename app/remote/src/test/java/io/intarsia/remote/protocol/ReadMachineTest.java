@@ -51,14 +51,14 @@ class ReadMachineTest {
             List.of(disk(512, -1, 0)),
             Collections.nCopies(2, disk(512, Integer.MAX_VALUE, 0)),
             Collections.nCopies(2, disk(512, 0, SentMachine.MAX_RANGES)))) {
-      assertRefused("exceeds the limits", disks, List.of());
+      assertRefused("server's limits", disks, List.of());
     }
     for (List<File> files :
         List.of(
             Collections.nCopies(17, new File("file", 0)),
             List.of(new File("file", -1)),
             List.of(new File("file", 2 << 20)))) {
-      assertRefused("exceeds the limits", List.of(fine), files);
+      assertRefused("server's limits", List.of(fine), files);
     }
   }
 

@@ -278,7 +278,7 @@ final class Definitions {
         && ImageProperty.characters(name) <= 80) {
       return name;
     }
-    throw GlanceException.malformed("'" + key + "' must be a name of 1 to 80 characters");
+    throw GlanceException.malformed("'" + key + "' must be 1 to 80 characters long");
   }
 
   /**

@@ -37,7 +37,7 @@ public enum Parameter {
   WORD {
     @Override
     void require(String value) throws LibraryException {
-      requireForm(value, WORDS, "not a single word without slashes");
+      requireForm(value, WORDS, "not a valid name: expected one word without slashes");
     }
   },
   /** A path inside an image, or text that is only compared and never opened. */

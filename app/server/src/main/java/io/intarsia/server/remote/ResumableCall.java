@@ -300,7 +300,7 @@ final class ResumableCall {
 
   private void requireLast(int thisAttempt) throws EOFException {
     if (attempt != thisAttempt) {
-      throw new EOFException("the client has repeated the request");
+      throw new EOFException("the client has resent the request");
     }
   }
 
@@ -350,7 +350,7 @@ final class ResumableCall {
       requireLast(thisAttempt);
       ByteArrayOutputStream own = answer;
       if (own == null) {
-        throw new EOFException("the client has repeated the request");
+        throw new EOFException("the client has resent the request");
       }
       if (answered != null) {
         return own;

@@ -128,7 +128,7 @@ final class ChangeApplier {
     ImageRow image = Images.row(database, imageId);
     if (image == null) {
       if (imageId != nextImageId()) {
-        throw refused("image id " + imageId + " is not the next one");
+        throw refused("image id " + imageId + " is out of sequence");
       }
       requireFree(added.imageName());
       Images.insert(

@@ -77,7 +77,7 @@ final class DetailRows {
         case DESCRIPTION -> description = row.value();
         case LABEL -> labels.put(row.name(), row.value());
         case LOCK -> lock.put(row.name(), row.value());
-        default -> throw rows.damaged("an image detail has an unknown kind");
+        default -> throw rows.damaged("unknown type of image attribute");
       }
     }
 

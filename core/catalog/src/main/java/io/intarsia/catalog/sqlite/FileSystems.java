@@ -56,7 +56,7 @@ final class FileSystems {
       type = HiddenNumbers.text(type, 1);
     }
     if (disk < 0 || disk > Integer.MAX_VALUE || files < 0) {
-      throw rows.damaged("a disk or a number of files is out of range");
+      throw rows.damaged("a disk number or file count is out of range");
     }
     VersionFileSystem fileSystem =
         new VersionFileSystem(

@@ -64,7 +64,7 @@ final class LiveRows {
     }
     long disk = rows.integer(9);
     if (disk < 0 || disk > Integer.MAX_VALUE) {
-      throw rows.damaged("a disk is out of range");
+      throw rows.damaged("a disk number is out of range");
     }
     return new LiveBase(Versions.id(rows, image, rows.integer(7)), rows.fingerprint(8), (int) disk);
   }

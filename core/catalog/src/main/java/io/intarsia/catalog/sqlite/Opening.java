@@ -67,7 +67,7 @@ final class Opening {
    */
   Database forReading() throws CatalogException {
     if (!Files.exists(file)) {
-      throw new CatalogException("there is no catalog " + file, null);
+      throw new CatalogException("catalog not found: " + file, null);
     }
     Path folder = file.getParent();
     if (folder != null && Files.isWritable(folder) && Files.isWritable(file)) {

@@ -73,7 +73,7 @@ final class Rows implements AutoCloseable {
     try {
       return text == null ? null : database.cipher().open(context, text);
     } catch (IllegalArgumentException e) {
-      throw database.damaged("column " + column + " of a row was changed");
+      throw database.damaged("column " + column + " of a row failed authentication");
     }
   }
 
@@ -99,7 +99,7 @@ final class Rows implements AutoCloseable {
     try {
       return HexFormat.of().parseHex(sealed(column, context));
     } catch (IllegalArgumentException e) {
-      throw database.damaged("column " + column + " of a row has no digits");
+      throw database.damaged("column " + column + " of a row is not hexadecimal");
     }
   }
 
@@ -119,8 +119,7 @@ final class Rows implements AutoCloseable {
 
   byte[] requireFingerprint(byte[] value) throws CatalogException {
     if (value.length != CatalogLimits.FINGERPRINT_BYTES) {
-      throw database.damaged(
-          "a fingerprint does not have " + CatalogLimits.FINGERPRINT_BYTES + " bytes");
+      throw database.damaged("a fingerprint has the wrong length");
     }
     return value;
   }
@@ -135,7 +134,7 @@ final class Rows implements AutoCloseable {
       return null;
     }
     if (millis < CatalogLimits.FIRST_MILLIS || millis > CatalogLimits.LAST_MILLIS) {
-      throw database.damaged("a time is out of range");
+      throw database.damaged("a timestamp is out of range");
     }
     return Instant.ofEpochMilli(millis);
   }

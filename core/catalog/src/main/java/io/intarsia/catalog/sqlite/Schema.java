@@ -83,7 +83,7 @@ record Schema(String folder, List<String> migrations, int required) {
               + number
               + ", but this program supports only schemas up to "
               + migrations.size()
-              + "; use a newer Intarsia. If no newer one exists, the file is damaged; to rebuild it,"
+              + "; use a newer Intarsia. If there is none, the file is damaged; to rebuild it,"
               + " run: intarsia rebuild catalog",
           null);
     }

@@ -27,8 +27,7 @@ final class ScratchCopy {
       throw new CatalogException(
           "the catalog "
               + file
-              + " was not closed cleanly and is read-only, and creating a temporary copy for"
-              + " recovery failed: "
+              + " is read-only and needs recovery, but a temporary copy cannot be created: "
               + e.getMessage(),
           e);
     }

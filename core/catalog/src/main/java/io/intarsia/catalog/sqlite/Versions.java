@@ -170,7 +170,7 @@ final class Versions {
     try {
       return new VersionId(imageId, number);
     } catch (IllegalArgumentException e) {
-      throw rows.damaged("an id or a number is below 1");
+      throw rows.damaged("invalid image ID or version number");
     }
   }
 

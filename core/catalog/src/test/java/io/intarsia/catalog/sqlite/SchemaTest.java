@@ -221,7 +221,7 @@ class SchemaTest {
     Path file = folder.resolve("catalog.db");
     assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))
         .isInstanceOf(CatalogException.class)
-        .hasMessageContaining("there is no catalog");
+        .hasMessageContaining("catalog not found");
     assertThat(file).doesNotExist();
     Files.createFile(file);
     assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))

@@ -64,7 +64,7 @@ final class Search {
     byte[] given = runAll(List.of(), Long.MAX_VALUE / 2);
     if (given == null) {
       throw new ClusterException(
-          "this part of "
+          "a range of "
               + range.object()
               + " is not available from any node or from the bucket"
               + (refused == null ? "" : ": " + refused.getMessage()),

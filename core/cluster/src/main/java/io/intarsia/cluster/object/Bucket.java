@@ -343,7 +343,7 @@ public final class Bucket implements AutoCloseable {
     }
     if (answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
       throw new ClusterException(
-          "the S3 service denied this access key access to the bucket "
+          "the S3 service denied access to the bucket "
               + name
               + (code == null ? "" : " (" + code + ")")
               + ": check [s3] in the cluster file",

@@ -68,7 +68,7 @@ enum ForeignSignatures {
     }
     if (file.size() >= SECTOR && text(file, file.size() - SECTOR).startsWith(DMG_TRAILER)) {
       throw new UnsupportedException(
-          where, "a macOS disk image (DMG); convert it with qemu-img first");
+          where, "it is a macOS disk image (DMG); convert it with qemu-img first");
     }
     if (isWebPage(file)) {
       throw new UnsupportedException(
@@ -78,12 +78,12 @@ enum ForeignSignatures {
     }
     if (ARCHIVE_PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
-          where, "one part of a split archive; join the parts first; " + RAW);
+          where, "it is one part of a split archive; join the parts first; " + RAW);
     }
     if (PIECE.matcher(where).matches()) {
       throw new UnsupportedException(
           where,
-          "one extent of a split disk; check in the small .vmdk descriptor file instead, and"
+          "it is one extent of a split disk; check in the small .vmdk descriptor file instead, and"
               + " pass its directory to --allow-backing; "
               + RAW);
     }

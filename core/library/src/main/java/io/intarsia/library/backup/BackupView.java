@@ -109,8 +109,8 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     }
     if (time.isAfter(recorded.plus(BackupStatus.MAX_CLOCK_SKEW))) {
       warnings.add(
-          "the clock was set back between two backups; the time shown comes from the earlier"
-              + " backup, because it has the later timestamp");
+          "the clock was set back between two backups, so the time shown is that of the"
+              + " previous backup; check the clock");
     }
     return time;
   }

@@ -55,7 +55,7 @@ final class MachineImage implements DiskImage {
           || name.chars().anyMatch(each -> each == '/' || Character.isISOControl(each))
           || !taken.add(name)) {
         throw new LibraryException(
-            "each file attached to a VM needs a unique name of at most 255 bytes, without '/' or"
+            "each VM attachment needs a unique name of at most 255 bytes, without '/' or"
                 + " control characters");
       }
     }
@@ -82,7 +82,7 @@ final class MachineImage implements DiskImage {
     opened.add(stored);
     if (stored.size() != given.size()) {
       throw new LibraryException(
-          "%s has %s bytes, but %s has %s: check in the whole disk"
+          "%s is %s bytes, but %s is %s bytes: check in the whole disk"
               .formatted(given.description(), given.size(), stored.description(), stored.size()));
     }
     disks.add(new PatchedDisk(stored, given, changes.ranges()));

@@ -231,7 +231,7 @@ public final class DerivedFacts {
 
   private static String folder(String kind) {
     if (!kind.matches("[a-z0-9-]{1,40}")) {
-      throw new IllegalArgumentException("invalid kind of facts: " + kind);
+      throw new IllegalArgumentException("invalid type of derived data: " + kind);
     }
     return FOLDER + kind + "/";
   }

@@ -65,7 +65,7 @@ final class FactFile {
       byte[] table = new byte[(int) length];
       blob.read(end - length, table, 0, table.length);
       if (TwinCrc.of(table, 0, table.length) != LittleEndian.i64(trailer, 8)) {
-        throw new DamagedException(key, "the checksum of its table is wrong");
+        throw new DamagedException(key, "table checksum mismatch");
       }
       return new FactFile(blobs, key, table, blob.size());
     } catch (EOFException | IndexOutOfBoundsException e) {
@@ -141,7 +141,7 @@ final class FactFile {
     long position = LittleEndian.i64(table, entry + POSITION);
     int length = LittleEndian.i32(table, entry + BYTES);
     if (length < 0 || length > MAX_FACT_BYTES) {
-      throw new DamagedException(key, "a length is wrong");
+      throw new DamagedException(key, "invalid entry length");
     }
     byte[] bytes = new byte[length];
     if (length == 0) {
@@ -153,7 +153,7 @@ final class FactFile {
       throw new DamagedException(key, "it is truncated");
     }
     if (TwinCrc.of(bytes, 0, length) != LittleEndian.i64(table, entry + CHECKSUM)) {
-      throw new DamagedException(key, "a checksum is wrong");
+      throw new DamagedException(key, "entry checksum mismatch");
     }
     return bytes;
   }

@@ -49,7 +49,7 @@ public final class WriteFile {
   private void write(Path target) throws IOException {
     if (Files.exists(target) && !Files.isRegularFile(target)) {
       throw new LibraryException(
-          "'" + target + "' is not a regular file; specify a file name for the image file");
+          "'" + target + "' is not a regular file; specify a regular file as the output");
     }
     try (NewFile made = NewFile.create(target)) {
       FileChannel channel = made.channel();

@@ -101,7 +101,7 @@ public final class WriteLayers {
         throw new LibraryException(
             "'"
                 + layer.file
-                + "' already exists and cannot be identified as "
+                + "' already exists and is not recognized as "
                 + layer.name
                 + (below == null ? "" : " backed by " + below.name)
                 + "; remove it or specify another directory");

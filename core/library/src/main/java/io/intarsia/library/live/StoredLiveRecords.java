@@ -104,7 +104,7 @@ public final class StoredLiveRecords implements LiveRecords {
           long size = chosen.manifest().size();
           if (virtualBytes != null && virtualBytes < size) {
             throw new LibraryException(
-                found.name() + " has a disk of " + size + " bytes: a clone cannot be smaller");
+                found.name() + " is " + size + " bytes; a clone must be at least that large");
           }
           return new Beginning(
               virtualBytes == null ? size : virtualBytes,

@@ -238,7 +238,7 @@ public final class BlockMap {
         visitor.zeros(pos, length);
       } else {
         if (content.kind() == ContentId.Kind.EMPTY) {
-          throw new InvalidObjectException("a block map segment refers to an empty content");
+          throw new InvalidObjectException("a block map segment refers to empty content");
         }
         long from = body.varint(content.kind() == ContentId.Kind.CHUNK ? MAX_CHUNK : MAX_FROM);
         length = body.varint(end - pos);
@@ -247,7 +247,8 @@ public final class BlockMap {
       pos += length;
     }
     if (pos != end) {
-      throw new InvalidObjectException("a block map segment covers " + (pos - start) + " bytes");
+      throw new InvalidObjectException(
+          "invalid block map segment length of " + (pos - start) + " bytes");
     }
   }
 }

@@ -128,7 +128,7 @@ public record ContentId(
       return absent(reason < ABSENCES.length ? ABSENCES[reason] : Absence.ELSEWHERE);
     }
     if (kind >= KINDS.length) {
-      throw new InvalidObjectException("unknown content kind " + kind);
+      throw new InvalidObjectException("unknown content type " + kind);
     }
     return switch (KINDS[kind]) {
       case UNKNOWN -> UNKNOWN;

@@ -42,7 +42,7 @@ public final class ContentList {
     long size = body.varint(Long.MAX_VALUE);
     int chunkSize = body.varintInt(1 << 22);
     if (chunkSize == 0) {
-      throw new InvalidObjectException("the chunk size of a content is 0");
+      throw new InvalidObjectException("a chunk list has a chunk size of 0");
     }
     boolean inParts = body.u8() != 0;
     return new ContentList(objects, object, size, chunkSize, inParts, body.position());
@@ -107,7 +107,7 @@ public final class ContentList {
   /** Visits the chunks and holes of a range inside the content, in order and clipped to it. */
   public void visitPieces(long from, long to, PieceVisitor visitor) throws IOException {
     if (to > size) {
-      throw new InvalidObjectException("a block map refers to bytes past the end of a content");
+      throw new InvalidObjectException("a block map refers to bytes past the end of a file");
     }
     visit(
         from,

@@ -89,7 +89,7 @@ public record DiskManifest(
     }
     int nodeCount = body.count(Integer.MAX_VALUE, 1);
     if (nodeCount != BlockMap.nodeCount(size)) {
-      throw new InvalidObjectException(nodeCount + " nodes for a disk of " + size + " bytes");
+      throw new InvalidObjectException("wrong block map node count for disk size " + size);
     }
     List<@Nullable Fingerprint> nodes = new ArrayList<>(nodeCount);
     for (int i = 0; i < nodeCount; i++) {

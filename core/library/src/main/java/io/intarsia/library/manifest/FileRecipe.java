@@ -63,7 +63,7 @@ public record FileRecipe(
     Fingerprint sha256 = Fingerprint.read(body.raw(Fingerprint.LENGTH), 0);
     int nodeCount = body.count(Integer.MAX_VALUE, 1);
     if (nodeCount != BlockMap.nodeCount(size)) {
-      throw new InvalidObjectException(nodeCount + " nodes for a file of " + size + " bytes");
+      throw new InvalidObjectException("wrong block map node count for file size " + size);
     }
     List<@Nullable Fingerprint> rest = new ArrayList<>(nodeCount);
     for (int i = 0; i < nodeCount; i++) {

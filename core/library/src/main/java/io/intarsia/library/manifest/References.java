@@ -35,7 +35,7 @@ final class References {
   static BodyReader open(StoredObject object, char kind) throws InvalidObjectException {
     if (object.kind() != (byte) kind) {
       throw new InvalidObjectException(
-          "its kind is '" + (char) object.kind() + "' where '" + kind + "' was expected");
+          "its type is '" + (char) object.kind() + "' where '" + kind + "' was expected");
     }
     return new BodyReader(object.body());
   }

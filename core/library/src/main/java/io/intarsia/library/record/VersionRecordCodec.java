@@ -189,7 +189,7 @@ public final class VersionRecordCodec {
             case DESCRIBED -> DetailChangeCodec.readDescribed(body);
             case LABELED -> DetailChangeCodec.readLabeled(body);
             case LOCKED_BY -> DetailChangeCodec.readHeldLock(body);
-            default -> throw new InvalidObjectException("unknown record kind " + kind);
+            default -> throw new InvalidObjectException("unknown record type " + kind);
           };
       VersionRecord entry =
           new VersionRecord(

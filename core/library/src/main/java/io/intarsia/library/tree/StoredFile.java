@@ -38,7 +38,7 @@ final class StoredFile extends AbstractSource {
             ContentList list = ContentList.open(reader::readObject, content.requireFingerprint());
             if (list.size() != size) {
               throw new InvalidObjectException(
-                  "a file of " + size + " bytes has a content of " + list.size());
+                  "the file size is " + size + " bytes, but its chunks total " + list.size());
             }
             yield list.chunkSize();
           }

@@ -47,7 +47,7 @@ final class ZipDirectory {
     long shift = at - LittleEndian.u32(tail, end + 16);
     if (length > MAX_DIRECTORY_BYTES || at < 0) {
       throw new InvalidFileException(
-          "its directory is damaged, or the archive is larger than 4 GiB");
+          "its central directory is damaged, or the archive is larger than 4 GiB");
     }
     readEntries(source.read(at, (int) length), shift);
   }
@@ -58,7 +58,7 @@ final class ZipDirectory {
       int name = LittleEndian.u16(directory, at + 28);
       int next = at + ENTRY_BYTES + name;
       if (LittleEndian.i32(directory, at) != ENTRY_MAGIC || next > directory.length) {
-        throw new InvalidFileException("its directory is damaged");
+        throw new InvalidFileException("its central directory is damaged");
       }
       entries.add(
           new Entry(
@@ -88,7 +88,7 @@ final class ZipDirectory {
     }
     if (entry.method != DEFLATED || entry.bytes > maxBytes || entry.packedBytes > maxBytes) {
       throw new InvalidFileException(
-          entry.name + " in it is too large or uses an unsupported compression method");
+          "entry " + entry.name + " is too large or uses an unsupported compression method");
     }
     byte[] bytes = new byte[(int) entry.bytes];
     try (Inflater inflater = new Inflater(true)) {
@@ -97,12 +97,12 @@ final class ZipDirectory {
       while (done < bytes.length) {
         int step = inflater.inflate(bytes, done, bytes.length - done);
         if (step == 0) {
-          throw new InvalidFileException(entry.name + " in it is truncated");
+          throw new InvalidFileException("entry " + entry.name + " is truncated");
         }
         done += step;
       }
     } catch (DataFormatException e) {
-      throw new InvalidFileException(entry.name + " in it is damaged");
+      throw new InvalidFileException("entry " + entry.name + " is damaged");
     }
     return new MemorySource(entry.name, bytes);
   }

@@ -44,7 +44,7 @@ final class BerkeleyHash {
     this.pageBytes = buffer.getInt(20);
     this.lastPage = Integer.toUnsignedLong(buffer.getInt(32));
     if (pageBytes < MIN_PAGE_BYTES || pageBytes > MAX_PAGE_BYTES) {
-      throw new InvalidFileException("its pages have " + pageBytes + " bytes");
+      throw new InvalidFileException("invalid page size: " + pageBytes);
     }
   }
 
@@ -95,11 +95,11 @@ final class BerkeleyHash {
       return value;
     }
     if (page.get(at) != ELSEWHERE || end - at < 12) {
-      throw new InvalidFileException("an item of a page has an unknown type");
+      throw new InvalidFileException("unknown page item type");
     }
     long length = Integer.toUnsignedLong(page.getInt(at + 8));
     if (length > RpmDatabase.MAX_HEADER_BYTES) {
-      throw new InvalidFileException("a package takes " + length + " bytes");
+      throw new InvalidFileException("invalid package header size: " + length);
     }
     byte[] value = new byte[(int) length];
     long number = Integer.toUnsignedLong(page.getInt(at + 4));

@@ -25,7 +25,7 @@ public final class RpmDatabase {
         header -> {
           left[0] -= header.length;
           if (left[0] < 0) {
-            throw new InvalidFileException("its packages are larger than the file");
+            throw new InvalidFileException("its package headers exceed the file size");
           }
           RpmHeader.read(header, packages);
         };

@@ -93,7 +93,7 @@ final class SqliteTable {
     long length = cell.next();
     cell.next();
     if (length < 0 || length > RpmDatabase.MAX_HEADER_BYTES) {
-      throw new InvalidFileException("a row has " + length + " bytes");
+      throw new InvalidFileException("invalid row size: " + length);
     }
     int usable = pages.usableBytes();
     int here = (int) length;

@@ -145,7 +145,7 @@ final class KeyCopies {
   private static DamagedException forked() {
     return new DamagedException(
         KeyFile.COPY,
-        "it differs from " + KeyFile.KEY + ", and it is not known which of the two is newer");
+        "it differs from " + KeyFile.KEY + ", and the newer copy cannot be determined");
   }
 
   static List<DamagedException> check(BlobStore raw, KeyRing keys) throws IOException {

@@ -141,7 +141,7 @@ public final class IndexSegment {
   public int frameOrdinal(long entry) throws DamagedException {
     int frame = entryInt(entry, IndexLayout.ENTRY_FRAME);
     if (frame < 0 || frame >= shape.frames()) {
-      throw damaged("an entry refers to frame " + frame);
+      throw damaged("an entry refers to missing frame " + frame);
     }
     return frame;
   }
@@ -165,7 +165,7 @@ public final class IndexSegment {
     long page = framePage(frame);
     int pack = pages.page(page).getInt(frameAt(page, frame));
     if (pack < 0 || pack >= packs.size()) {
-      throw damaged("frame " + frame + " is in pack " + pack);
+      throw damaged("frame " + frame + " refers to missing pack " + pack);
     }
     return pack;
   }

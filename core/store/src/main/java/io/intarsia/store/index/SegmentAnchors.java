@@ -77,7 +77,7 @@ public final class SegmentAnchors {
     long page = firstPage + entry / PER_PAGE;
     int frame = pages.page(page).getInt(at(page, entry) + IndexLayout.ANCHOR_FRAME);
     if (frame < 0 || frame >= frameCount) {
-      throw pages.damaged("an anchor refers to frame " + frame);
+      throw pages.damaged("an anchor refers to missing frame " + frame);
     }
     return frame;
   }

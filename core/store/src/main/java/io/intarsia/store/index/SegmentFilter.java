@@ -41,7 +41,7 @@ final class SegmentFilter {
           Long.compareUnsigned(firsts[group], lasts[group]) <= 0
               && (group == 0 || Long.compareUnsigned(lasts[group - 1], firsts[group]) <= 0);
       if (!ordered) {
-        throw pages.damaged("the fences are out of order");
+        throw pages.damaged("the fence keys are out of order");
       }
       shifts[group] =
           (byte) GroupFilter.shift(firsts[group], lasts[group], shape.groupEntries(group));

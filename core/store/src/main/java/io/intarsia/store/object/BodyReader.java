@@ -61,12 +61,12 @@ public final class BodyReader {
       value |= bits << shift;
       if (next < 0x80) {
         if (next == 0 && shift > 0) {
-          throw new InvalidObjectException("a number is not written in its shortest form");
+          throw new InvalidObjectException("non-canonical integer encoding");
         }
         return value;
       }
     }
-    throw new InvalidObjectException("a number has more than 64 bits");
+    throw new InvalidObjectException("an integer exceeds 64 bits");
   }
 
   /** An unsigned number of at most {@code max}, which is not negative. */
@@ -74,7 +74,7 @@ public final class BodyReader {
     long value = varint();
     if (value < 0 || value > max) {
       throw new InvalidObjectException(
-          "a number is " + Long.toUnsignedString(value) + ", more than " + max);
+          "the value " + Long.toUnsignedString(value) + " exceeds the maximum of " + max);
     }
     return value;
   }

@@ -101,7 +101,7 @@ public record StoredObject(
    */
   public static StoredObject decode(byte[] encoded) throws InvalidObjectException {
     if (encoded.length > MAX_LENGTH) {
-      throw new InvalidObjectException("it has " + encoded.length + " bytes");
+      throw new InvalidObjectException("too large (" + encoded.length + " bytes)");
     }
     BodyReader reader = new BodyReader(encoded);
     if (reader.u8() != 'I' || reader.u8() != 'O' || reader.u8() != 'B') {

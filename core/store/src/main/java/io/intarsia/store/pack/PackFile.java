@@ -59,7 +59,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
         key, header, PackLayout.HEADER_MAGIC, PackLayout.VERSION, PackLayout.HEADER_CHECKSUM);
     byte kind = header[PackLayout.HEADER_KIND];
     if (!PackLayout.isKind(kind)) {
-      throw new DamagedException(key, "invalid pack kind " + kind);
+      throw new DamagedException(key, "invalid pack type " + kind);
     }
     if (LittleEndian.i64(header, PackLayout.HEADER_SESSION) != id.session()) {
       throw new DamagedException(key, "its id does not match its file name");

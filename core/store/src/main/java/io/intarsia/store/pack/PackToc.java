@@ -66,7 +66,7 @@ public final class PackToc {
     BodyReader reader = new BodyReader(plain);
     int frameCount = reader.i32();
     if (frameCount < 0 || (long) frameCount * PackLayout.TOC_FRAME_LENGTH > reader.remaining()) {
-      throw new InvalidObjectException(frameCount + " frames do not fit");
+      throw new InvalidObjectException("invalid frame count: " + frameCount);
     }
     List<PackFrame> frames = new ArrayList<>(frameCount);
     for (int i = 0; i < frameCount; i++) {
@@ -119,7 +119,7 @@ public final class PackToc {
       sum += chunkLengths[i];
     }
     if (sum != plain) {
-      throw new InvalidObjectException("the chunks of a frame do not fill it");
+      throw new InvalidObjectException("chunk lengths do not add up to the frame size");
     }
     byte[] fingerprints = new byte[count * Fingerprint.LENGTH];
     return new PackFrame(

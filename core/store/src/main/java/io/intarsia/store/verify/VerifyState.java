@@ -138,7 +138,7 @@ final class VerifyState {
     Magic.check(KEY, bytes, MAGIC, VERSION, end);
     long count = LittleEndian.u32(bytes, 12);
     if (HEADER_LENGTH + count * ENTRY_LENGTH != end) {
-      throw new DamagedException(KEY, "the count is wrong");
+      throw new DamagedException(KEY, "invalid entry count");
     }
     sampleStart = LittleEndian.i64(bytes, 16);
     for (int at = HEADER_LENGTH; at < end; at += ENTRY_LENGTH) {

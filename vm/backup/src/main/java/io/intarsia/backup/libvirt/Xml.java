@@ -49,7 +49,7 @@ public final class Xml {
     try {
       return new Xml(builder().parse(new InputSource(new StringReader(text))).getDocumentElement());
     } catch (SAXException e) {
-      throw new LibraryException("the VM's description is not valid XML: " + e.getMessage(), e);
+      throw new LibraryException("the VM's definition is not valid XML: " + e.getMessage(), e);
     }
   }
 

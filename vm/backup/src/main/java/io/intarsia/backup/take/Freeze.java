@@ -138,7 +138,7 @@ final class Freeze implements AutoCloseable {
           "the guest may still be frozen; a background process keeps trying to thaw it: "
               + reason(reply));
     } else if (outcome == Outcome.HELD) {
-      warnings.accept("the freeze ended too early: " + reason(reply));
+      warnings.accept("the file systems were thawed too early: " + reason(reply));
     }
     outcome = outcome == Outcome.HELD ? Outcome.LAPSED : outcome;
   }

@@ -129,7 +129,7 @@ record LockedVm(
     try {
       if (!virsh.run("domjobinfo", "--rawstats", uuid()).matches("(?s)[^:]*: *0\\b.*")) {
         throw new LibraryException(
-            "the VM has another job, such as a migration or another tool's backup; run 'virsh"
+            "the VM is running another job, such as a migration or another tool's backup; run 'virsh"
                 + " domjobinfo' for details");
       }
     } catch (LibvirtException e) {

@@ -84,7 +84,8 @@ final class Layer implements Closeable {
     try {
       byte[] header = readHeader(directory);
       if (LittleEndian.u16(header, 10) != cipherOf(key)) {
-        throw new IOException(directory + (key.length == 0 ? " needs a key" : " is not encrypted"));
+        throw new IOException(
+            directory + (key.length == 0 ? " is encrypted" : " is not encrypted"));
       }
       long size = LittleEndian.i64(header, SIZE);
       BlockFiles files = BlockFiles.open(directory, Math.ceilDiv(size, BLOCK) * BLOCK);

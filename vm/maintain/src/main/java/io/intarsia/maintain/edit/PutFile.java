@@ -45,7 +45,7 @@ public final class PutFile {
       boolean isComplete =
           UnhashedFiles.after(new SearchQuery(null, sha256, null, true), library::search).isEmpty();
       throw new LibraryException(
-          "no file in any version has the content "
+          "no file in any version has the SHA-256 "
               + sha256
               + (isComplete
                   ? ""

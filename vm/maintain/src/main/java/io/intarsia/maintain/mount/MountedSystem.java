@@ -93,7 +93,7 @@ final class MountedSystem {
       throw new LibraryException(
           "the system in "
               + system.name()
-              + " has its root at "
+              + " has its root in the subdirectory "
               + directory
               + ", which is not supported");
     }

@@ -60,7 +60,7 @@ final class PeerCipher {
       run(Cipher.DECRYPT_MODE, salt(sealed), context, sealed, SALT_BYTES, piece, plain, 0);
       return plain;
     } catch (GeneralSecurityException e) {
-      throw new IOException("a message did not come from a node of this cluster", e);
+      throw new IOException("a message from a node failed authentication", e);
     }
   }
 

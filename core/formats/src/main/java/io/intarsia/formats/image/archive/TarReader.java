@@ -96,7 +96,7 @@ public final class TarReader {
       if (++headers > MAX_HEADERS) {
         throw new UnsupportedException(
             file.description(),
-            "an archive of more than " + MAX_HEADERS + " files; " + Archives.UNPACK_IT);
+            "the archive has more than " + MAX_HEADERS + " files; " + Archives.UNPACK_IT);
       }
       place = next(place, header);
     }
@@ -230,7 +230,10 @@ public final class TarReader {
     if (parts > SparseParts.MAX_PARTS) {
       throw new UnsupportedException(
           file.description(),
-          "sparse files in more than " + SparseParts.MAX_PARTS + " parts; " + Archives.UNPACK_IT);
+          "its sparse files have more than "
+              + SparseParts.MAX_PARTS
+              + " parts; "
+              + Archives.UNPACK_IT);
     }
     return SparseParts.open(stored, map, size);
   }
@@ -239,10 +242,7 @@ public final class TarReader {
     if (size > MAX_EXTENSION_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "a tar header of more than "
-              + (MAX_EXTENSION_BYTES >> 20)
-              + " MiB; "
-              + Archives.UNPACK_IT);
+          "a tar header exceeds " + (MAX_EXTENSION_BYTES >> 20) + " MiB; " + Archives.UNPACK_IT);
     }
     return file.read(place, (int) size);
   }
@@ -258,7 +258,7 @@ public final class TarReader {
       }
       int end = at + length;
       if (end > records.length || end <= start + 1 || records[start] != ' ') {
-        throw new MalformedException(file.description(), "a pax header of the archive is damaged");
+        throw new MalformedException(file.description(), "a pax header in the archive is damaged");
       }
       String record = new String(records, start + 1, end - start - 2, StandardCharsets.UTF_8);
       int equals = record.indexOf('=');
@@ -296,7 +296,7 @@ public final class TarReader {
     long number = header[offset] & 0x7F;
     for (int i = 1; i < NUMBER_BYTES; i++) {
       if (number >>> 55 != 0) {
-        throw new MalformedException(file.description(), "invalid size of a tar member");
+        throw new MalformedException(file.description(), "invalid tar member size");
       }
       number = (number << 8) | (header[offset + i] & 0xFF);
     }

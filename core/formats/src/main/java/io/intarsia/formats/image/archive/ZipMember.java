@@ -47,7 +47,7 @@ record ZipMember(
     if (method == ENCRYPTED || !ZipMethods.isKnown(method)) {
       throw new UnsupportedException(
           archive.description(),
-          "its file "
+          "member "
               + name
               + " is "
               + (method == ENCRYPTED ? "encrypted" : "compressed by method " + method)
@@ -61,12 +61,12 @@ record ZipMember(
 
   private PlainStream stream() throws IOException {
     if (!Ranges.fits(place, LOCAL_BYTES, archive.size())) {
-      throw new MalformedException(archive.description(), "its file " + name + " is truncated");
+      throw new MalformedException(archive.description(), "member " + name + " is truncated");
     }
     byte[] header = archive.read(place, LOCAL_BYTES);
     long data = place + LOCAL_BYTES + LittleEndian.u16(header, 26) + LittleEndian.u16(header, 28);
     if (!Ranges.fits(data, packed, archive.size())) {
-      throw new MalformedException(archive.description(), "its file " + name + " is truncated");
+      throw new MalformedException(archive.description(), "member " + name + " is truncated");
     }
     return ZipMethods.open(archive.slice(name, data, packed), method, size, crc);
   }

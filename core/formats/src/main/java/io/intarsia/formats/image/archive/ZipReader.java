@@ -74,7 +74,7 @@ public final class ZipReader {
     if (directory.size > MAX_DIRECTORY_BYTES) {
       throw new UnsupportedException(
           file.description(),
-          "a zip archive whose central directory exceeds "
+          "the zip archive's central directory exceeds "
               + (MAX_DIRECTORY_BYTES >> 20)
               + " MiB; "
               + Archives.UNPACK_IT);
@@ -107,7 +107,7 @@ public final class ZipReader {
   private MalformedException damaged() {
     return new MalformedException(
         file.description(),
-        "the directory of the zip archive is damaged or missing; " + Archives.NO_ARCHIVE);
+        "the zip archive's central directory is damaged or missing; " + Archives.NO_ARCHIVE);
   }
 
   private Directory directory() throws IOException {
@@ -125,7 +125,7 @@ public final class ZipReader {
     }
     if (LittleEndian.u16(tail, at + 4) != 0 && LittleEndian.u16(tail, at + 4) != 0xFFFF) {
       throw new UnsupportedException(
-          file.description(), "one part of a split zip archive; " + Archives.UNPACK_IT);
+          file.description(), "it is one part of a split zip archive; " + Archives.UNPACK_IT);
     }
     return directory(start + at, LittleEndian.u32(tail, at + 12), LittleEndian.u32(tail, at + 16));
   }

@@ -82,7 +82,7 @@ final class GzipMembers extends BulkInputStream {
   /** Number of bytes in the buffer, which is filled when it is empty. */
   private int more() throws IOException {
     if (next == limit && !fill()) {
-      throw new EOFException("unexpected end");
+      throw new EOFException("unexpected end of file");
     }
     return limit - next;
   }
@@ -148,7 +148,7 @@ final class GzipMembers extends BulkInputStream {
     }
     int flags = required();
     if ((flags & RESERVED) != 0) {
-      throw new IOException("unknown flags in a header");
+      throw new IOException("unknown gzip header flags");
     }
     skip(UNUSED_BYTES);
     if ((flags & EXTRA) != 0) {

@@ -42,8 +42,7 @@ record OvfManifest(List<Line> lines) {
         continue;
       }
       if (!parts.matches() || parts.group(3).isEmpty() || lines.size() == MAX_LINES) {
-        throw new MalformedException(
-            where, "the manifest of the appliance is damaged: " + line + SKIP_ADVICE);
+        throw new MalformedException(where, "the OVA manifest is damaged: " + line + SKIP_ADVICE);
       }
       lines.add(
           new Line(

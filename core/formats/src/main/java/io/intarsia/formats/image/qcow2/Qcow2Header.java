@@ -91,7 +91,8 @@ record Qcow2Header(
           length >= Qcow2Layout.V3_MIN_HEADER_BYTES && length <= head.length && length % 8 == 0,
           "the header length is invalid");
       require(
-          BigEndian.u32(head, Qcow2Layout.REFCOUNT_ORDER_OFFSET) <= 6, "refcounts are too wide");
+          BigEndian.u32(head, Qcow2Layout.REFCOUNT_ORDER_OFFSET) <= 6,
+          "the refcount width exceeds 64 bits");
       long incompatible = BigEndian.i64(head, Qcow2Layout.INCOMPATIBLE_OFFSET);
       Qcow2Extensions extensions = extensions((int) length);
       refuseUnknown(incompatible, extensions);
@@ -172,7 +173,7 @@ record Qcow2Header(
       }
       require(
           length <= Qcow2Layout.MAX_BACKING_NAME_BYTES && Ranges.fits(offset, length, head.length),
-          "the name of the backing file is outside the first cluster");
+          "the backing file name is outside the first cluster");
       return length == 0 ? null : Qcow2Extensions.text(head, (int) offset, (int) length);
     }
 

@@ -79,8 +79,7 @@ public final class Qcow2Image implements DiskImage {
     }
     String name = header.extensions().dataFile();
     if (name == null) {
-      throw new MalformedException(
-          file.description(), "the name of its external data file is missing");
+      throw new MalformedException(file.description(), "the external data file name is missing");
     }
     return files.open(name).source();
   }

@@ -78,7 +78,7 @@ public final class Qcow2StreamWriter {
           "a qcow2 disk with this cluster size cannot have " + diskSize + " bytes");
     }
     if (backing != null && nameBytes(backing).length > Qcow2Layout.MAX_BACKING_NAME_BYTES) {
-      throw new IllegalArgumentException("the name of the backing file is too long");
+      throw new IllegalArgumentException("the backing file name is too long");
     }
     this.out = out;
     this.diskSize = diskSize;

@@ -63,7 +63,7 @@ public final class VhdImage implements DiskImage {
       parent.close();
       throw new MalformedException(
           file.description(),
-          "'" + header.parentName() + "' is not the parent that it was created from");
+          "'" + header.parentName() + "' is not the parent of this differencing disk");
     }
     return parent;
   }

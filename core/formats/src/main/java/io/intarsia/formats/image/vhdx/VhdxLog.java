@@ -85,7 +85,7 @@ final class VhdxLog {
     long needed = entries.getLast().needed;
     if (file.size() < flushed || needed < 0 || needed > VhdxLayout.MAX_DISK_BYTES * 2) {
       throw new MalformedException(
-          file.description(), "the VHDX file is shorter than its log says");
+          file.description(), "the VHDX file is shorter than the size recorded in its log");
     }
     PatchedSource patched = new PatchedSource(file, Math.max(file.size(), needed));
     for (Entry entry : entries) {

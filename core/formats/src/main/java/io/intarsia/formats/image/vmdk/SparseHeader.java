@@ -125,7 +125,8 @@ record SparseHeader(
     int at = VmdkLayout.LINE_ENDS_OFFSET;
     byte[] found = Arrays.copyOfRange(bytes, at, at + VmdkLayout.LINE_ENDS.length);
     if ((flags & VmdkLayout.FLAG_LINE_ENDS) != 0 && !Arrays.equals(found, VmdkLayout.LINE_ENDS)) {
-      throw new MalformedException(where, "the VMDK file was damaged by a transfer in text mode");
+      throw new MalformedException(
+          where, "the VMDK file was damaged by a text-mode transfer; copy it again in binary mode");
     }
   }
 
@@ -133,7 +134,7 @@ record SparseHeader(
       throws UnsupportedException {
     if ((flags & VmdkLayout.FLAG_COMPRESSED) != 0
         && compression != VmdkLayout.COMPRESSION_DEFLATE) {
-      throw new UnsupportedException(where, "unsupported VMDK compression " + compression);
+      throw new UnsupportedException(where, "unsupported VMDK compression type " + compression);
     }
   }
 

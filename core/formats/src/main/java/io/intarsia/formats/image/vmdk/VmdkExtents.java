@@ -63,7 +63,7 @@ final class VmdkExtents implements AutoCloseable {
     long length = extent.sectors() * VmdkLayout.SECTOR;
     if (!Ranges.fits(place, length, file.size())) {
       throw new MalformedException(
-          file.description(), "it is shorter than the VMDK descriptor says");
+          file.description(), "the extent is smaller than the size in the VMDK descriptor");
     }
     add(file.slice("extent", place, length));
   }

@@ -70,7 +70,7 @@ public final class VmdkImage implements DiskImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "one extent of a split VMDK disk; check in the small .vmdk descriptor file instead,"
+          "it is one extent of a split VMDK disk; check in the small .vmdk descriptor file instead,"
               + " and pass its directory to --allow-backing; use --format vmdk to store only this extent");
     }
   }
@@ -89,7 +89,7 @@ public final class VmdkImage implements DiskImage {
     String where = file.description();
     if (header == null) {
       if (file.size() > VmdkLayout.MAX_DESCRIPTOR_BYTES) {
-        throw new MalformedException(where, "neither a VMDK extent nor a descriptor");
+        throw new MalformedException(where, "it is neither a VMDK extent nor a descriptor");
       }
       return VmdkDescriptor.parse(where, file.read(0, (int) file.size()));
     }

@@ -253,7 +253,7 @@ class Qcow2HostileTest {
   @Test
   void anExternalDataFileMustBeNamedAndAllowed() {
     image.incompatible(4);
-    assertMalformed("name of its external data file is missing");
+    assertMalformed("external data file name is missing");
     image.extension(0x44415441, "/etc/shadow".getBytes(StandardCharsets.UTF_8));
     assertThatThrownBy(image::open)
         .isInstanceOf(BackingNotAllowedException.class)

@@ -89,7 +89,7 @@ class VmdkDamageTest {
         .hasMessageContaining("version 4");
     byte[] asText = sound.clone();
     asText[75] = '\n';
-    assertThatThrownBy(() -> read(asText)).hasMessageContaining("transfer in text mode");
+    assertThatThrownBy(() -> read(asText)).hasMessageContaining("text-mode transfer");
     byte[] esx = Arrays.copyOf("COWD".getBytes(StandardCharsets.US_ASCII), 2048);
     assertThatThrownBy(() -> read(esx)).hasMessageContaining("COWD");
   }

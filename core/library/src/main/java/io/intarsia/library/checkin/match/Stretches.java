@@ -80,7 +80,7 @@ final class Stretches implements BlockMap.Visitor {
   public void cell(long diskOffset, long length, Fingerprint fingerprint) throws IOException {
     end();
     if (diskOffset < covered || length == 0) {
-      throw new InvalidObjectException("a block map has a nested or empty cell");
+      throw new InvalidObjectException("a block map has a nested or empty entry");
     }
     taker.take(new Stretch.Hashed(diskOffset, length, fingerprint));
     covered = diskOffset + length;

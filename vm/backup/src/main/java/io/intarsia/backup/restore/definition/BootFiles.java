@@ -67,6 +67,6 @@ final class BootFiles {
             + file
             + (HostAccess.isMissing(file)
                 ? ", which is missing on this host; install it, or use --definition FILE"
-                : ", which is not world-readable; use --trust to allow that"));
+                : ", which is not world-readable; use --trust to allow access to it"));
   }
 }

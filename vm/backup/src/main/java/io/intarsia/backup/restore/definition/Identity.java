@@ -34,7 +34,7 @@ public record Identity(String name, String uuid, boolean besideOriginal) {
         chosen == null && !domain.text("name").equals(name) ? domain.text("name") : chosen;
     if (wanted != null && host.names().contains(wanted)) {
       throw new LibraryException(
-          "a VM named '" + wanted + "' already exists; choose another --name");
+          "a VM named '" + wanted + "' already exists; specify a different name with --name");
     }
     boolean beside = host.names().contains(name) || host.uuids().contains(uuid);
     String free = beside ? name + "-restored" : name;

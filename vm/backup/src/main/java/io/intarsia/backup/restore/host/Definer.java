@@ -52,7 +52,7 @@ public record Definer(Virsh virsh, String definition, Findings findings) {
     LibvirtException essential = refusal(omitted);
     if (essential != null) {
       throw new LibraryException(
-          "this host refuses the VM's definition, so nothing was restored: "
+          "this host rejected the VM's definition, so nothing was restored: "
               + essential.getMessage()
               + "; pass a corrected copy of the backup's domain.xml with --definition FILE",
           essential);

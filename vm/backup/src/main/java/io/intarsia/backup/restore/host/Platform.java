@@ -78,7 +78,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
             .filter(known::contains)
             .orElseThrow(() ->
                 new LibraryException(
-                    "this host has no machine type like '"
+                    "this host has no machine type compatible with '"
                         + stored
                         + "'; choose one from 'virsh capabilities' and use --definition FILE"));
     type.set("machine", family);
