@@ -40,6 +40,54 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
     <forkCount>1</forkCount>
+    <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use. -->
+    <error-prone.unused>
+      <!-- Android, Robolectric, RxJava and SWIG -->
+      -Xep:OutlineNone:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:BundleDeserializationCast:OFF
+      -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF
+      -Xep:RectIntersectReturnValueIgnored:OFF -Xep:WakelockReleasedDangerously:OFF
+      <!-- dependency injection -->
+      -Xep:GuiceNestedCombine:OFF -Xep:UnnecessaryAssignment:OFF -Xep:UnnecessaryQualifier:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF
+      -Xep:CloseableProvides:OFF -Xep:InjectInvalidTargetingOnScopingAnnotation:OFF -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF
+      -Xep:InjectOnConstructorOfAbstractClass:OFF -Xep:InjectOnMemberAndConstructor:OFF -Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF
+      -Xep:InjectedConstructorAnnotations:OFF -Xep:JavaxInjectOnAbstractMethod:OFF -Xep:JavaxInjectOnFinalField:OFF -Xep:MisplacedScopeAnnotations:OFF
+      -Xep:MoreThanOneInjectableConstructor:OFF -Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF
+      -Xep:AndroidInjectionBeforeSuper:OFF -Xep:DaggerProvidesNull:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:UseBinds:OFF
+      -Xep:GuiceAssistedInjectScoping:OFF -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:OverridesGuiceInjectableMethod:OFF
+      -Xep:OverridesJavaxInjectableMethod:OFF -Xep:ProvidesMethodOutsideOfModule:OFF
+      <!-- AutoValue -->
+      -Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF
+      -Xep:AutoValueSubclassLeaked:OFF -Xep:DoNotMockAutoValue:OFF -Xep:AutoValueConstructorOrderChecker:OFF
+      <!-- Flogger and Joda-Time -->
+      -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF
+      -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF
+      -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF
+      -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      <!-- Protocol Buffers -->
+      -Xep:AvoidValueSetter:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MixedDescriptors:OFF
+      -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoStringFieldReferenceEquality:OFF
+      -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF -Xep:SetUnrecognized:OFF -Xep:WrongOneof:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF
+      -Xep:ProtoTimestampGetSecondsGetNano:OFF
+      <!-- Guava -->
+      -Xep:CheckNotNullMultipleTimes:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF
+      -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:MultimapKeys:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF
+      -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:UnnecessaryCopy:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:CacheLoaderNull:OFF
+      <!-- JUnit 3 and 4, Mockito and Truth -->
+      -Xep:ChainedAssertionLosesContext:OFF -Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:ExtendingJUnitAssert:OFF
+      -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF
+      -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF
+      -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF
+      -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
+      -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
+      -Xep:TruthIncompatibleType:OFF
+      <!-- Error Prone's own annotations and API -->
+      -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF -Xep:IncompatibleModifiers:OFF
+      -Xep:InjectOnBugCheckers:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
+      -Xep:MissingTestCall:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:RequiredModifiers:OFF -Xep:RestrictedApi:OFF
+      -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:NoCanIgnoreReturnValueOnClasses:OFF
+      -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:IncompatibleArgumentType:OFF -Xep:Immutable:OFF
+    </error-prone.unused>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -169,7 +217,7 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-XDprocloader=SharedPluginLoader</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -XepOpt:NullAway:ExcludedClassAnnotations=org.openjdk.jmh.annotations.State -Xep:StringConcatToTextBlock:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR</arg>
+              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -XepOpt:NullAway:ExcludedClassAnnotations=org.openjdk.jmh.annotations.State -Xep:StringConcatToTextBlock:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>
@@ -182,8 +230,9 @@
           <version>3.6.1</version>
           <configuration>
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
+            <!-- Bytecode verification is off: each test JVM would verify the same libraries again. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <environmentVariables>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
