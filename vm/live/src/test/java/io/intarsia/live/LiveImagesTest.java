@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LiveImagesTest {
-  private static final int STORES = Integer.getInteger("intarsia.stores", 2);
+  private static final int STORES =
+      Integer.getInteger("intarsia.stores", Boolean.getBoolean("intarsia.long") ? 10 : 1);
   private static final int STEPS = 60;
 
   @TempDir Path home = Path.of("");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Several first users of a store make its catalog at the same moment. */
 class FirstOpeningTest {
   private static final int USERS = 4;
-  private static final int ROUNDS = 40;
+  private static final int ROUNDS = Boolean.getBoolean("intarsia.long") ? 40 : 15;
 
   @TempDir private Path temporary;
 

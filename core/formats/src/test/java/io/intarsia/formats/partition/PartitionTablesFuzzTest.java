@@ -23,7 +23,8 @@ class PartitionTablesFuzzTest {
     TestDisk disk = new TestDisk(200 * 512);
     disk.entry(0, 0, 0xEE, 1, 199).gptEntry(512, 2, 0, 40, 60).gptHeader(512, 1, 199, 2, 8);
     disk.entry(100, 0, 0x83, 1, 5).entry(100, 1, 0x05, 10, 10).entry(110, 0, 0x83, 1, 5);
-    for (int i = 0; i < 20_000; i++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 20_000 : 5_000;
+    for (int i = 0; i < rounds; i++) {
       byte[] sector = disk.bytes.clone();
       if (random.nextBoolean()) {
         disk.bytes[450] = 0x05;

@@ -41,30 +41,41 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No new version silently depends on data that is known to be damaged. */
+/**
+ * No new version silently depends on data that is known to be damaged. Each test runs on either a
+ * plain or an encrypted store, chosen by its name; {@code -Dintarsia.long=true} adds the other.
+ */
 @ParameterizedClass
-@ValueSource(booleans = {false, true})
+@MethodSource("passes")
 class QuarantineTest {
   private static final int MIB = 1 << 20;
   private static final Progress NONE = Progress.none();
 
   @TempDir private Path directory;
   private final Random random = Seeded.random();
-  private final boolean encrypted;
+  private final int pass;
+  private boolean encrypted;
   private Library library;
   private byte[] disk;
 
-  QuarantineTest(boolean encrypted) {
-    this.encrypted = encrypted;
+  QuarantineTest(int pass) {
+    this.pass = pass;
+  }
+
+  static List<Integer> passes() {
+    return Boolean.getBoolean("intarsia.long") ? List.of(0, 1) : List.of(0);
   }
 
   @BeforeEach
-  void create() throws IOException {
+  void create(TestInfo test) throws IOException {
+    encrypted = Math.floorMod(test.getTestMethod().orElseThrow().getName().hashCode(), 2) == pass;
     library = create("store");
     disk = noise(6 * MIB + 512);
   }

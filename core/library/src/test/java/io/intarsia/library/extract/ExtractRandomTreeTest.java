@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * changes.
  */
 class ExtractRandomTreeTest {
-  private static final int TREES = 25;
+  private static final int TREES = Boolean.getBoolean("intarsia.long") ? 25 : 8;
   private static final String[] NAMES = {
     "", ".", "..", "a", "b", "c", "d", "...", "../a", "a/b", "/a", "a/", "\0", "a\0", "\u00ff\n"
   };

@@ -64,7 +64,8 @@ class Qcow2FuzzTest {
     };
     for (String kind : kinds) {
       byte[] sound = makeImage(kind, random);
-      for (int i = 0; i < 1000; i++) {
+      int rounds = Boolean.getBoolean("intarsia.long") ? 1000 : 300;
+      for (int i = 0; i < rounds; i++) {
         byte[] damaged = sound.clone();
         for (int j = random.nextInt(3); j >= 0; j--) {
           int range = random.nextBoolean() ? 112 : damaged.length;
