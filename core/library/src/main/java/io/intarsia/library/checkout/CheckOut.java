@@ -135,6 +135,11 @@ public final class CheckOut {
     }
 
     @Override
+    public ChunkReader chunks() throws IOException {
+      return reader();
+    }
+
+    @Override
     public void addTo(DataBlocks data) throws IOException {
       BlockMap map = map();
       for (long pos = map.nextStored(0);

@@ -7,6 +7,7 @@ import io.intarsia.library.error.UnwritableException;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.MapDifference;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -174,14 +175,29 @@ final class DiskFiles {
     Qcow2StreamWriter.Backing named = options.backingFile();
     BlockMap map = stored.map();
     BlockMap mapBelow = backing == null ? null : backing.map(stored.number());
+    Qcow2StreamWriter.Backing backingFile =
+        backing == null || named == null ? null : backingFile(named, backing, stored.number());
+    ChunkReader chunks = stored.chunks();
+    if (chunks != null
+        && map != null
+        && mapBelow != null
+        && options.compression() == Qcow2StreamWriter.Compression.NONE) {
+      try (NewFile made = NewFile.create(target(file))) {
+        long written =
+            new Qcow2Overlay(chunks, map, mapBelow, request, backingFile, made, progress)
+                .write(begin);
+        made.keep();
+        return written;
+      }
+    }
     try (ByteSource disk = mapBelow == null ? stored.open() : stored.openForParts();
         ByteSource below = backing == null ? null : backing.open(stored.number())) {
       return Qcow2Stream.write(
           disk,
           below,
           map == null || mapBelow == null ? null : new MapDifference(map, mapBelow),
-          options,
-          backing == null || named == null ? null : backingFile(named, backing, stored.number()),
+          options.compression(),
+          backingFile,
           target(file),
           begin,
           progress);

@@ -6,13 +6,10 @@ import java.io.IOException;
  * The destination of a disk. It accepts concurrent writes in any order; unwritten ranges read as
  * zeros.
  */
-public interface DiskSink extends AutoCloseable {
+public interface DiskSink extends FrameWindow.Output, AutoCloseable {
 
   /** Called once before any write, with a lower bound for the amount of data. */
   default void expect(long bytes) {}
-
-  /** Writes data that is followed by {@code zeros} optional zeros, up to a 4 KiB boundary. */
-  void write(long diskOffset, byte[] bytes, int offset, int length, int zeros) throws IOException;
 
   /** Whether zeros must be written too, because the target holds other bytes. */
   boolean wantsZeros();

@@ -3,6 +3,7 @@ package io.intarsia.library.checkout;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Threads;
+import io.intarsia.store.ChunkReader;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.Place;
 import io.intarsia.store.chunk.Fingerprint;
@@ -80,12 +81,18 @@ final class DiskWriter {
     return writtenBytes;
   }
 
-  private void add(long disk, Fingerprint chunk, int from, int length) throws IOException {
-    Place place = session.reader().require(chunk);
-    if ((long) from + length > place.length()) {
+  /** Finds a chunk of which a block map uses the bytes up to {@code end}. */
+  static Place locate(ChunkReader reader, Fingerprint chunk, long end) throws IOException {
+    Place place = reader.require(chunk);
+    if (end > place.length()) {
       throw new InvalidObjectException(
           "a block map refers to bytes past the end of chunk " + chunk);
     }
+    return place;
+  }
+
+  private void add(long disk, Fingerprint chunk, int from, int length) throws IOException {
+    Place place = locate(session.reader(), chunk, (long) from + length);
     addLast(disk);
     last = new FrameWork.Piece(disk, chunk, place.offset(), place.length(), from, length, 0);
     lastFrame = place.frame();

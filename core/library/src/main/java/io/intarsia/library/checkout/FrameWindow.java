@@ -21,13 +21,20 @@ public final class FrameWindow {
   /** About 40 MB of places. */
   public static final int MAX_PIECES = 1 << 18;
 
-  private final DiskSink sink;
+  private final Output sink;
   private final boolean verify;
   private final Progress progress;
   private TreeMap<FrameId, FrameWork> frames = new TreeMap<>();
   private int pieces;
 
-  public FrameWindow(DiskSink sink, boolean verify, Progress progress) {
+  /** Accepts concurrent writes in any order. */
+  @FunctionalInterface
+  public interface Output {
+    /** Writes data that is followed by {@code zeros} optional zeros, up to a 4 KiB boundary. */
+    void write(long position, byte[] bytes, int offset, int length, int zeros) throws IOException;
+  }
+
+  public FrameWindow(Output sink, boolean verify, Progress progress) {
     this.sink = sink;
     this.verify = verify;
     this.progress = progress;

@@ -13,12 +13,12 @@ import java.util.List;
  */
 final class FrameWriter {
   private final ChunkReader reader;
-  private final DiskSink sink;
+  private final FrameWindow.Output sink;
   private final boolean verify;
   private final Progress progress;
   private byte[] plain = new byte[0];
 
-  FrameWriter(ChunkReader reader, DiskSink sink, boolean verify, Progress progress) {
+  FrameWriter(ChunkReader reader, FrameWindow.Output sink, boolean verify, Progress progress) {
     this.reader = reader;
     this.sink = sink;
     this.verify = verify;

@@ -3,6 +3,7 @@ package io.intarsia.library.checkout;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.library.manifest.BlockMap;
+import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.LongConsumer;
@@ -27,6 +28,11 @@ interface OutgoingDisk {
 
   /** Where its bytes are stored; null where that is not known here. */
   default @Nullable BlockMap map() {
+    return null;
+  }
+
+  /** Reads the chunks of {@link #map}; null if that is. */
+  default @Nullable ChunkReader chunks() throws IOException {
     return null;
   }
 

@@ -15,19 +15,17 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a compressed qcow2 image or an overlay sequentially. Several threads read, compare and
- * compress clusters.
+ * Writes a qcow2 image sequentially, for compression or a remote disk. Several threads read,
+ * compare and compress clusters.
  */
 final class Qcow2Stream {
   /** Bytes of the disk whose differences are in memory. */
   private static final long WINDOW = 256 * BlockMap.SEGMENT_BYTES;
 
-  /** The largest disk with fine clusters. QEMU keeps 8 bytes in memory for each of them. */
-  private static final long MAX_FINE_DISK_BYTES = 1L << 40;
+  private static final int CLUSTER = Qcow2StreamWriter.CLUSTER_BYTES;
 
   private final ByteSource disk;
   private final @Nullable ByteSource below;
-  private final int clusterBytes;
   private final Qcow2StreamWriter.Compression compression;
   private final Qcow2StreamWriter writer;
   private final Progress progress;
@@ -40,13 +38,11 @@ final class Qcow2Stream {
   private Qcow2Stream(
       ByteSource disk,
       @Nullable ByteSource below,
-      int clusterBytes,
       Qcow2StreamWriter.Compression compression,
       Qcow2StreamWriter writer,
       Progress progress) {
     this.disk = disk;
     this.below = below;
-    this.clusterBytes = clusterBytes;
     this.compression = compression;
     this.writer = writer;
     this.progress = progress;
@@ -64,23 +60,16 @@ final class Qcow2Stream {
       ByteSource disk,
       @Nullable ByteSource below,
       @Nullable MapDifference difference,
-      Qcow2Options options,
+      Qcow2StreamWriter.Compression compression,
       Qcow2StreamWriter.@Nullable Backing backing,
       NewFile.Target target,
       LongConsumer begin,
       Progress progress)
       throws IOException {
-    Qcow2StreamWriter.Compression compression = options.compression();
-    boolean fine =
-        options.fine()
-            && difference != null
-            && compression == Qcow2StreamWriter.Compression.NONE
-            && disk.size() <= MAX_FINE_DISK_BYTES;
-    int cluster = fine ? Qcow2StreamWriter.FINE_CLUSTER_BYTES : Qcow2StreamWriter.CLUSTER_BYTES;
     try (NewFile file = NewFile.create(target)) {
       Qcow2StreamWriter writer =
-          Qcow2StreamWriter.create(file.channel(), disk.size(), cluster, compression, backing);
-      Qcow2Stream stream = new Qcow2Stream(disk, below, cluster, compression, writer, progress);
+          Qcow2StreamWriter.create(file.channel(), disk.size(), CLUSTER, compression, backing);
+      Qcow2Stream stream = new Qcow2Stream(disk, below, compression, writer, progress);
       if (difference == null) {
         begin.accept(DiskSteps.bytes(disk.size(), stream::nextData));
         new DiskSteps<>(stream::clusters, stream::append).run(disk.size(), stream::nextData);
@@ -109,7 +98,7 @@ final class Qcow2Stream {
   private void appendDifference(List<Cluster> clusters) throws IOException {
     append(clusters);
     if (!clusters.isEmpty()) {
-      reach(clusters.getLast().number * clusterBytes);
+      reach(clusters.getLast().number * CLUSTER);
     }
   }
 
@@ -125,15 +114,15 @@ final class Qcow2Stream {
     long end = start + length;
     long next = ranges.next(start, end);
     while (next < end) {
-      long first = next - next % clusterBytes;
+      long first = next - next % CLUSTER;
       long last = first;
-      while (next < end && next < last + clusterBytes) {
-        last += clusterBytes;
+      while (next < end && next < last + CLUSTER) {
+        last += CLUSTER;
         next = ranges.next(Math.min(end, last), end);
       }
       byte[] bytes = read(disk, first, (int) (last - first));
-      for (int at = 0; at < bytes.length; at += clusterBytes) {
-        clusters.add(cluster(first, bytes, at, Zeros.isZero(bytes, at, clusterBytes)));
+      for (int at = 0; at < bytes.length; at += CLUSTER) {
+        clusters.add(cluster(first, bytes, at, Zeros.isZero(bytes, at, CLUSTER)));
       }
     }
     return clusters;
@@ -141,13 +130,13 @@ final class Qcow2Stream {
 
   /** The clusters of a step that the image must hold. */
   private List<Cluster> clusters(long start, int length) throws IOException {
-    int whole = Math.ceilDiv(length, clusterBytes) * clusterBytes;
+    int whole = Math.ceilDiv(length, CLUSTER) * CLUSTER;
     byte[] bytes = read(disk, start, whole);
     byte[] belowBytes = below == null ? null : read(below, start, whole);
     List<Cluster> clusters = new ArrayList<>();
-    for (int at = 0; at < bytes.length; at += clusterBytes) {
-      int end = at + clusterBytes;
-      boolean zero = Zeros.isZero(bytes, at, clusterBytes);
+    for (int at = 0; at < bytes.length; at += CLUSTER) {
+      int end = at + CLUSTER;
+      boolean zero = Zeros.isZero(bytes, at, CLUSTER);
       if (belowBytes == null ? !zero : !Arrays.equals(bytes, at, end, belowBytes, at, end)) {
         clusters.add(cluster(start, bytes, at, zero));
       }
@@ -158,13 +147,13 @@ final class Qcow2Stream {
 
   private Cluster cluster(long start, byte[] bytes, int at, boolean zero) {
     byte[] packed = zero ? null : compression.compress(bytes, at);
-    return new Cluster((start + at) / clusterBytes, bytes, at, packed);
+    return new Cluster((start + at) / CLUSTER, bytes, at, packed);
   }
 
   private void append(List<Cluster> clusters) throws IOException {
     for (Cluster each : clusters) {
       writer.cluster(each.number, each.bytes, each.offset, each.packed);
-      written += Math.min(clusterBytes, disk.size() - each.number * clusterBytes);
+      written += Math.min(CLUSTER, disk.size() - each.number * CLUSTER);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.intarsia.library.manifest;
 
+import io.intarsia.bytes.RangeList;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
@@ -159,6 +160,34 @@ public final class BlockMap {
    */
   public void visitChunks(long from, long to, ChunkVisitor visitor) throws IOException {
     visit(from, to, new ChunkResolver(objects, visitor));
+  }
+
+  /** Visits the parts of chunks that lie in the ranges. Other contents are not opened. */
+  public void visitChunks(RangeList ranges, ChunkVisitor visitor) throws IOException {
+    ChunkResolver resolver =
+        new ChunkResolver(
+            objects,
+            (disk, chunk, from, length) ->
+                ranges.visit(
+                    disk,
+                    disk + length,
+                    (start, end) ->
+                        visitor.chunk(
+                            start, chunk, from + (int) (start - disk), (int) (end - start))));
+    Visitor inRanges =
+        new Visitor() {
+          @Override
+          public void zeros(long disk, long length) {}
+
+          @Override
+          public void place(long disk, ContentId content, long from, long length)
+              throws IOException {
+            if (ranges.overlaps(disk, disk + length)) {
+              resolver.place(disk, content, from, length);
+            }
+          }
+        };
+    ranges.widened(SEGMENT_BYTES).visit(0, diskSize, (from, to) -> visit(from, to, inRanges));
   }
 
   private void visitNode(StoredObject node, long nodeStart, long from, long to, Visitor visitor)

@@ -121,18 +121,40 @@ public final class Qcow2StreamWriter {
    */
   public void cluster(long number, byte[] bytes, int offset, byte @Nullable [] packed)
       throws IOException {
-    boolean zero = Zeros.isZero(bytes, offset, clusterBytes);
-    if (zero && backing == null) {
-      return;
+    if (Zeros.isZero(bytes, offset, clusterBytes)) {
+      zero(number);
+    } else {
+      int entry = entry(number);
+      BigEndian.put64(l2, entry, place(bytes, offset, packed));
     }
+  }
+
+  /** Like {@link #cluster}, for a cluster of zeros. */
+  public void zero(long number) throws IOException {
+    if (backing != null) {
+      BigEndian.put64(l2, entry(number), Qcow2Layout.FLAG_ZERO);
+    }
+  }
+
+  /**
+   * Like {@link #cluster}, but the caller writes the data, at the returned file offset. Bytes that
+   * it does not write read as zeros.
+   */
+  public long reserve(long number) throws IOException {
+    int entry = entry(number);
+    long host = allocate(1);
+    BigEndian.put64(l2, entry, host | Qcow2Layout.FLAG_COPIED);
+    return host;
+  }
+
+  /** Moves on to a cluster's L2 table, and returns the offset of its entry there. */
+  private int entry(long number) throws IOException {
     long wanted = number / clustersPerTable;
     if (wanted != table) {
       flushTable();
       table = wanted;
     }
-    long entry = zero ? Qcow2Layout.FLAG_ZERO : place(bytes, offset, packed);
-    int inTable = (int) (number % clustersPerTable);
-    BigEndian.put64(l2, inTable * Qcow2Layout.ENTRY_BYTES, entry);
+    return (int) (number % clustersPerTable) * Qcow2Layout.ENTRY_BYTES;
   }
 
   /** Stores a cluster and returns its L2 entry. */
