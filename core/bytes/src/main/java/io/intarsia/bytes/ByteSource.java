@@ -42,6 +42,15 @@ public interface ByteSource extends AutoCloseable {
     return size();
   }
 
+  /**
+   * Like {@link #nextData} if {@code data} is true, else {@link #nextHole}, for callers that look
+   * no further than {@code end}. A result at or after {@code end} only says that there is none
+   * before that result. Sources whose search can be long stop there.
+   */
+  default long seek(boolean data, long offset, long end) throws IOException {
+    return data ? nextData(offset) : nextHole(offset);
+  }
+
   /** Reads into a new array; the caller must have bounded {@code length}. */
   default byte[] read(long offset, int length) throws IOException {
     Ranges.check(this, offset, length);

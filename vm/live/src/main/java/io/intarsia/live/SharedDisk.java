@@ -46,6 +46,11 @@ final class SharedDisk implements WritableDisk {
   }
 
   @Override
+  public long seek(boolean data, long offset, long end) throws IOException {
+    return disk().seek(data, offset, end);
+  }
+
+  @Override
   public void write(long offset, byte[] source, int sourceOffset, int length) throws IOException {
     disk().write(offset, source, sourceOffset, length);
   }

@@ -98,7 +98,7 @@ final class Answer {
     long end = request.offset() + request.length();
     for (long at = request.offset(); at < end; ) {
       int length = (int) Math.min(end - at, Buffers.DATA);
-      long data = length < MIN_HOLE ? at : Math.min(export.nextData(at), end);
+      long data = length < MIN_HOLE ? at : export.seek(true, at, end);
       if (data - at >= length && !request.has(Protocol.CMD_FLAG_DF)) {
         replies.hole(request, data == end, at, data - at);
         at = data;
@@ -159,8 +159,8 @@ final class Answer {
     ByteBuffer extents = ByteBuffer.wrap(buffer, Buffers.HEAD, most * 2 * Integer.BYTES);
     long end = request.offset() + request.length();
     for (long at = request.offset(); at < end && extents.hasRemaining(); ) {
-      long data = Math.min(export.nextData(at), end);
-      long next = data > at ? data : Math.min(export.nextHole(at), end);
+      long data = export.seek(true, at, end);
+      long next = data > at ? data : export.seek(false, at, end);
       if (next > at) { // otherwise a concurrent write changed the range between the two queries
         extents.putInt((int) (next - at)).putInt(data > at ? Protocol.STATE_HOLE_ZERO : 0);
         at = next;

@@ -78,16 +78,11 @@ final class Export {
     }
   }
 
-  long nextData(long offset) throws RequestException {
+  /** The first offset in the range that is data (or a hole), else {@code end}. */
+  long seek(boolean data, long offset, long end) throws RequestException {
     long[] next = new long[1];
-    run(() -> next[0] = source.nextData(offset));
-    return next[0];
-  }
-
-  long nextHole(long offset) throws RequestException {
-    long[] next = new long[1];
-    run(() -> next[0] = source.nextHole(offset));
-    return next[0];
+    run(() -> next[0] = source.seek(data, offset, end));
+    return Math.min(next[0], end);
   }
 
   /** Flushes, since a client need not have done so, and closes. */

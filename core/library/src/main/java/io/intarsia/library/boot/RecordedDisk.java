@@ -30,6 +30,11 @@ public class RecordedDisk extends ForwardingSource {
   }
 
   @Override
+  public long seek(boolean data, long offset, long end) throws IOException {
+    return disk.seek(data, offset, end);
+  }
+
+  @Override
   public void close() throws IOException {
     recorder.close();
     disk.close();

@@ -50,8 +50,11 @@ final class PatchedDisk extends ForwardingSource {
 
   @Override
   public long nextData(long offset) throws IOException {
-    boolean isData = offset < size() && part(offset).source.nextData(offset) == offset;
-    return isData ? offset : holes.nextData(offset);
+    return offset < size() && isData(offset) ? offset : holes.nextData(offset);
+  }
+
+  private boolean isData(long offset) throws IOException {
+    return part(offset).source.seek(true, offset, offset + 1) == offset;
   }
 
   @Override
@@ -60,11 +63,11 @@ final class PatchedDisk extends ForwardingSource {
   }
 
   private HoleCache.Run run(long offset) throws IOException {
-    boolean isHole = part(offset).source.nextData(offset) > offset;
+    boolean isHole = !isData(offset);
     long pos = offset;
     while (pos < size()) {
       Part part = part(pos);
-      long other = isHole ? part.source.nextData(pos) : part.source.nextHole(pos);
+      long other = part.source.seek(isHole, pos, part.end);
       if (other < part.end) {
         return new HoleCache.Run(offset, other, isHole);
       }

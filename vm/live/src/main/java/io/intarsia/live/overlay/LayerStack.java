@@ -110,6 +110,11 @@ public final class LayerStack implements ByteSource, ChangedRanges {
     return whileOpen(() -> whole.nextHole(offset));
   }
 
+  @Override
+  public long seek(boolean data, long offset, long end) throws IOException {
+    return whileOpen(() -> whole.seek(data, offset, end));
+  }
+
   /** The area beyond the end of the base counts as changed. */
   @Override
   public long nextChanged(long offset) throws IOException {
@@ -169,7 +174,7 @@ public final class LayerStack implements ByteSource, ChangedRanges {
   void zero(long offset, long length) throws IOException {
     whileOpen(() -> {
       long end = Math.min(offset + length, size);
-      if (top().next(true, offset, end) < end || belowTop.nextData(offset) < end) {
+      if (top().next(true, offset, end) < end || belowTop.seek(true, offset, end) < end) {
         top().zero(offset, length);
       }
       return offset;

@@ -143,15 +143,18 @@ public final class LayeredDisk implements WritableDisk {
 
   @Override
   public long nextData(long offset) throws IOException {
-    long[] found = new long[1];
-    with(view -> found[0] = view.nextData(offset));
-    return found[0];
+    return seek(true, offset, size);
   }
 
   @Override
   public long nextHole(long offset) throws IOException {
+    return seek(false, offset, size);
+  }
+
+  @Override
+  public long seek(boolean data, long offset, long end) throws IOException {
     long[] found = new long[1];
-    with(view -> found[0] = view.nextHole(offset));
+    with(view -> found[0] = view.seek(data, offset, end));
     return found[0];
   }
 

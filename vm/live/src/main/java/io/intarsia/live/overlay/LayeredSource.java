@@ -45,36 +45,38 @@ final class LayeredSource implements ByteSource {
 
   @Override
   public long nextData(long offset) throws IOException {
-    return next(true, offset);
+    return seek(true, offset, size());
   }
 
   @Override
   public long nextHole(long offset) throws IOException {
-    return next(false, offset);
+    return seek(false, offset, size());
   }
 
-  /** Queries each source again only once its last answer has been passed. */
-  private long next(boolean data, long offset) throws IOException {
+  /** Skips a run without a query if the last answer of its source lies beyond it. */
+  @Override
+  public long seek(boolean data, long offset, long end) throws IOException {
     Ranges.check(this, offset, 0);
+    long limit = Math.clamp(end, offset, size());
     long inLayer = -1;
     long inBelow = -1;
-    for (long at = offset; at < size(); ) {
-      long end = layer.next(true, at);
+    for (long at = offset; at < limit; ) {
+      long runEnd = layer.next(true, at, limit);
       long found;
-      if (end > at) {
-        inBelow = inBelow >= at ? inBelow : data ? below.nextData(at) : below.nextHole(at);
+      if (runEnd > at) {
+        inBelow = inBelow >= runEnd ? inBelow : below.seek(data, at, runEnd);
         found = inBelow;
       } else {
-        end = layer.next(false, at);
-        inLayer = inLayer >= at ? inLayer : layer.nextInBlocks(data, at);
+        runEnd = layer.next(false, at, limit);
+        inLayer = inLayer >= runEnd ? inLayer : layer.nextInBlocks(data, at);
         found = inLayer;
       }
-      if (found < end) {
+      if (found < runEnd) {
         return found;
       }
-      at = end;
+      at = runEnd;
     }
-    return size();
+    return limit;
   }
 
   /** Closes nothing: layers and base belong to the disk. */

@@ -104,6 +104,9 @@ final class DiskModel {
     long hole = source.nextHole(offset);
     assertThat(hole).isBetween((long) offset, (long) model.length);
     assertThat(hole == offset).isEqualTo(data > offset || offset == model.length);
+    long end = (long) offset + length;
+    assertThat(Math.min(end, source.seek(true, offset, end))).isEqualTo(Math.min(end, data));
+    assertThat(Math.min(end, source.seek(false, offset, end))).isEqualTo(Math.min(end, hole));
     assertThat(source.nextHole(data) > data).isEqualTo(data < model.length);
   }
 

@@ -2,6 +2,7 @@ package io.intarsia.live.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.store.frame.TwinCrc;
@@ -33,6 +34,38 @@ class LayeredDiskTest {
       model.close();
     }
     assertThat(directory).isNotEmptyDirectory();
+  }
+
+  /** Block status asks for a disk in many small ranges. */
+  @Test
+  void searchesNoFurtherThanAsked() throws IOException {
+    byte[] noKey = {};
+    int size = 1 << 20;
+    int[] queries = {0};
+    MemorySource bytes = new MemorySource("base", new byte[size]);
+    ForwardingSource base =
+        new ForwardingSource(bytes) {
+          @Override
+          public void read(long offset, byte[] target, int at, int length) throws IOException {
+            bytes.read(offset, target, at, length);
+          }
+
+          @Override
+          public long nextHole(long offset) {
+            queries[0]++;
+            return size;
+          }
+        };
+    LayeredDisk.create(directory, size, noKey);
+    try (LayeredDisk disk = LayeredDisk.open(directory, 0, base, noKey)) {
+      for (int at = 0; at < size; at += 8192) {
+        disk.write(at, new byte[] {1}, 0, 1);
+      }
+      for (int at = 0; at < size; at += 8192) {
+        assertThat(disk.seek(false, at, at + 8192)).isEqualTo(at + 8192);
+      }
+    }
+    assertThat(queries[0]).isEqualTo(size / 8192);
   }
 
   /** Those have no log; the first process that opens them makes it. */
