@@ -148,7 +148,8 @@ final class DiskFiles {
       LongConsumer begin)
       throws IOException {
     Qcow2Options qcow2 = request.qcow2();
-    if (qcow2 != null) {
+    if (qcow2 != null
+        && (backing != null || qcow2.compression() != Qcow2StreamWriter.Compression.NONE)) {
       return writeQcow2(disk, file, qcow2, backing, begin);
     }
     if (ContainerFormat.of(request.format()) == ContainerFormat.VMDK_STREAM) {
