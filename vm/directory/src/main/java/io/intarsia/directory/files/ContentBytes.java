@@ -3,17 +3,20 @@ package io.intarsia.directory.files;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** A read-only file: a content, which may be empty, padded with zeros. */
 record ContentBytes(ByteSource content) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
-    byte[] bytes = new byte[into.remaining()];
-    int stored = Math.clamp(content.size() - offset, 0, bytes.length);
+    int length = into.remaining();
+    byte[] bytes = Scratch.atLeast(length);
+    int stored = Math.clamp(content.size() - offset, 0, length);
     if (stored > 0) {
       content.read(offset, bytes, 0, stored);
     }
-    into.put(bytes);
+    Arrays.fill(bytes, stored, length, (byte) 0);
+    into.put(bytes, 0, length);
   }
 
   @Override

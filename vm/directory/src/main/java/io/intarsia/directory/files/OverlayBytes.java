@@ -9,17 +9,19 @@ import java.nio.ByteBuffer;
 record OverlayBytes(LayeredDisk disk) implements OpenBytes {
   @Override
   public void read(long offset, ByteBuffer into) throws IOException {
-    byte[] bytes = new byte[into.remaining()];
-    disk.read(offset, bytes, 0, bytes.length);
-    into.put(bytes);
+    int length = into.remaining();
+    byte[] bytes = Scratch.atLeast(length);
+    disk.read(offset, bytes, 0, length);
+    into.put(bytes, 0, length);
   }
 
   @Override
   public boolean write(long offset, ByteBuffer bytes) throws IOException {
-    requireRoom(offset + bytes.remaining());
-    byte[] copy = new byte[bytes.remaining()];
-    bytes.get(copy);
-    disk.write(offset, copy, 0, copy.length);
+    int length = bytes.remaining();
+    requireRoom(offset + length);
+    byte[] copy = Scratch.atLeast(length);
+    bytes.get(copy, 0, length);
+    disk.write(offset, copy, 0, length);
     return true;
   }
 
