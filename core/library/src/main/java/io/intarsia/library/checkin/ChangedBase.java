@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** The base version of an incremental check-in. */
 final class ChangedBase {
   /** The maximum number of changed ranges kept in memory. */
-  private static final int MAX_RANGES = 1 << 20;
+  static final int MAX_RANGES = 1 << 20;
 
   private final Workspace workspace;
   private final Fingerprint manifest;

@@ -57,8 +57,8 @@ public final class CheckIn {
         StoredBacking backing = storedBacking();
         DiskImage image = open(source, backing)) {
       requireStorable(image);
-      ChangedBase base = backing == null ? null : backing.base(image);
       try {
+        ChangedBase base = backing == null ? null : backing.base(image);
         return Quarantine.storing(
             workspace,
             quarantine ->

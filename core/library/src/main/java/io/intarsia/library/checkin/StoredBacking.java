@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin;
 
+import io.intarsia.bytes.CoarseRanges;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingNotAllowedException;
@@ -86,25 +87,19 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
   }
 
   /** The incremental base for an image that was opened on this disk. */
-  ChangedBase base(DiskImage image) {
+  ChangedBase base(DiskImage image) throws IOException {
     MappedDisk overlay = (MappedDisk) image.disk();
+    // Listed once, since each search in the overlay's tables walks to the next changed cluster.
+    CoarseRanges own = new CoarseRanges(ChangedBase.MAX_RANGES);
+    for (long from = overlay.nextOwn(0); from < overlay.size(); ) {
+      long to = overlay.nextBelow(from);
+      own.add(from, to);
+      from = overlay.nextOwn(to);
+    }
     return new ChangedBase(
         workspace,
         Fingerprint.read(version.version().manifest(), 0),
-        ChangedBase.oneDisk(
-            overlay,
-            0,
-            new ChangedRanges() {
-              @Override
-              public long nextChanged(long offset) throws IOException {
-                return overlay.nextOwn(offset);
-              }
-
-              @Override
-              public long nextSame(long offset) throws IOException {
-                return overlay.nextBelow(offset);
-              }
-            }),
+        ChangedBase.oneDisk(overlay, 0, ChangedRanges.of(own.list(), overlay.size())),
         version.version().id());
   }
 
