@@ -26,7 +26,7 @@ class Qcow2OptionsTest {
     raw = Images.ext(directory.resolve("base.raw"), "-t ext4", tree, "24M");
     changed = Files.copy(raw, directory.resolve("changed.raw"));
     Images.put(new byte[300_000], changed, 1_000_000);
-    Images.put("something new".repeat(9000).getBytes(StandardCharsets.UTF_8), changed, 9_000_000);
+    Images.put("something new".repeat(9000).getBytes(StandardCharsets.UTF_8), changed, 8_350_000);
     Images.resize(changed, (26 << 20) + 512);
     cli = Cli.create(directory.resolve("store"));
     cli.good("checkin", raw, "disk");
@@ -61,6 +61,14 @@ class Qcow2OptionsTest {
     assertThat(Tool.run("qemu-img", "info", image).text()).contains("backing file format: raw");
     assertThat(Files.size(image)).isLessThan(1 << 20);
     assertSound(image, changed);
+  }
+
+  /** The new text crosses 8 MiB, where a table of 4 KiB clusters ends. */
+  @Test
+  void asALayer() {
+    Path chain = directory.resolve("chain");
+    cli.good("checkout", "disk@2", chain, "--layers");
+    assertSound(chain.resolve("disk@2.qcow2"), changed);
   }
 
   /** Sizes below and above that of the disk below: the rest is cut off, or zeros. */
