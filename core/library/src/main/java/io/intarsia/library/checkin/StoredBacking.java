@@ -1,7 +1,7 @@
 package io.intarsia.library.checkin;
 
-import io.intarsia.bytes.CoarseRanges;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.CoarseRanges;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingNotAllowedException;
 import io.intarsia.formats.image.DiskImage;
