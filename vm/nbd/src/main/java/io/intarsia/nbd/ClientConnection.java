@@ -84,7 +84,8 @@ final class ClientConnection implements Closeable {
       ClientConnection opened =
           new ClientConnection(watch, in, out, handshake.choose(address.export(), bitmap));
       watch.owesWhile(() -> !opened.pending.isEmpty());
-      Thread.ofVirtual().name("nbd-client").start(opened::receive);
+      // A virtual thread would be parked and rescheduled whenever the socket runs empty.
+      Thread.ofPlatform().daemon().name("nbd-client").start(opened::receive);
       return opened;
     } catch (IOException e) {
       watch.close();

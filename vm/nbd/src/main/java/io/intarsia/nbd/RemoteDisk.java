@@ -6,6 +6,7 @@ import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.bytes.ReadAhead;
 import io.intarsia.library.checkin.ChangedRanges;
+import io.intarsia.library.checkin.NearDisk;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.nbd.ReconnectingClient.Timeout;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only NBD client disk that pipelines sequential reads and skips holes. Thread-safe. */
-public final class RemoteDisk implements ByteSource {
+public final class RemoteDisk implements ByteSource, NearDisk {
   private final NbdAddress address;
   private final ReconnectingClient server;
   private final RemoteMap map;
@@ -41,7 +42,7 @@ public final class RemoteDisk implements ByteSource {
   /**
    * Opens a point-in-time export. It never reconnects, since that might reach a different snapshot.
    *
-   * @param bitmap a QEMU dirty bitmap; if given, only the dirty bytes can be read
+   * @param bitmap a QEMU dirty bitmap; if given, only {@link #direct} reads clean bytes
    * @throws LibraryException if the server is unreachable, refuses the disk, or lacks the bitmap
    */
   public static RemoteDisk openSnapshot(NbdAddress address, @Nullable String bitmap)
@@ -126,17 +127,26 @@ public final class RemoteDisk implements ByteSource {
     CompletableFuture<Integer> done = new CompletableFuture<>();
     Thread.startVirtualThread(() -> {
       try {
-        readBytes.add(
-            server.answer(connection -> {
-              connection.read(offset, target, at, length);
-              return length;
-            }));
+        receive(offset, target, at, length);
         done.complete(length);
       } catch (IOException | RuntimeException | Error e) {
         done.completeExceptionally(e);
       }
     });
     return done;
+  }
+
+  private void receive(long offset, byte[] target, int at, int length) throws IOException {
+    readBytes.add(
+        server.answer(connection -> {
+          connection.read(offset, target, at, length);
+          return length;
+        }));
+  }
+
+  @Override
+  public ByteSource direct(int cacheBytes) {
+    return new DirectDisk(this, this::receive, server.agreed(), cacheBytes);
   }
 
   @Override

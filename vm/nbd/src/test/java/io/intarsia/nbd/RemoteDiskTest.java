@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Semaphore;
@@ -92,6 +93,25 @@ class RemoteDiskTest {
         NbdServer _ = serve(listener);
         disk) {
       assertThatThrownBy(() -> disk.read(0, 1)).hasMessageContaining("lost the connection");
+    }
+  }
+
+  @Test
+  void directReadsFetchCachedPagesOnce(@TempDir Path directory) throws IOException {
+    Random random = new Random(1);
+    random.nextBytes(bytes);
+    try (ServerSocketChannel listener = ListenAddress.ofSocket(directory.resolve("socket")).bind();
+        NbdServer _ = serve(listener);
+        RemoteDisk disk =
+            RemoteDisk.openSnapshot(NbdAddress.parse(address("disk", directory)), null)) {
+      ByteSource direct = disk.direct(1 << 20);
+      for (int i = 0; i < 40; i++) {
+        int from = random.nextInt(SIZE - 10_000);
+        int to = from + random.nextInt(10_000);
+        assertThat(direct.read(from, to - from)).isEqualTo(Arrays.copyOfRange(bytes, from, to));
+      }
+      assertThat(direct.read(0, SIZE)).isEqualTo(bytes);
+      assertThat(disk.readBytes()).isEqualTo(SIZE);
     }
   }
 

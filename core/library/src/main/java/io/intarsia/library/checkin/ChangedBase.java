@@ -50,6 +50,8 @@ final class ChangedBase {
   /** The base as {@link #keeping} found it in the catalog. */
   private @Nullable Version inCatalog;
 
+  private List<ByteSource> reread = List.of();
+
   /**
    * @param manifest the base version's image manifest
    * @param disks the disks of the new version, at least one of them incremental. A disk's size may
@@ -66,6 +68,16 @@ final class ChangedBase {
     this.disks = disks;
     this.changes = new JoinedChanges(disks);
     this.version = version;
+  }
+
+  /**
+   * Takes the unchanged data that has to be read from the new disks instead of the store.
+   *
+   * @param whole all new disks, valid at every offset; empty to use the store
+   */
+  ChangedBase rereading(List<ByteSource> whole) {
+    reread = whole;
+    return this;
   }
 
   /** A single disk with the sector size of the given stored disk. */
@@ -184,7 +196,14 @@ final class ChangedBase {
     }
     SameRanges ranges = new SameRanges(changes::nextChanged, changes::nextSame, plan, storedEnd);
     return new BaseDisk(
-        maps, ranges, plan, guides.files(), reader, known, workspace.store().header().chunkSize());
+        maps,
+        ranges,
+        plan,
+        guides.files(),
+        reader,
+        known,
+        workspace.store().header().chunkSize(),
+        !reread.isEmpty());
   }
 
   /** Finds the parts of the disks that are unchanged and need not be planned. */
@@ -212,7 +231,7 @@ final class ChangedBase {
             opened.add(disk.open("stored disk", reader));
           }
           // A disk without a base only fills its part of the address space.
-          before.add(disk == null ? disks.get(i).bytes() : opened.getLast());
+          before.add(disk == null ? disks.get(i).bytes() : before(i, opened.getLast()));
         }
         return new KeptImage(reader::readObject, layout, JoinedDisks.of(before), changed)
             .compare(surveyed);
@@ -222,6 +241,14 @@ final class ChangedBase {
         }
       }
     };
+  }
+
+  /** A disk as it was in the base. */
+  private ByteSource before(int disk, ByteSource stored) {
+    GivenMachine.Changes known = disks.get(disk).changes();
+    return reread.isEmpty() || known == null
+        ? stored
+        : new PatchedDisk(reread.get(disk), stored, known.ranges());
   }
 
   /** Returns null if there are too many ranges. */

@@ -43,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * durable.
  */
 final class ImageCheckIn {
+  private static final int MIN_READERS = 8;
+
   /** Checked before any data read from the image is trusted. */
   @FunctionalInterface
   interface Still {
@@ -230,7 +232,8 @@ final class ImageCheckIn {
     ReadProgress reads = ReadProgress.begin(progress, "checking in " + request.name(), dataBytes);
     int chunkSize = workspace.store().header().chunkSize();
     ExecutorService threads = Threads.start("check-in");
-    try (Inserter inserter = workspace.store().inserter(threads)) {
+    try (Inserter inserter = workspace.store().inserter(threads);
+        ExecutorService readers = readers()) {
       Guides guides = guides(plan, derivedFrom, chunkSize);
       ImageImport.Result imported =
           ImageImport.run(
@@ -241,7 +244,7 @@ final class ImageCheckIn {
               baseDisk(plan, guides, inserter),
               inserter,
               chunkSize,
-              threads,
+              readers == null ? threads : readers,
               reads);
       source.requireUnchanged();
       inserter.seal();
@@ -254,6 +257,13 @@ final class ImageCheckIn {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** Threads that keep several requests in flight; null if the disks read ahead themselves. */
+  private @Nullable ExecutorService readers() {
+    return image instanceof MachineImage machine && machine.isDirect()
+        ? Threads.start("read", Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors()))
+        : null;
   }
 
   /** Commits disks that are already stored, but with a different image file or none. */

@@ -22,7 +22,15 @@ final class MachineImage implements DiskImage {
   private static final Set<Integer> SECTORS =
       Set.of(0, 512, 1024, 2048, 4096, 8192, 16384, 32768, 65536);
 
+  /** Fewer changes need so little unchanged data that the store can supply it. */
+  private static final int MIN_RANGES_TO_REREAD = 32;
+
+  /** For all disks together; enough for the metadata of about 70,000 files. */
+  private static final int CACHE_BYTES = 48 << 20;
+
   private final GivenMachine machine;
+  private boolean isDirect;
+  private boolean rereads;
   private final List<ByteSource> disks = new ArrayList<>();
   private final List<ByteSource> opened = new ArrayList<>();
 
@@ -70,7 +78,7 @@ final class MachineImage implements DiskImage {
     }
     GivenMachine.Changes changes = disk.changes();
     if (changes == null) {
-      disks.add(given);
+      disks.add(given instanceof NearDisk near ? direct(near) : given);
       return;
     }
     String base = machine.base();
@@ -85,7 +93,30 @@ final class MachineImage implements DiskImage {
           "%s is %s bytes, but %s is %s bytes: check in the whole disk"
               .formatted(given.description(), given.size(), stored.description(), stored.size()));
     }
-    disks.add(new PatchedDisk(stored, given, changes.ranges()));
+    if (given instanceof NearDisk near && areScattered(changes.ranges(), given.size())) {
+      rereads = true;
+      disks.add(direct(near));
+    } else {
+      disks.add(new PatchedDisk(stored, given, changes.ranges()));
+    }
+  }
+
+  private ByteSource direct(NearDisk disk) {
+    isDirect = true;
+    return disk.direct(CACHE_BYTES / machine.disks().size());
+  }
+
+  private static boolean areScattered(ChangedRanges changes, long diskBytes) throws IOException {
+    long pos = changes.nextChanged(0);
+    for (int i = 1; i < MIN_RANGES_TO_REREAD && pos < diskBytes; i++) {
+      pos = changes.nextChanged(changes.nextSame(pos));
+    }
+    return pos < diskBytes;
+  }
+
+  /** Whether a disk leaves reading ahead to its callers; see {@link NearDisk#direct}. */
+  boolean isDirect() {
+    return isDirect;
   }
 
   /** The version from which unchanged data is taken; null where all disks are read whole. */
@@ -93,7 +124,8 @@ final class MachineImage implements DiskImage {
     String base = machine.base();
     return base == null || opened.isEmpty()
         ? null
-        : new ChangedBase(workspace, Fingerprint.parse(base), machine.disks(), null);
+        : new ChangedBase(workspace, Fingerprint.parse(base), machine.disks(), null)
+            .rereading(rereads ? disks() : List.of());
   }
 
   @Override

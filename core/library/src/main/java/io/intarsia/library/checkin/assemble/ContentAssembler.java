@@ -28,13 +28,14 @@ final class ContentAssembler {
   private @Nullable ContentWriter writer;
   private long newBytes;
 
-  ContentAssembler(Inserter inserter, Contents contents, FileGuide guide, int chunkSize) {
+  ContentAssembler(
+      Inserter inserter, Contents contents, FileGuide guide, int chunkSize, WholeDigest digest) {
     this.inserter = inserter;
     this.contents = contents;
     this.guide = guide;
     this.chunkSize = chunkSize;
     this.ids = new ContentIds(contents.count());
-    this.digest = new WholeDigest(contents);
+    this.digest = digest;
     for (int i = 0; i < contents.count(); i++) {
       if (contents.size(i) == 0) {
         ids.set(i, ContentId.EMPTY);

@@ -37,7 +37,9 @@ public final class ImageAssembler {
     this.base = base;
     this.inserter = inserter;
     this.plan = plan;
-    this.contents = new ContentAssembler(inserter, plan.contents(), guides.files(), chunkSize);
+    WholeDigest digest = new WholeDigest(plan.contents(), base != null && base.rereads());
+    this.contents =
+        new ContentAssembler(inserter, plan.contents(), guides.files(), chunkSize, digest);
     this.map = new BlockMapAssembler(inserter, plan, guides.blocks(), contents.ids());
     this.attachments = new AttachmentTree(inserter, chunkSize);
   }

@@ -25,6 +25,7 @@ final class WholeDigest {
   private static final int STEP_BYTES = 1 << 18;
 
   private final Contents contents;
+  private final boolean rereads;
   private MessageDigest digest;
   private byte[] step = new byte[0];
   private long budget = HOLE_BUDGET;
@@ -35,7 +36,12 @@ final class WholeDigest {
   private boolean given;
   private long holes;
 
-  WholeDigest(Contents contents) {
+  /**
+   * @param rereads see {@link io.intarsia.library.checkin.base.BaseDisk#rereads}. Only changed
+   *     files are read then, so hashing is not deferred
+   */
+  WholeDigest(Contents contents, boolean rereads) {
+    this.rereads = rereads;
     this.contents = contents;
     this.digest = MessageDigests.sha256();
   }
@@ -45,7 +51,7 @@ final class WholeDigest {
     unread = 0;
     digest.reset();
     digested = 0;
-    level = false;
+    level = rereads;
     given = false;
     holes = 0;
   }
@@ -54,7 +60,7 @@ final class WholeDigest {
   void first(MessageDigest begun, int length, boolean isNew) {
     digest = begun;
     digested = length;
-    level = isNew;
+    level = isNew || rereads;
   }
 
   /** Takes the next chunk. */
@@ -73,7 +79,8 @@ final class WholeDigest {
   void passed(long length) {
     level = false;
     unread += length;
-    given |= unread > MAX_UNREAD_BYTES && contents.size(content) >= ContentList.LARGE_BYTES;
+    given |=
+        rereads || (unread > MAX_UNREAD_BYTES && contents.size(content) >= ContentList.LARGE_BYTES);
   }
 
   /** Takes the next hole. */

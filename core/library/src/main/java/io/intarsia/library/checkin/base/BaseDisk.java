@@ -33,6 +33,7 @@ public final class BaseDisk {
   private final BaseContents contents;
   private final BaseChunks chunks;
   private final Known known;
+  private final boolean rereads;
 
   /** Takes the maps of the stored disks and the files of their version. */
   public BaseDisk(
@@ -42,7 +43,8 @@ public final class BaseDisk {
       FileGuide files,
       ChunkReader reader,
       Known known,
-      int chunkSize) {
+      int chunkSize,
+      boolean rereads) {
     this.maps = maps;
     this.renewed = plan.renewed();
     this.ranges = ranges;
@@ -50,6 +52,15 @@ public final class BaseDisk {
     this.contents = new BaseContents(plan.contents(), ranges, pieces, reader, files);
     this.chunks = new BaseChunks(plan.contents(), ranges, pieces, reader, known, chunkSize);
     this.known = known;
+    this.rereads = rereads;
+  }
+
+  /**
+   * Whether unchanged bytes are read from the source instead of the store. Nothing proves that they
+   * equal the stored ones, so a file's SHA-256 must not stand for any chunk that was not read.
+   */
+  public boolean rereads() {
+    return rereads;
   }
 
   /** The unchanged ranges. */

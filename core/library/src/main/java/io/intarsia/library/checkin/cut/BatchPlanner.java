@@ -8,6 +8,7 @@ import io.intarsia.library.checkin.plan.ImagePlan;
 import io.intarsia.library.checkin.plan.OwnedRanges;
 import io.intarsia.library.checkin.plan.Renewed;
 import io.intarsia.library.manifest.ContentId;
+import io.intarsia.library.manifest.ContentList;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -97,7 +98,10 @@ public final class BatchPlanner {
       return;
     }
     long size = plan.contents().size(content);
-    if (base == null || size <= chunkSize || plan.contents().isElsewhere(content)) {
+    if (base == null
+        || size <= chunkSize
+        || (base.rereads() && size < ContentList.LARGE_BYTES) // its SHA-256 needs every byte
+        || plan.contents().isElsewhere(content)) {
       read(content, 0, size);
       return;
     }

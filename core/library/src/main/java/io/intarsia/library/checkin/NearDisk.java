@@ -1,0 +1,14 @@
+package io.intarsia.library.checkin;
+
+import io.intarsia.bytes.ByteSource;
+
+/** A disk of a {@link GivenMachine} that is cheaper to read than the store, at any offset. */
+public interface NearDisk {
+  /**
+   * The whole disk, including its unchanged ranges. It does not read ahead, so the caller should
+   * read from several threads. It needs no closing.
+   *
+   * @param cacheBytes how much it may keep for repeated reads
+   */
+  ByteSource direct(int cacheBytes);
+}

@@ -1,0 +1,115 @@
+package io.intarsia.library.checkin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.fixture.Shell;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.PathReference;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** After many changes, unchanged data is read from a near disk instead of the store. */
+class NearDiskTest {
+  private static final int PAGE = 4096;
+
+  @TempDir private Path directory;
+  private Library library;
+  private byte[] disk;
+  private int file;
+  private String base;
+  private boolean wasDirect;
+
+  private final class Near extends ForwardingSource implements NearDisk {
+    Near() {
+      super(new MemorySource("disk", disk));
+    }
+
+    @Override
+    public void read(long offset, byte[] target, int targetOffset, int length) {
+      System.arraycopy(disk, (int) offset, target, targetOffset, length);
+    }
+
+    @Override
+    public ByteSource direct(int cacheBytes) {
+      wasDirect = true;
+      return this;
+    }
+  }
+
+  @BeforeEach
+  void storeFirstVersion() throws IOException {
+    Shell.run(
+        directory,
+        """
+        mkdir tree; { echo start of file; seq 1 200000; } > tree/file
+        mke2fs -q -t ext4 -b 4096 -O ^has_journal -d tree disk 8M
+        """);
+    disk = Files.readAllBytes(directory.resolve("disk"));
+    file = new String(disk, StandardCharsets.ISO_8859_1).indexOf("start of file");
+    library = Libraries.create(directory.resolve("store"), 1 << 16);
+    base =
+        library.checkIn(CheckInRequest.of(directory.resolve("disk"), "vm"), Progress.none()).id();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    library.close();
+  }
+
+  /** Changes pages in the first half of the file, and backs up the disk. */
+  private String backUp(int pages) throws IOException {
+    RangeList changed = new RangeList();
+    for (int i = 0; i < pages; i++) {
+      int at = file + (20 + 2 * i) * PAGE;
+      disk[at]++;
+      changed.add(at, (long) at + PAGE);
+    }
+    var changes = new GivenMachine.Changes(0, ChangedRanges.of(changed, disk.length));
+    var machine =
+        new GivenMachine(List.of(new GivenMachine.Disk(new Near(), 512, changes)), List.of(), base);
+    var request =
+        new CheckInRequest(null, "vm", null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null);
+    return library.checkIn(machine, request, Progress.none()).id();
+  }
+
+  @Test
+  void onlyManyChangesReadUnchangedBytes() throws IOException {
+    for (int pages : new int[] {31, 32}) {
+      base = backUp(pages);
+      assertThat(wasDirect).isEqualTo(pages == 32);
+      try (ByteSource stored = library.openDisk(base, 0)) {
+        assertThat(stored.read(0, disk.length)).isEqualTo(disk);
+      }
+    }
+  }
+
+  @Test
+  void sha256MatchesTheStoredFileEvenIfAWriteWasMissed() throws Exception {
+    disk[file + 250 * PAGE]++;
+    backUp(40);
+    ByteArrayOutputStream stored = new ByteArrayOutputStream();
+    library.cat(PathReference.parse("vm:/file"), stored);
+    List<String> listed = new ArrayList<>();
+    library.ls(PathReference.parse("vm:/file"), false, each -> listed.add(each.sha256()));
+    byte[] sha256 = MessageDigest.getInstance("SHA-256").digest(stored.toByteArray());
+    assertThat(listed).containsExactly(HexFormat.of().formatHex(sha256));
+  }
+}
