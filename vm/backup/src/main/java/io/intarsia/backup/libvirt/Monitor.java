@@ -16,8 +16,22 @@ public record Monitor(Virsh virsh, String uuid) {
    * @throws LibvirtException if libvirt or QEMU refuses it
    */
   public Json run(String command, String arguments) throws IOException {
+    return result(command, virsh.run(words(command, arguments)));
+  }
+
+  /** Like {@link #run}, as part of a batch. */
+  public Batch.Reply<Json> add(Batch batch, String command, String arguments) {
+    Batch.Reply<String> reply = batch.add(words(command, arguments));
+    return () -> result(command, reply.get());
+  }
+
+  private String[] words(String command, String arguments) {
     String request = "{'execute':'" + command + "','arguments':{" + arguments + "}}";
-    Json reply = Json.parse(virsh.run("qemu-monitor-command", uuid, request.replace('\'', '"')));
+    return new String[] {"qemu-monitor-command", uuid, request.replace('\'', '"')};
+  }
+
+  private static Json result(String command, String output) throws IOException {
+    Json reply = Json.parse(output);
     // virsh exits with 0 even if QEMU replies with an error.
     if (!reply.members().containsKey("return")) {
       throw new LibvirtException("QEMU refused " + command + ": " + reply.text("error/desc"));
@@ -32,12 +46,17 @@ public record Monitor(Virsh virsh, String uuid) {
   /** Runs all of the actions or none. */
   public void transaction(List<String> actions) throws IOException {
     if (!actions.isEmpty()) {
-      run("transaction", "'actions':[" + String.join(",", actions) + "]");
+      run("transaction", actions(actions));
     }
   }
 
-  public List<Json> nodes() throws IOException {
-    return run("query-named-block-nodes", "'flat':true").elements();
+  /** The arguments of a transaction. */
+  public static String actions(List<String> actions) {
+    return "'actions':[" + String.join(",", actions) + "]";
+  }
+
+  public Batch.Reply<Json> nodes(Batch batch) {
+    return add(batch, "query-named-block-nodes", "'flat':true");
   }
 
   /**
@@ -48,7 +67,8 @@ public record Monitor(Virsh virsh, String uuid) {
    */
   public boolean activateDisks() throws IOException {
     // In the state "postmigrate" the disks belong to another host.
-    if (nodes().stream().noneMatch(node -> node.text("active").equals("false"))
+    if (nodes(new Batch(virsh)).get().elements().stream()
+            .noneMatch(node -> node.text("active").equals("false"))
         || !run("query-status", "").text("status").equals("paused")) {
       return false;
     }

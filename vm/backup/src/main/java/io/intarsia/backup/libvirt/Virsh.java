@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to libvirt, through one {@code virsh} process per command. Thread-safe.
+ * A connection to libvirt, through one {@code virsh} process per command or {@link Batch}.
+ * Thread-safe.
  *
  * @param uri of the connection: {@code qemu:///system}
  */
@@ -50,6 +52,15 @@ public record Virsh(String uri) {
     return execute(command, document, words[0]);
   }
 
+  /** Runs commands in virsh's own syntax. Returns their output, or null if any of them failed. */
+  @Nullable String runScript(String script) throws IOException {
+    List<String> command = new ArrayList<>(program());
+    command.add(script);
+    HostProgram.Outcome outcome = await(command, "", "virsh");
+    // The exit status is only that of the last command.
+    return outcome.status() == 0 && outcome.errors().isBlank() ? outcome.output() : null;
+  }
+
   /** Whether {@code virsh list --all} lists a VM under a filter such as {@code --autostart}. */
   public boolean lists(String uuid, String filter) throws IOException {
     return run("list", "--all", filter, "--uuid").contains(uuid);
@@ -67,12 +78,17 @@ public record Virsh(String uri) {
 
   private static String execute(List<String> command, String document, String name)
       throws IOException {
+    HostProgram.Outcome outcome = await(command, document, name);
+    if (outcome.status() != 0) {
+      throw new LibvirtException(outcome.errors());
+    }
+    return outcome.output().strip();
+  }
+
+  private static HostProgram.Outcome await(List<String> command, String document, String name)
+      throws IOException {
     try {
-      HostProgram.Outcome outcome = HostProgram.await(start(command), document, TIMEOUT);
-      if (outcome.status() != 0) {
-        throw new LibvirtException(outcome.errors());
-      }
-      return outcome.output().strip();
+      return HostProgram.await(start(command), document, TIMEOUT);
     } catch (TimeoutException e) {
       throw new LibvirtException(
           "'" + name + "' timed out after " + TIMEOUT.toMinutes() + " minutes");

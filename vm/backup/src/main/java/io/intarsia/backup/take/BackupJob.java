@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
@@ -22,9 +23,13 @@ final class BackupJob implements AutoCloseable {
   private final List<RemoteDisk> opened = new ArrayList<>();
   private final @Nullable SocketKeeper keeper;
   private final Set<VmDisk> exported = new HashSet<>();
-  private @Nullable Xml running;
+  private final Batch.Reply<String> running;
 
-  BackupJob(LockedVm vm, ChangeTracking tracking, ScratchSpace scratch) {
+  /**
+   * @param begun a batch that runs only after {@link #begin}
+   */
+  BackupJob(LockedVm vm, ChangeTracking tracking, ScratchSpace scratch, Batch begun) {
+    this.running = begun.add("backup-dumpxml", vm.uuid());
     this.vm = vm;
     this.tracking = tracking;
     this.scratch = scratch;
@@ -123,10 +128,7 @@ final class BackupJob implements AutoCloseable {
 
   /** The block node that holds the point-in-time view of a disk. */
   private String scratchNode(VmDisk disk) throws IOException {
-    if (running == null) {
-      running = Xml.parse(vm.virsh().run("backup-dumpxml", vm.uuid()));
-    }
-    for (Xml each : running.all("disks/disk")) {
+    for (Xml each : Xml.parse(running.get()).all("disks/disk")) {
       if (each.get("name").equals(vm.target(disk))) {
         return "libvirt-" + each.get("index") + "-format";
       }

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Json;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
@@ -34,8 +35,10 @@ final class DirtyBitmaps {
   }
 
   static DirtyBitmaps query(LockedVm vm) throws IOException {
-    Monitor monitor = vm.monitor();
-    return new DirtyBitmaps(vm, monitor.run("query-block", "").elements(), monitor.nodes());
+    Batch batch = new Batch(vm.virsh());
+    Batch.Reply<Json> devices = vm.monitor().add(batch, "query-block", "");
+    Batch.Reply<Json> nodes = vm.monitor().nodes(batch);
+    return new DirtyBitmaps(vm, devices.get().elements(), nodes.get().elements());
   }
 
   /** For a backup that does not use the monitor: no disk is known. */
@@ -101,17 +104,24 @@ final class DirtyBitmaps {
    * under the copy's name. The original keeps recording. The copy and the export end with the job.
    */
   void export(VmDisk disk, String bitmap, String scratchNode, String copy) throws IOException {
-    monitor.transaction(
+    List<String> copying =
         List.of(
             addition(scratchNode, copy, disk, true),
             Monitor.action(
                 "block-dirty-bitmap-merge",
                 "'node':'%s','target':'%s','bitmaps':[{'node':'%s','name':'%s'}]"
-                    .formatted(scratchNode, copy, nodeName(disk), bitmap))));
-    monitor.run(
-        "block-export-add",
-        "'type':'nbd','id':'%1$s','name':'%1$s','node-name':'%2$s','bitmaps':['%1$s']"
-            .formatted(copy, scratchNode));
+                    .formatted(scratchNode, copy, nodeName(disk), bitmap)));
+    Batch batch = new Batch(vm.virsh());
+    Batch.Reply<Json> copied = monitor.add(batch, "transaction", Monitor.actions(copying));
+    // Without the copy, QEMU refuses the export too.
+    Batch.Reply<Json> exported =
+        monitor.add(
+            batch,
+            "block-export-add",
+            "'type':'nbd','id':'%1$s','name':'%1$s','node-name':'%2$s','bitmaps':['%1$s']"
+                .formatted(copy, scratchNode));
+    copied.get();
+    exported.get();
   }
 
   void remove(Map<VmDisk, String> bitmaps) throws IOException {

@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Monitor;
@@ -125,9 +126,9 @@ record LockedVm(
   }
 
   /** Fails early, or the guest would stay frozen while libvirt waits for the other job. */
-  void requireNoJob() throws IOException {
+  void requireNoJob(Batch batch) throws IOException {
     try {
-      if (!virsh.run("domjobinfo", "--rawstats", uuid()).matches("(?s)[^:]*: *0\\b.*")) {
+      if (!batch.add("domjobinfo", "--rawstats", uuid()).get().matches("(?s)[^:]*: *0\\b.*")) {
         throw new LibraryException(
             "the VM is running another job, such as a migration or another tool's backup; run 'virsh"
                 + " domjobinfo' for details");
@@ -145,8 +146,9 @@ record LockedVm(
    * Checks that no snapshot, pivot or hot-plug has replaced a disk's top image since {@link #state}
    * was read. libvirt numbers each image that it opens.
    */
-  void requireSameDisks() throws IOException {
-    if (isRunning() && !images(state).equals(images(Xml.parse(virsh.run("dumpxml", uuid()))))) {
+  void requireSameDisks(Batch batch) throws IOException {
+    if (isRunning()
+        && !images(state).equals(images(Xml.parse(batch.add("dumpxml", uuid()).get())))) {
       throw new LibraryException("the VM's disks changed while the backup was starting; try again");
     }
   }

@@ -1,6 +1,5 @@
 package io.intarsia.backup.take;
 
-import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
 import java.io.IOException;
 import java.util.List;
@@ -15,13 +14,13 @@ final class PersistentDefinition {
   private PersistentDefinition() {}
 
   /**
-   * Reads it, and adds the stored disks that are only attached to the running VM.
+   * Adds the stored disks that are only attached to the running VM.
    *
+   * @param text the output of {@code dumpxml --inactive}
    * @param state the VM's current XML
    */
-  static String of(Virsh virsh, Vm vm, Xml state, List<VmDisk> stored, Consumer<String> warnings)
+  static String of(String text, Xml state, List<VmDisk> stored, Consumer<String> warnings)
       throws IOException {
-    String text = virsh.run("dumpxml", "--inactive", "--security-info", vm.uuid());
     Xml definition = Xml.parse(text);
     List<String> attached = VmDisk.elements(state).stream().map(d -> target(d)).toList();
     boolean changed = false;

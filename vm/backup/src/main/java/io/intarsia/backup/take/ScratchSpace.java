@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
@@ -30,12 +31,15 @@ final class ScratchSpace {
 
   private final LockedVm vm;
   private final @Nullable Path requested;
+  private final Batch.Reply<String> blockStats;
   private final Map<VmDisk, Path> files = new HashMap<>();
 
   /**
    * @param requested the user's choice of directory, or null
+   * @param batch takes the query for the disks' sizes
    */
-  ScratchSpace(LockedVm vm, @Nullable Path requested) {
+  ScratchSpace(LockedVm vm, @Nullable Path requested, Batch batch) {
+    this.blockStats = batch.add("domstats", "--block", vm.uuid());
     this.vm = vm;
     this.requested = requested == null ? null : requested.toAbsolutePath();
   }
@@ -128,7 +132,7 @@ final class ScratchSpace {
   /** The virtual size of each disk, by target. */
   private Map<String, Long> capacities() throws IOException {
     Properties stats = new Properties();
-    for (String line : vm.virsh().lines("domstats", "--block", vm.uuid())) {
+    for (String line : blockStats.get().lines().toList()) {
       String[] pair = line.strip().split("=", 2);
       stats.setProperty(pair[0], pair[pair.length - 1]);
     }

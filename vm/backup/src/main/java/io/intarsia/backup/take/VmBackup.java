@@ -1,6 +1,7 @@
 package io.intarsia.backup.take;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
@@ -134,18 +135,30 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       Consistency unfrozen)
       throws IOException {
     long logBytes = vm.logBytes();
-    ScratchSpace scratch = new ScratchSpace(vm, request.scratch());
+    Batch before = new Batch(virsh);
+    Batch begun = new Batch(virsh);
+    Batch.Reply<String> definition =
+        begun.add("dumpxml", "--inactive", "--security-info", request.vm().uuid());
+    Batch.Reply<String> autostarted = begun.add("list", "--all", "--autostart", "--uuid");
+    ScratchSpace scratch = new ScratchSpace(vm, request.scratch(), before);
     ChangeTracking tracking = new ChangeTracking(vm, last, policy, progress::note);
     BackupResult result = null;
     try {
-      vm.requireNoJob();
-      try (BackupJob job = new BackupJob(vm, tracking, scratch)) {
+      vm.requireNoJob(before);
+      try (BackupJob job = new BackupJob(vm, tracking, scratch, begun)) {
         scratch.reserve();
         tracking.start();
         Freeze.Outcome freeze = begin(job, vm);
-        vm.requireSameDisks();
+        vm.requireSameDisks(begun);
         Consistency consistency = freeze == Freeze.Outcome.HELD ? Consistency.FROZEN : unfrozen;
-        StoredMachine machine = machine(vm, state, tracking, consistency, freeze);
+        StoredMachine machine =
+            machine(
+                PersistentDefinition.of(definition.get(), state, vm.disks(), progress::note),
+                autostarted.get().contains(request.vm().uuid()),
+                state,
+                tracking,
+                consistency,
+                freeze);
         BackupResult stored =
             new JobCheckIn(library, vm, job, tracking, last, progress)
                 .run(request.image(), machine, consistency);
@@ -213,18 +226,19 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
   }
 
   private StoredMachine machine(
-      LockedVm vm,
+      String definition,
+      boolean autostart,
       Xml state,
       ChangeTracking tracking,
       Consistency consistency,
       Freeze.Outcome freeze)
       throws IOException {
     return new StoredMachine(
-        PersistentDefinition.of(virsh, request.vm(), state, vm.disks(), progress::note),
+        definition,
         tracking.checkpoint(),
         tracking.storedDisks(),
         Firmware.variables(state, new Directories(virsh.uri(), System.getenv()), progress),
-        virsh.lists(request.vm().uuid(), "--autostart"),
+        autostart,
         new StoredMachine.Origin(
             request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT)));
   }

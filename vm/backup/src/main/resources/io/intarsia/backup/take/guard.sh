@@ -19,16 +19,24 @@ close_exports() {
 # Ends Intarsia's backup job and waits until libvirt has deleted the scratch files. A restarting daemon gets a minute.
 end_job() {
   deadline=$(($(date +%s) + 60))
+  abort=
   while [ "$(date +%s)" -lt "$deadline" ]; do
-    if ! v uri >/dev/null; then
+    # One virsh for all, because starting it is the main cost. The status is that of 'hostname', which fails without a daemon.
+    if ! state=$(v "$abort backup-dumpxml $vm; echo '<end/>'; dumpxml $vm; hostname"); then
+      abort=
       sleep 1
-    elif has_job; then
-      if v dumpxml "$vm" | grep -q '<iothreads>'; then close_exports; fi
-      v domjobabort "$vm" >/dev/null
-    else
+      continue
+    fi
+    case ${state%%'<end/>'*} in
+    *"/intarsia.sock'"*)
+      case $state in *'<iothreads>'*) close_exports ;; esac
+      abort="domjobabort $vm;"
+      ;;
+    *)
       rm -f "$directory/intarsia.sock"
       return 0
-    fi
+      ;;
+    esac
   done
   return 1
 }
