@@ -82,14 +82,12 @@ class IsoListingTest {
   }
 
   @ParameterizedTest
-  @SampleSource(
-      count = 2,
-      value = {
-        "genisoimage | genisoimage -quiet -R -J",
-        "xorriso | xorriso -as mkisofs -R -iso-level 3",
-        "boot | xorriso -as mkisofs -R -J -b text -no-emul-boot -boot-load-size 4",
-        "hybrid | xorriso -as mkisofs -R --mbr-force-bootable -partition_offset 16",
-      })
+  @CsvSource({
+    "genisoimage, genisoimage -quiet -R -J",
+    "xorriso, xorriso -as mkisofs -R -iso-level 3",
+    "boot, xorriso -as mkisofs -R -J -b text -no-emul-boot -boot-load-size 4",
+    "hybrid, xorriso -as mkisofs -R --mbr-force-bootable -partition_offset 16",
+  })
   void rockRidgeIsWhatWentIn(String name, String command) throws IOException {
     Path image = make(name, command, posix);
     Map<String, Entry> listed = listed(image, name);
@@ -147,9 +145,8 @@ class IsoListingTest {
   }
 
   @ParameterizedTest
-  @SampleSource(
-      count = 1,
-      value = {
+  @ValueSource(
+      strings = {
         "genisoimage -quiet -l",
         "genisoimage -quiet -iso-level 1",
         "xorriso -as mkisofs --norock"
