@@ -49,7 +49,7 @@ public final class ExtentSource extends AbstractSource {
       throw new IllegalArgumentException(description + ": not in place: " + extent);
     }
     if (pieces == MAX_PIECES) {
-      throw new UnsupportedException(description, "more than " + MAX_PIECES + " pieces");
+      throw new UnsupportedException(description, "too many extents (limit " + MAX_PIECES + ")");
     }
     if (pieces == starts.length) {
       starts = Arrays.copyOf(starts, 2 * pieces);

@@ -47,16 +47,16 @@ record GptHeader(
       throws IOException {
     byte[] header = disk.read(block * sectorSize, sectorSize);
     if (LittleEndian.i64(header, 0) != SIGNATURE) {
-      throw new MalformedException(where, "has no signature");
+      throw new MalformedException(where, "missing signature");
     }
     long headerBytes = LittleEndian.u32(header, 12);
     if (headerBytes < MIN_HEADER_BYTES || headerBytes > sectorSize) {
-      throw new MalformedException(where, "has a wrong length");
+      throw new MalformedException(where, "invalid header size");
     }
     long crc = LittleEndian.u32(header, 16);
     LittleEndian.put32(header, 16, 0);
     if (crc32(header, (int) headerBytes) != crc || LittleEndian.i64(header, 24) != block) {
-      throw new MalformedException(where, "has a wrong checksum or place");
+      throw new MalformedException(where, "bad header checksum or location");
     }
     return withEntries(disk, where, header, sectorSize);
   }
@@ -67,22 +67,22 @@ record GptHeader(
     long entrySize = LittleEndian.u32(header, 84);
     if (count > MAX_ENTRIES) {
       throw new MalformedException(
-          where, "has " + count + " entries; up to " + MAX_ENTRIES + " are read");
+          where, "has " + count + " entries; at most " + MAX_ENTRIES + " are supported");
     }
     if (entrySize < MIN_ENTRY_BYTES
         || entrySize > MAX_ENTRY_BYTES
         || (entrySize & (entrySize - 1)) != 0) {
-      throw new MalformedException(where, "has entries of an impossible size");
+      throw new MalformedException(where, "invalid partition entry size");
     }
     long block = LittleEndian.i64(header, 72);
     if (block < 0
         || block > disk.size() / sectorSize
         || !Ranges.fits(block * sectorSize, count * entrySize, disk.size())) {
-      throw new MalformedException(where, "has its entries outside the disk");
+      throw new MalformedException(where, "partition entries lie outside the disk");
     }
     byte[] entries = disk.read(block * sectorSize, (int) (count * entrySize));
     if (crc32(entries, entries.length) != LittleEndian.u32(header, 88)) {
-      throw new MalformedException(where, "has entries with a wrong checksum");
+      throw new MalformedException(where, "bad partition entry checksum");
     }
     long alternate = LittleEndian.i64(header, 32);
     return new GptHeader(sectorSize, alternate, (int) count, (int) entrySize, entries);

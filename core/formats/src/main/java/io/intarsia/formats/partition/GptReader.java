@@ -31,7 +31,7 @@ final class GptReader {
       header = reader.backup();
     }
     if (header == null) {
-      reader.list.problem("The boot sector announces a GPT, but none can be read.");
+      reader.list.problem("The disk has a protective MBR but no readable GPT.");
     } else {
       reader.addEntries(header);
     }
@@ -99,7 +99,7 @@ final class GptReader {
       long last = LittleEndian.i64(entries, at + 40);
       long maxBlock = Long.MAX_VALUE / header.sectorSize() - 1;
       if (first < 0 || last < first || last > maxBlock) {
-        list.problem("Partition " + (i + 1) + " has an impossible range and was left out.");
+        list.problem("Partition " + (i + 1) + " has an invalid range and was ignored.");
         continue;
       }
       list.add(

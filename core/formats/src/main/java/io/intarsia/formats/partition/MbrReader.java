@@ -64,11 +64,11 @@ final class MbrReader {
   private Mbr.@Nullable Entry readRecord(Mbr.Entry extended, long at, long recordLength)
       throws IOException {
     if (at >= disk.size() / sectorSize) {
-      list.problem("The chain of logical partitions leaves the disk.");
+      list.problem("The chain of logical partitions points outside the disk.");
       return null;
     }
     if (seen.size() > MAX_NUMBER || !seen.add(at)) {
-      list.problem("The chain of logical partitions runs in a circle.");
+      list.problem("The chain of logical partitions contains a loop.");
       return null;
     }
     Mbr ebr = Mbr.parse(disk.read(at * sectorSize, Mbr.SECTOR));

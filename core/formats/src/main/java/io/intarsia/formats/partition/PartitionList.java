@@ -36,11 +36,11 @@ final class PartitionList {
     long end = offset + length;
     needs(end);
     if (offset >= diskSize) {
-      problem("Partition " + number + " lies beyond the end of the disk and was left out.");
+      problem("Partition " + number + " lies beyond the end of the disk and was ignored.");
       return;
     }
     if (end > diskSize) {
-      problem("Partition " + number + " ends beyond the end of the disk and was cut there.");
+      problem("Partition " + number + " extends past the end of the disk and was truncated.");
       end = diskSize;
     }
     if (end > offset) {

@@ -78,7 +78,7 @@ class DamagedTablesTest {
     PartitionTable table = disk.read();
     assertThat(table.partitions()).extracting(Partition::number).containsExactly(5, 6);
     assertThat(table.problems())
-        .containsExactly("The chain of logical partitions runs in a circle.");
+        .containsExactly("The chain of logical partitions contains a loop.");
   }
 
   @Test
@@ -86,7 +86,7 @@ class DamagedTablesTest {
     disk.entry(0, 0, 0x05, 100, 1000).entry(100, 0, 0x83, 1, 10).entry(100, 1, 0x05, 5000, 1);
     assertThat(disk.read().partitions()).hasSize(1);
     assertThat(disk.read().problems())
-        .containsExactly("The chain of logical partitions leaves the disk.");
+        .containsExactly("The chain of logical partitions points outside the disk.");
     disk.entry(100, 1, 0x05, 30, 1);
     assertThat(disk.read().problems())
         .containsExactly("A record in the chain of logical partitions has no signature.");
@@ -117,7 +117,7 @@ class DamagedTablesTest {
   void aGptOfTooManyEntriesNamesTheLimit() throws IOException {
     disk.protectiveMbr();
     assertThat(disk.gptHeader(512, 1, SECTORS - 1, 2, 4097).read().problems())
-        .anyMatch(problem -> problem.contains("has 4097 entries; up to 4096 are read"));
+        .anyMatch(problem -> problem.contains("has 4097 entries; at most 4096 are supported"));
   }
 
   private TestDisk withGpt() {
@@ -169,7 +169,7 @@ class DamagedTablesTest {
     sound.bytes[(SECTORS - 1) * 512 + 40] ^= 1;
     assertSound(sound.read());
     assertThat(sound.read().problems())
-        .containsExactly("The backup GPT: has a wrong checksum or place.");
+        .containsExactly("The backup GPT: bad header checksum or location.");
   }
 
   @Test

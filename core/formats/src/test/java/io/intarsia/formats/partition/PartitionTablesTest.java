@@ -139,8 +139,8 @@ class PartitionTablesTest {
     assertThat(table.problems())
         .contains(
             "The backup GPT is missing.",
-            "Partition 2 ends beyond the end of the disk and was cut there.",
-            "Partition 3 lies beyond the end of the disk and was left out.");
+            "Partition 2 extends past the end of the disk and was truncated.",
+            "Partition 3 lies beyond the end of the disk and was ignored.");
   }
 
   private Path make(String script) throws IOException {

@@ -37,15 +37,15 @@ final class AllocationMap {
   private void requireValid() throws IOException {
     if ((superblock.compatRo() & ~COMPAT_RO_KNOWN) != 0) {
       throw new UnsupportedException(
-          volume.source().description(), "free space with unknown btrfs features");
+          volume.source().description(), "unknown btrfs features prevent free space detection");
     }
     check(superblock.logRoot() == 0, "the log was not replayed");
     check(superblock.checksum().verified(), "checksums were not verified");
     check(
         !superblock.has(FLAG_ERROR | FLAG_CHANGING_BG_TREE),
         "the file system has errors or is being converted");
-    check(superblock.deviceBytes() >= 0, "size of the device");
-    check(superblock.deviceBytes() <= volume.source().size(), "the file system is cut short");
+    check(superblock.deviceBytes() >= 0, "bad device size");
+    check(superblock.deviceBytes() <= volume.source().size(), "the file system is truncated");
   }
 
   private TreeRoot tree(long id) throws IOException {
@@ -63,10 +63,10 @@ final class AllocationMap {
       long[] free = {0};
       sweepChunk(extents, chunk, (from, to) -> free[0] += to - from);
       long used = chunks.end(chunk) - chunks.start(chunk) - free[0];
-      check(used == usedOf(groups, chunk), "bytes used in block group " + chunks.start(chunk));
+      check(used == usedOf(groups, chunk), "wrong usage in block group " + chunks.start(chunk));
       total += used;
     }
-    check(total == superblock.bytesUsed(), "bytes used");
+    check(total == superblock.bytesUsed(), "wrong total of used bytes");
   }
 
   private long usedOf(TreeRoot groups, int chunk) throws IOException {
@@ -74,7 +74,7 @@ final class AllocationMap {
     Key key = new Key(start, BLOCK_GROUP_ITEM, chunks.end(chunk) - start);
     Cursor cursor = volume.cursor(groups);
     boolean found = cursor.seekBack(key) && cursor.key().equals(key);
-    check(found && cursor.dataSize() >= BLOCK_GROUP_ITEM_SIZE, "block group " + start);
+    check(found && cursor.dataSize() >= BLOCK_GROUP_ITEM_SIZE, "bad block group " + start);
     return LittleEndian.i64(cursor.bytes(), cursor.dataAt() + BG_USED);
   }
 
@@ -93,7 +93,7 @@ final class AllocationMap {
       if (type == EXTENT_ITEM || type == METADATA_ITEM) {
         long start = cursor.objectId();
         long length = type == EXTENT_ITEM ? cursor.offset() : superblock.nodeSize();
-        check(start >= free && length > 0 && length <= end - start, "extent at " + start);
+        check(start >= free && length > 0 && length <= end - start, "bad extent at " + start);
         if (start > free) {
           visitor.gap(free, start);
         }
@@ -117,9 +117,9 @@ final class AllocationMap {
     while (found && cursor.isAt(device, DEV_EXTENT)) {
       long place = cursor.offset();
       int chunk = chunkOf(cursor);
-      check(place >= end, "parts of the device, which overlap");
+      check(place >= end, "device extents overlap");
       long length = chunks.end(chunk) - chunks.start(chunk);
-      check(place <= superblock.deviceBytes() - length, "part of the device at " + place);
+      check(place <= superblock.deviceBytes() - length, "bad device extent at " + place);
       free.add(end, place);
       long shift = place - chunks.start(chunk);
       sweepChunk(extents, chunk, (from, to) -> free.add(from + shift, to + shift));
@@ -127,14 +127,14 @@ final class AllocationMap {
       seen++;
       found = cursor.next();
     }
-    check(seen == copies(), "number of parts of the device");
+    check(seen == copies(), "wrong number of device extents");
     free.add(end, superblock.deviceBytes());
     free.finish();
   }
 
   /** The chunk of which the cursor's part of the device is a copy. */
   private int chunkOf(Cursor cursor) throws IOException {
-    check(cursor.dataSize() >= DEV_EXTENT_SIZE, "part of the device");
+    check(cursor.dataSize() >= DEV_EXTENT_SIZE, "bad device extent");
     byte[] b = cursor.bytes();
     int at = cursor.dataAt();
     long start = LittleEndian.i64(b, at + DE_CHUNK_OFFSET);
@@ -144,7 +144,7 @@ final class AllocationMap {
         chunks.start(chunk) == start
             && chunks.end(chunk) - start == LittleEndian.i64(b, at + DE_LENGTH)
             && isCopyAt(chunk, place);
-    check(same, "part of the device at " + place);
+    check(same, "bad device extent at " + place);
     return chunk;
   }
 

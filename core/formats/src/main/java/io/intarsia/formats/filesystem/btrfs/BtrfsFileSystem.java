@@ -39,7 +39,7 @@ final class BtrfsFileSystem implements FileSystem {
     Superblock superblock = volume.superblock();
     List<String> notes = new ArrayList<>();
     if (superblock.logRoot() != 0) {
-      notes.add("The log was not replayed: what was synced last before a crash is not seen.");
+      notes.add("The log was not replayed: the last changes before a crash are missing.");
     }
     if (superblock.has(FLAG_ERROR)) {
       notes.add("The file system is marked as having errors.");

@@ -58,7 +58,7 @@ enum Checksums {
 
   static Checksums of(String where, int type) throws UnsupportedException {
     if (type >= values().length) {
-      throw new UnsupportedException(where, "btrfs checksum type " + type);
+      throw new UnsupportedException(where, "unsupported btrfs checksum type " + type);
     }
     return values()[type];
   }

@@ -49,20 +49,20 @@ final class ChunkMap {
 
   /** Adds a chunk that lies after those that are there. */
   void add(long start, byte[] b, int at, int size) throws IOException {
-    check(size >= C_STRIPES + STRIPE_SIZE, "chunk's size");
+    check(size >= C_STRIPES + STRIPE_SIZE, "chunk item size");
     int stripes = LittleEndian.u16(b, at + C_NUM_STRIPES);
     long type = LittleEndian.i64(b, at + C_TYPE);
     requireOneDevice(type, stripes);
-    check(size >= C_STRIPES + stripes * STRIPE_SIZE, "chunk's size");
+    check(size >= C_STRIPES + stripes * STRIPE_SIZE, "chunk item size");
     long length = LittleEndian.i64(b, at + C_LENGTH);
-    check(start >= 0 && length > 0 && length <= Long.MAX_VALUE - start, "chunk's length");
+    check(start >= 0 && length > 0 && length <= Long.MAX_VALUE - start, "chunk length");
     check(count == 0 || ends[count - 1] <= start, "order of chunks");
     grow();
     for (int copy = 0; copy < stripes; copy++) {
       int stripe = at + C_STRIPES + copy * STRIPE_SIZE;
       long place = LittleEndian.i64(b, stripe + STRIPE_OFFSET);
       check(LittleEndian.i64(b, stripe) == deviceId, "device of a chunk");
-      check(place >= 0 && length <= Long.MAX_VALUE - place, "chunk's place");
+      check(place >= 0 && length <= Long.MAX_VALUE - place, "chunk offset");
       places[count * COPIES + copy] = place;
     }
     if (stripes == 1) {
@@ -81,7 +81,7 @@ final class ChunkMap {
     boolean dup = stripes == COPIES && profile == PROFILE_DUP;
     if (!single && !dup) {
       throw new UnsupportedException(
-          where, "btrfs " + profileName(profile) + " with " + stripes + " stripes");
+          where, "unsupported btrfs " + profileName(profile) + " with " + stripes + " stripes");
     }
   }
 
@@ -108,7 +108,7 @@ final class ChunkMap {
 
   private void grow() throws UnsupportedException {
     if (count == MAX_CHUNKS) {
-      throw new UnsupportedException(where, "more than " + MAX_CHUNKS + " btrfs chunks");
+      throw new UnsupportedException(where, "too many chunks (limit " + MAX_CHUNKS + ")");
     }
     if (count == starts.length) {
       starts = Arrays.copyOf(starts, 2 * count);
@@ -145,7 +145,7 @@ final class ChunkMap {
     int chunk = index >= 0 ? index : -index - 2;
     if (address < 0 || chunk < 0 || address >= ends[chunk]) {
       throw new MalformedException(
-          where, "logical address " + Long.toUnsignedString(address) + " is in no chunk");
+          where, "logical address " + Long.toUnsignedString(address) + " is not in any chunk");
     }
     return chunk;
   }

@@ -53,7 +53,7 @@ final class CompressedExtents {
           case Decoders.ZSTD -> Decoders.zstd(source, at, length, target);
           default ->
               throw new UnsupportedException(
-                  volume.source().description(), "btrfs compression " + stored.compression());
+                  volume.source().description(), "unsupported compression " + stored.compression());
         };
     if (!good) {
       throw volume.malformed("compressed extent at logical address " + stored.address());

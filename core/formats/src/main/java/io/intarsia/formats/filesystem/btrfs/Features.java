@@ -41,17 +41,17 @@ final class Features {
     if (unknown != 0) {
       int bit = Long.numberOfTrailingZeros(unknown);
       String name = bit < INCOMPAT.length ? INCOMPAT[bit] : "feature bit " + bit;
-      throw new UnsupportedException(where, "btrfs " + name);
+      throw new UnsupportedException(where, "unsupported btrfs feature " + name);
     }
     if ((flags & (FLAG_METADUMP | FLAG_METADUMP_V2)) != 0) {
-      throw new UnsupportedException(where, "btrfs metadump, which has no data");
+      throw new UnsupportedException(where, "a btrfs metadump contains no file data");
     }
     if ((flags & (FLAG_CHANGING_FSID | FLAG_CHANGING_FSID_V2)) != 0) {
-      throw new UnsupportedException(where, "btrfs whose UUID is being changed");
+      throw new UnsupportedException(where, "a btrfs UUID change is in progress");
     }
     if ((flags & ~HARMLESS_FLAGS) != 0) {
       throw new UnsupportedException(
-          where, "btrfs superblock flags 0x" + Long.toHexString(flags & ~HARMLESS_FLAGS));
+          where, "unsupported superblock flags 0x" + Long.toHexString(flags & ~HARMLESS_FLAGS));
     }
   }
 }

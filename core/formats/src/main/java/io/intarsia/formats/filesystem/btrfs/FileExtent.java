@@ -106,7 +106,7 @@ record FileExtent(
     if (ramBytes > MAX_COMPRESSED_EXTENT || diskBytes > MAX_COMPRESSED_EXTENT) {
       throw new UnsupportedException(
           volume.source().description(),
-          "btrfs compressed extent of more than " + MAX_COMPRESSED_EXTENT + " bytes");
+          "compressed btrfs extent is larger than " + MAX_COMPRESSED_EXTENT + " bytes");
     }
     CompressedExtent stored =
         new CompressedExtent(disk, (int) diskBytes, (int) ramBytes, compression);

@@ -26,7 +26,7 @@ record Node(byte[] bytes) {
         return "order of keys";
       }
     }
-    return level == 0 && !dataInside(b, count) ? "place of an item" : null;
+    return level == 0 && !dataInside(b, count) ? "item offset" : null;
   }
 
   private static boolean dataInside(byte[] b, int count) {

@@ -47,7 +47,7 @@ final class Subvolumes {
       found = cursor.next();
     }
     if (ids.isEmpty() || ids.getFirst() != FS_TREE) {
-      throw volume.malformed("root tree: no top level");
+      throw volume.malformed("root tree: no top-level subvolume");
     }
     long[] array = new long[ids.size()];
     Arrays.setAll(array, ids::get);
@@ -72,7 +72,7 @@ final class Subvolumes {
 
   TreeRoot root(int subvolume) throws MalformedException {
     if (subvolume >= roots.length) {
-      throw volume.malformed("number of a subvolume");
+      throw volume.malformed("subvolume ID");
     }
     return roots[subvolume];
   }

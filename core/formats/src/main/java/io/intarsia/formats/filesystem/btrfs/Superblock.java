@@ -62,7 +62,7 @@ record Superblock(
       }
     }
     if (best == null) {
-      throw damage != null ? damage : malformed(source.description(), "place: too short a source");
+      throw damage != null ? damage : malformed(source.description(), "too short for btrfs");
     }
     return best;
   }
@@ -77,7 +77,7 @@ record Superblock(
     long devices = LittleEndian.i64(b, S_NUM_DEVICES);
     if (devices != 1) {
       throw new UnsupportedException(
-          where, "btrfs over " + Long.toUnsignedString(devices) + " devices");
+          where, "cannot read btrfs on " + Long.toUnsignedString(devices) + " devices");
     }
     int sectorSize = size(where, b, S_SECTORSIZE, MIN_SECTOR_SIZE, "sector size");
     long arraySize = LittleEndian.u32(b, S_SYS_CHUNK_ARRAY_SIZE);
@@ -105,7 +105,7 @@ record Superblock(
   private static TreeRoot root(String where, byte[] b, int block, int level, int generation)
       throws MalformedException {
     int height = b[level] & 0xFF;
-    check(where, height <= MAX_LEVEL, "level of a root");
+    check(where, height <= MAX_LEVEL, "tree root level");
     return new TreeRoot(
         LittleEndian.i64(b, block), height, LittleEndian.i64(b, generation), FIRST_FREE);
   }

@@ -21,7 +21,7 @@ record Allocation(long first, long length, boolean contiguous) {
   void visit(Volume volume, long limit, ExtentVisitor visitor) throws IOException {
     BootRegion boot = volume.boot();
     if (length < 0 || length > boot.clusters() * boot.clusterBytes()) {
-      throw volume.malformed("more bytes at cluster " + first + " than there are");
+      throw volume.malformed("data at cluster " + first + " exceeds the volume size");
     }
     if (limit == 0) {
       return;
@@ -40,7 +40,7 @@ record Allocation(long first, long length, boolean contiguous) {
     long end = boot.clusterBytes();
     while (end < limit) {
       if (!chain.advance()) {
-        throw volume.malformed("the chain of cluster " + first + " is shorter than its length");
+        throw volume.malformed("the chain of cluster " + first + " is too short");
       }
       long next = boot.clusterOffset(chain.cluster());
       if (next != place + (end - start)) {
@@ -56,7 +56,7 @@ record Allocation(long first, long length, boolean contiguous) {
   private static void emit(Volume volume, long start, long end, long place, ExtentVisitor visitor)
       throws IOException {
     if (place + (end - start) > volume.source().size()) {
-      throw volume.malformed("a file reaches past the end of the source");
+      throw volume.malformed("a file extends past the end of the device");
     }
     visitor.extent(new Extent(start, end - start, Extent.Kind.PLAIN, place));
   }

@@ -63,12 +63,12 @@ final class AllocationBitmap {
   void freeSpace(RangeVisitor visitor) throws IOException {
     BootRegion boot = volume.boot();
     check(bits != null && damage == null, damage == null ? "unknown" : damage);
-    check(volume.isWhole(), "the file system is cut short");
+    check(volume.isWhole(), "the file system is truncated");
     check(!boot.backup(), "the main boot region is damaged");
     check(!boot.has(FLAG_DIRTY), "the file system was not unmounted cleanly");
-    check(!boot.has(FLAG_MEDIA_FAILURE), "the medium has failed");
+    check(!boot.has(FLAG_MEDIA_FAILURE), "the media failure flag is set");
     check(boot.fats() == 1, "it has two FATs (TexFAT)");
-    check(isAllocated(boot.rootCluster()), "the root directory counts as free");
+    check(isAllocated(boot.rootCluster()), "the root directory is marked free");
     ByteSource source = bits == null ? new MemorySource("none", new byte[0]) : bits;
     long start = -1;
     byte[] piece = new byte[PIECE_BYTES];

@@ -50,18 +50,18 @@ record BootRegion(
         damage = damage == null ? e : damage;
       }
     }
-    throw damage == null ? new MalformedException(source.description(), "boot region") : damage;
+    throw damage == null ? new MalformedException(source.description(), "bad boot region") : damage;
   }
 
   private static BootRegion parse(ByteSource source, long offset, boolean backup)
       throws IOException {
     String where = source.description();
-    check(where, source.size() >= offset + BOOT_SECTOR_BYTES, "too short");
+    check(where, source.size() >= offset + BOOT_SECTOR_BYTES, "length");
     byte[] b = source.read(offset, BOOT_SECTOR_BYTES);
     check(where, isNamed(b), "name");
     check(where, LittleEndian.u16(b, BOOT_SIGNATURE) == 0xAA55, "signature");
     for (int i = 0; i < MUST_BE_ZERO_BYTES; i++) {
-      check(where, b[MUST_BE_ZERO + i] == 0, "fields that must be zero");
+      check(where, b[MUST_BE_ZERO + i] == 0, "reserved fields");
     }
     int sectorShift = b[BYTES_PER_SECTOR_SHIFT] & 0xFF;
     check(where, sectorShift >= MIN_SECTOR_SHIFT && sectorShift <= MAX_SECTOR_SHIFT, "sector size");
@@ -71,7 +71,7 @@ record BootRegion(
     verifyChecksum(source, offset, 1 << sectorShift);
     int major = b[REVISION_MAJOR];
     if (major != 1) {
-      throw new UnsupportedException(where, "exFAT revision " + major);
+      throw new UnsupportedException(where, "unsupported exFAT revision " + major);
     }
     return fields(where, b, sectorShift, clusterShift, backup);
   }
@@ -91,7 +91,7 @@ record BootRegion(
     check(where, sectors > 0 && sectors < 1L << (62 - sectorShift), "length of the volume");
     check(where, clusters > 0 && clusters <= MAX_CLUSTERS, "number of clusters");
     check(where, (clusters + FIRST_CLUSTER) * Integer.BYTES <= fatBytes, "length of the FAT");
-    check(where, firstFat > 0 && firstFat + fats * fatBytes <= heap, "place of the FAT");
+    check(where, firstFat > 0 && firstFat + fats * fatBytes <= heap, "FAT offset");
     check(where, heap + (clusters << clusterShift) <= sectors << sectorShift, "cluster heap");
     long root = LittleEndian.u32(b, ROOT_CLUSTER);
     check(where, root >= FIRST_CLUSTER && root < clusters + FIRST_CLUSTER, "root directory");
@@ -114,7 +114,7 @@ record BootRegion(
       throws IOException {
     String where = source.description();
     int length = BOOT_REGION_SECTORS * sector;
-    check(where, source.size() >= offset + length, "too short");
+    check(where, source.size() >= offset + length, "length");
     byte[] region = source.read(offset, length);
     int sum = 0;
     int end = length - sector;
@@ -143,7 +143,7 @@ record BootRegion(
 
   private static void check(String where, boolean good, String what) throws IOException {
     if (!good) {
-      throw new MalformedException(where, "exFAT boot region: " + what);
+      throw new MalformedException(where, "exFAT boot region: bad " + what);
     }
   }
 }

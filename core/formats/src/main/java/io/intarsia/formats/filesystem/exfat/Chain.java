@@ -40,7 +40,7 @@ final class Chain {
       throw volume.malformed("after cluster " + cluster + ": cluster " + next + " does not exist");
     }
     if (next == mark) {
-      throw volume.malformed("the chain of cluster " + next + " is a circle");
+      throw volume.malformed("the chain of cluster " + next + " contains a loop");
     }
     if (++steps == stepsToNextMark) {
       steps = 0;

@@ -44,7 +44,7 @@ final class Directory {
     Entries entries = new Entries(volume, cluster, (number & 1) != 0, at, most);
     EntrySet set = entries.next() && entries.type() == TYPE_FILE ? read(entries) : null;
     if (set == null) {
-      throw volume.malformed("directory entry " + number + ": not of a file, or damaged");
+      throw volume.malformed("directory entry " + number + " is damaged or is not a file entry");
     }
     return set;
   }
@@ -86,10 +86,10 @@ final class Directory {
       if (entries.cluster() != checked) {
         checked = entries.cluster();
         if (!clusters.claim((int) checked, number)) {
-          throw volume.malformed("cluster " + checked + " is part of another directory, too");
+          throw volume.malformed("cluster " + checked + " is shared with another directory");
         }
         if (!bitmap.isAllocated(checked)) {
-          damage = volume.malformed("directory " + number + ": its cluster counts as free");
+          damage = volume.malformed("directory " + number + ": its cluster is marked free");
         }
       }
       if (entries.type() == TYPE_FILE) {

@@ -49,7 +49,7 @@ record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nulla
   private static void verifyUpcase(Volume volume, byte[] entry) throws IOException {
     Allocation place = Allocation.ofSystemEntry(entry, 0);
     if (place.length() <= 0 || place.length() > MAX_UPCASE_BYTES) {
-      throw volume.malformed("length of the up-case table");
+      throw volume.malformed("bad up-case table length");
     }
     int[] sum = {0};
     place.visit(
@@ -63,7 +63,7 @@ record SystemEntries(@Nullable String label, @Nullable Allocation bitmap, @Nulla
           }
         });
     if (sum[0] != LittleEndian.i32(entry, UPCASE_CHECKSUM)) {
-      throw volume.malformed("checksum of the up-case table");
+      throw volume.malformed("bad up-case table checksum");
     }
   }
 }

@@ -43,7 +43,7 @@ final class Volume {
   /** Counts a step along a chain. */
   void step() throws IOException {
     if (!budget.take()) {
-      throw malformed("its files have the same clusters many times over");
+      throw malformed("too many cross-linked clusters");
     }
   }
 
@@ -58,7 +58,7 @@ final class Volume {
 
   void read(long offset, byte[] target, int length) throws IOException {
     if (!Ranges.fits(offset, length, source.size())) {
-      throw malformed("the file system is cut short");
+      throw malformed("the file system is truncated");
     }
     pages.read(offset, target, 0, length);
   }

@@ -32,16 +32,16 @@ final class AllocationMap {
   private void requireValid() throws IOException {
     String where = volume.source().description();
     if (!superblock.features().onlyKnownRoCompat()) {
-      throw new UnsupportedException(where, "free space with unknown ext4 features");
+      throw new UnsupportedException(where, "unknown ext4 features prevent free space detection");
     }
     if (superblock.groups() > MetadataScan.MAX_GROUPS) {
       throw new UnsupportedException(
-          where, "free space of more than " + MetadataScan.MAX_GROUPS + " groups");
+          where, "cannot scan more than " + MetadataScan.MAX_GROUPS + " groups");
     }
-    check(superblock.checksumIsRight(), "checksum of the superblock");
+    check(superblock.checksumIsRight(), "bad superblock checksum");
     boolean clean = (superblock.state() & (STATE_VALID | STATE_ERRORS)) == STATE_VALID;
     check(clean, "the file system was not unmounted cleanly or has errors");
-    check(volume.holds(0, superblock.blocksCount()), "the file system is cut short");
+    check(volume.holds(0, superblock.blocksCount()), "the file system is truncated");
     volume.metadata().requireAll();
   }
 
@@ -52,7 +52,7 @@ final class AllocationMap {
       long blocks = volume.layout().blocks(group);
       byte[] raw = volume.rawDescriptor(group);
       GroupDescriptor descriptor = GroupDescriptor.parse(raw, raw.length);
-      check(checksum.isRight(group, raw, descriptor), "checksum of group " + group);
+      check(checksum.isRight(group, raw, descriptor), "bad checksum in group " + group);
       boolean uninitialised =
           superblock.hasGroupChecksums() && (descriptor.flags() & BG_BLOCK_UNINIT) != 0;
       byte[] bitmap = uninitialised ? new byte[volume.blockSize()] : bitmap(group, descriptor);
@@ -67,7 +67,7 @@ final class AllocationMap {
         next++;
       }
       long count = free.group(start, blocks, bitmap);
-      check(count == descriptor.freeClusters(), "free count of group " + group);
+      check(count == descriptor.freeClusters(), "wrong free count in group " + group);
     }
     free.finish();
   }
@@ -76,7 +76,7 @@ final class AllocationMap {
     byte[] bitmap = volume.block(descriptor.blockBitmap(), "bitmap of group " + group);
     check(
         !superblock.hasMetadataChecksums() || checksum.bitmapIsRight(bitmap, descriptor),
-        "checksum of the bitmap of group " + group);
+        "bad bitmap checksum in group " + group);
     return bitmap;
   }
 
@@ -85,7 +85,7 @@ final class AllocationMap {
       throws IOException {
     for (int bit = (int) from; bit < to; bit++) {
       int mask = 1 << (bit & 7);
-      check(uninitialised || (bitmap[bit >> 3] & mask) != 0, "metadata free in group " + group);
+      check(uninitialised || (bitmap[bit >> 3] & mask) != 0, "metadata is free in group " + group);
       bitmap[bit >> 3] |= (byte) mask;
     }
   }

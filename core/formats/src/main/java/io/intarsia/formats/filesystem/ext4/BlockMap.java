@@ -72,7 +72,7 @@ final class BlockMap {
 
   private void pointers(long block, int level) throws IOException {
     if (!visited.add(block)) {
-      throw volume.malformed("inode " + inode.number() + ": block map is not a tree");
+      throw volume.malformed("inode " + inode.number() + ": block map refers to a block twice");
     }
     byte[] bytes = volume.block(block, "inode " + inode.number() + ": indirect block");
     check(bytes, 0, pointersPerBlock);

@@ -54,7 +54,7 @@ final class Ext4FileSystem implements FileSystem {
       if (replayed.blockSize() == stored.blockSize() && replayed.checksumIsRight()) {
         return replayed;
       }
-      notes.add("The journal's superblock was ignored: another block size, or a wrong checksum.");
+      notes.add("The journal's superblock was ignored: wrong block size or checksum.");
     } catch (MalformedException | UnsupportedException e) {
       notes.add("The journal's superblock was ignored: " + e.getMessage() + ".");
     }
@@ -121,7 +121,7 @@ final class Ext4FileSystem implements FileSystem {
       throw volume.malformed("inode " + number + ": unknown type");
     }
     if (inode.size() < 0) {
-      throw volume.malformed("inode " + number + ": size");
+      throw volume.malformed("inode " + number + ": invalid size");
     }
     return inode.toInode(type);
   }
@@ -163,7 +163,7 @@ final class Ext4FileSystem implements FileSystem {
   public byte[] linkTarget(Inode link) throws IOException {
     RawInode inode = raw(link, FileType.SYMLINK);
     if (inode.size() == 0 || inode.size() > blockSize()) {
-      throw volume.malformed("inode " + inode.number() + ": length of link target");
+      throw volume.malformed("inode " + inode.number() + ": invalid symlink length");
     }
     if (inode.has(FLAG_ENCRYPT)) {
       return new byte[0];
@@ -182,7 +182,7 @@ final class Ext4FileSystem implements FileSystem {
     }
     byte[] target = InlineData.stored(volume, inode);
     if (target.length < length) {
-      throw volume.malformed("inode " + inode.number() + ": length of link target");
+      throw volume.malformed("inode " + inode.number() + ": invalid symlink length");
     }
     return target;
   }

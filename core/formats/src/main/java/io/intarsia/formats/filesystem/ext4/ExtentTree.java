@@ -64,14 +64,14 @@ final class ExtentTree {
       long physical =
           ((long) LittleEndian.u16(node, at + EE_START_HI) << 32)
               | LittleEndian.u32(node, at + EE_START_LO);
-      check(allowed.allows(physical, count), "place: blocks " + physical + "+" + count);
+      check(allowed.allows(physical, count), "block range " + physical + "+" + count);
       visitor.run(logical, physical, count, written);
     }
   }
 
   private void children(byte[] node, int entries, int depth, long from, long to)
       throws IOException {
-    check(entries > 0, "empty index");
+    check(entries > 0, "index (empty)");
     long free = from;
     for (int i = 0; i < entries; i++) {
       int at = EXTENT_HEADER_SIZE + i * EXTENT_ENTRY_SIZE;
@@ -85,7 +85,7 @@ final class ExtentTree {
       long block =
           ((long) LittleEndian.u16(node, at + EI_LEAF_HI) << 32)
               | LittleEndian.u32(node, at + EI_LEAF_LO);
-      check(allowed.allows(block, 1), "place of a node: block " + block);
+      check(allowed.allows(block, 1), "node address " + block);
       if (logical < limit) {
         child(block, depth - 1, logical, end);
       }
@@ -97,7 +97,7 @@ final class ExtentTree {
     byte[] child = volume.block(block, "inode " + inode.number() + ": extent block");
     boolean right = volume.checksums().extentsAreRight(inode, child);
     volume.countChecksum(right, WrongChecksums.Kind.EXTENTS, block);
-    check(LittleEndian.u16(child, EH_ENTRIES) > 0, "empty node");
+    check(LittleEndian.u16(child, EH_ENTRIES) > 0, "node (empty)");
     check(LittleEndian.u32(child, EXTENT_HEADER_SIZE + EE_BLOCK) == from, "first block of a node");
     node(child, depth, from, to);
   }

@@ -57,7 +57,7 @@ record Features(int compat, int incompat, int roCompat) {
       int bit = Integer.numberOfTrailingZeros(unknown);
       String name = nameOfRefused(1 << bit);
       throw new UnsupportedException(
-          where, "ext4 feature " + (name != null ? name : "incompat bit " + bit));
+          where, "unsupported ext4 feature " + (name != null ? name : "incompat bit " + bit));
     }
   }
 

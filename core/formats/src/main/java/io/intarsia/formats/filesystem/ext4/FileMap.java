@@ -17,7 +17,7 @@ final class FileMap {
     FileSize.require(volume, inode);
     if (inode.has(FLAG_COMPRESSED)) {
       throw new UnsupportedException(
-          volume.source().description(), "inode " + inode.number() + ": compressed file");
+          volume.source().description(), "inode " + inode.number() + " is compressed");
     }
     if (inode.has(FLAG_INLINE_DATA)) {
       return;

@@ -15,7 +15,7 @@ final class FileSize {
   static void require(Volume volume, RawInode inode) throws IOException {
     long most = most(volume.superblock(), inode.has(FLAG_EXTENTS));
     if (inode.size() < 0 || inode.size() > most) {
-      throw volume.malformed("inode %d: size %d".formatted(inode.number(), inode.size()));
+      throw volume.malformed("inode %d: invalid size %d".formatted(inode.number(), inode.size()));
     }
   }
 

@@ -42,7 +42,7 @@ final class InlineData {
   static byte[] continuation(Volume volume, RawInode inode) throws IOException {
     byte[] value = new XattrReader(volume, inode).inlineData();
     if (value == null || inode.has(FLAG_EXTENTS)) {
-      throw volume.malformed("inode " + inode.number() + ": inline data that is none");
+      throw volume.malformed("inode " + inode.number() + ": invalid inline data");
     }
     return value;
   }

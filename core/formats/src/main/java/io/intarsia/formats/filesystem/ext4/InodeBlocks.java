@@ -77,7 +77,7 @@ final class InodeBlocks {
 
   private boolean child(long block, int depth, Visitor visitor) throws IOException {
     if (--nodesLeft < 0) {
-      throw volume.malformed("more extent blocks than there are blocks");
+      throw volume.malformed("more extent blocks than the file system can hold");
     }
     visitor.blocks(block, 1, false);
     byte[] child = volume.block(block, "extent block");

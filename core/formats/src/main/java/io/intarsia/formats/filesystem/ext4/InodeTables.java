@@ -72,7 +72,7 @@ final class InodeTables {
   private long start(long group) throws IOException {
     long table = volume.inodeTable(group);
     if (table == 0 || !volume.holds(table, blocks(superblock.inodesPerGroup()))) {
-      throw volume.malformed("table of inodes outside the file system");
+      throw volume.malformed("inode table is outside the file system");
     }
     return table * volume.blockSize();
   }

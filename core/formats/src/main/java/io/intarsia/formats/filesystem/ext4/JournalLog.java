@@ -24,7 +24,7 @@ final class JournalLog {
   /** Number of the block in the journal that comes next; the cursor moves behind it. */
   long advance() throws IOException {
     if (left == 0) {
-      throw malformed("runs into itself");
+      throw malformed("overlaps itself");
     }
     left--;
     long result = position++;

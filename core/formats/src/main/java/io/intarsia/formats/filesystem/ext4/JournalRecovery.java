@@ -78,7 +78,7 @@ final class JournalRecovery {
     }
     long end = BigEndian.u32(block, R_COUNT);
     if (end > block.length - (superblock.hasBlockChecksums() ? TAIL_SIZE : 0)) {
-      throw log.malformed("has a wrong revocation block");
+      throw log.malformed("has an invalid revoke block");
     }
     boolean wide = superblock.has(INCOMPAT_64BIT);
     int size = wide ? Long.BYTES : Integer.BYTES;
@@ -99,10 +99,10 @@ final class JournalRecovery {
           long place = log.advance();
           if (!isRevoked(number, sequence)) {
             if (!checksums.dataIsRight(block, at, log.read(place), sequence)) {
-              throw log.malformed("has a wrong checksum of block " + number);
+              throw log.malformed("has a bad checksum for block " + number);
             }
             if (number < 0 || number >= fileSystemBlocks) {
-              throw log.malformed("names block " + number + " outside the file system");
+              throw log.malformed("refers to block " + number + " outside the file system");
             }
             boolean escaped = (flags & FLAG_ESCAPE) != 0;
             replaced.put(number, new Overlay.Replacement(place, escaped));
@@ -114,7 +114,7 @@ final class JournalRecovery {
   private void requireBounded(int entries) throws UnsupportedException {
     if (entries > MAX_ENTRIES) {
       throw new UnsupportedException(
-          journal.description(), "more than " + MAX_ENTRIES + " blocks in the log");
+          journal.description(), "more than " + MAX_ENTRIES + " blocks to replay");
     }
   }
 

@@ -24,8 +24,8 @@ record JournalReplay(@Nullable Overlay overlay, List<String> notes, @Nullable St
 
   /** Implementations disagree on which fast commit blocks are valid. */
   private static final String FAST_COMMITS =
-      "the journal needs recovery and may hold fast commits, of which Linux and e2fsck can make"
-          + " different states";
+      "the journal needs recovery and may hold fast commits, which Linux and e2fsck may"
+          + " replay differently";
 
   /** Replays the journal when the superblock asks for it; never fails on account of the journal. */
   static JournalReplay of(Volume volume) throws IOException {

@@ -40,7 +40,7 @@ record JournalSuperblock(
     int compat = version == SUPERBLOCK_V2 ? BigEndian.i32(b, S_FEATURE_COMPAT) : 0;
     if ((incompat & ~KNOWN_INCOMPAT) != 0) {
       throw new UnsupportedException(
-          where, "journal features %#x".formatted(incompat & ~KNOWN_INCOMPAT));
+          where, "unsupported journal features %#x".formatted(incompat & ~KNOWN_INCOMPAT));
     }
     if ((incompat & (INCOMPAT_CSUM_V2 | INCOMPAT_CSUM_V3)) != 0) {
       verify(where, b, incompat);

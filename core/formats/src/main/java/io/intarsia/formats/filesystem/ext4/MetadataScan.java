@@ -94,7 +94,7 @@ final class MetadataScan {
     } else if (kind.size() < MAX_RANGES) {
       kind.add(new Range(first, first + count));
     } else {
-      note("more than " + MAX_RANGES + " pieces of metadata");
+      note("more than " + MAX_RANGES + " metadata ranges");
     }
   }
 

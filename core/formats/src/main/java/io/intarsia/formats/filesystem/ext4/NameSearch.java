@@ -91,7 +91,7 @@ final class NameSearch {
               }
             });
     if (!all) {
-      throw volume.malformed("directory inode " + directory + ": blocks");
+      throw volume.malformed("directory inode " + directory + ": invalid block map");
     }
   }
 

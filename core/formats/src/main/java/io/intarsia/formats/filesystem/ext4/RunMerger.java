@@ -55,7 +55,7 @@ final class RunMerger implements RunVisitor {
     writtenTotal += isWritten ? length : 0;
     if (writtenTotal > volume.superblock().blocksCount()
         || writtenTotal > volume.blocksFor(volume.source().size())) {
-      throw volume.malformed("inode " + inode.number() + ": more blocks than there are");
+      throw volume.malformed("inode " + inode.number() + ": too many blocks");
     }
   }
 

@@ -60,7 +60,7 @@ record Superblock(
     Features features = Features.parse(b);
     boolean sums = features.hasRoCompat(RO_COMPAT_METADATA_CSUM);
     if (sums && b[S_CHECKSUM_TYPE] != CHECKSUM_CRC32C) {
-      throw new UnsupportedException(where, "ext4 checksum type " + b[S_CHECKSUM_TYPE]);
+      throw new UnsupportedException(where, "unsupported ext4 checksum type " + b[S_CHECKSUM_TYPE]);
     }
     features.requireKnown(where);
     Superblock result =

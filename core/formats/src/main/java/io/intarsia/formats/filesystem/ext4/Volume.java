@@ -141,7 +141,7 @@ final class Volume {
     long table = inodeTable((number - 1) / superblock.inodesPerGroup());
     long offset = index * superblock.inodeSize();
     if (table <= superblock.firstDataBlock() || !holds(table + offset / blockSize(), 1)) {
-      throw malformed("table of inode " + number + " outside the file system");
+      throw malformed("inode table for inode " + number + " outside the file system");
     }
     byte[] bytes = new byte[superblock.inodeSize()];
     pages.read(table * blockSize() + offset, bytes, 0, bytes.length);

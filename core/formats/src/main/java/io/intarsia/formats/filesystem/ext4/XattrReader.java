@@ -84,7 +84,7 @@ final class XattrReader {
       boolean right = volume.checksums().attributesAreRight(inode.fileAcl(), block);
       volume.countChecksum(right, WrongChecksums.Kind.ATTRIBUTES, inode.fileAcl());
       check(LittleEndian.i32(block, 0) == XATTR_MAGIC, "magic");
-      check(LittleEndian.i32(block, H_BLOCKS) == 1, "count of blocks");
+      check(LittleEndian.i32(block, H_BLOCKS) == 1, "block count");
       entries(block, XATTR_BLOCK_HEADER_SIZE, 0, visitor);
     }
   }

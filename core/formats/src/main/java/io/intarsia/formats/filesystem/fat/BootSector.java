@@ -69,7 +69,7 @@ record BootSector(
         is32 ? LittleEndian.u32(b, BPB_FAT_SECTORS_32) : LittleEndian.u16(b, BPB_FAT_SECTORS_16);
     check(where, fatSectors > 0, "length of the FAT");
     int rootEntries = is32 ? 0 : LittleEndian.u16(b, BPB_ROOT_ENTRIES);
-    check(where, is32 || rootEntries > 0, "entries of the root directory");
+    check(where, is32 || rootEntries > 0, "number of root directory entries");
     long rootSectors = Math.ceilDiv((long) rootEntries * ENTRY_BYTES, sector);
     long rootStart = reserved + fats * fatSectors;
     long dataStart = rootStart + rootSectors;
@@ -81,7 +81,8 @@ record BootSector(
     clusters = Math.min(Math.min(clusters, room), width == 32 ? 0x0FFFFFF5L : MAX_FAT16);
     check(where, clusters > 0, "number of clusters");
     if (is32 && LittleEndian.u16(b, BPB_VERSION) != 0) {
-      throw new UnsupportedException(where, "FAT32 version " + LittleEndian.u16(b, BPB_VERSION));
+      throw new UnsupportedException(
+          where, "bad FAT32 version " + LittleEndian.u16(b, BPB_VERSION));
     }
     int flags = is32 ? LittleEndian.u16(b, BPB_EXT_FLAGS) : 0;
     boolean mirrored = (flags & EXT_FLAGS_NOT_MIRRORED) == 0;
@@ -117,7 +118,7 @@ record BootSector(
     if (is32) {
       return 32;
     }
-    check(where, clusters <= MAX_FAT16, "more clusters than a FAT16 can number");
+    check(where, clusters <= MAX_FAT16, "cluster count (too high for FAT16)");
     return clusters > MAX_FAT12 ? 16 : 12;
   }
 
@@ -156,7 +157,7 @@ record BootSector(
 
   private static void check(String where, boolean good, String what) throws IOException {
     if (!good) {
-      throw new MalformedException(where, "FAT boot sector: " + what);
+      throw new MalformedException(where, "FAT boot sector: bad " + what);
     }
   }
 }

@@ -34,7 +34,7 @@ final class Chain {
       return false;
     }
     if (next == mark) {
-      throw volume.malformed("the chain of cluster " + next + " is a circle");
+      throw volume.malformed("the chain of cluster " + next + " contains a loop");
     }
     if (++steps == stepsToNextMark) {
       steps = 0;

@@ -55,7 +55,7 @@ final class DirectoryReader {
   /** Returns whether the directory may go on after the cluster. */
   private boolean cluster(long number, int cluster) throws IOException {
     if (!volume.directoryClusters().claim(cluster, number)) {
-      throw volume.malformed("cluster " + cluster + " is part of another directory, too");
+      throw volume.malformed("cluster " + cluster + " is shared with another directory");
     }
     return range(volume.boot().clusterOffset(cluster), volume.boot().clusterBytes());
   }

@@ -29,7 +29,7 @@ final class FatFileSystem implements FileSystem {
   static FatFileSystem open(ByteSource source) throws IOException {
     BootSector boot = BootSector.read(source);
     if (boot.dataOffset() > source.size()) {
-      throw new MalformedException(source.description(), "its FATs reach past its end");
+      throw new MalformedException(source.description(), "the FATs do not fit on the device");
     }
     Volume volume = new Volume(source, boot);
     List<String> notes = new ArrayList<>();
@@ -120,7 +120,7 @@ final class FatFileSystem implements FileSystem {
     long end = boot.clusterBytes();
     while (end < size) {
       if (!chain.advance()) {
-        throw volume.malformed("file " + file.number() + ": its chain is shorter than its size");
+        throw volume.malformed("file " + file.number() + ": cluster chain is too short");
       }
       long next = boot.clusterOffset(chain.cluster());
       if (next != place + (end - start)) {
@@ -135,7 +135,7 @@ final class FatFileSystem implements FileSystem {
 
   private void emit(long start, long end, long place, ExtentVisitor visitor) throws IOException {
     if (place + (end - start) > volume.source().size()) {
-      throw volume.malformed("a file reaches past the end of the source");
+      throw volume.malformed("a file extends past the end of the device");
     }
     visitor.extent(new Extent(start, end - start, Extent.Kind.PLAIN, place));
   }

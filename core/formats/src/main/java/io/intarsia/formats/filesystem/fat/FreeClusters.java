@@ -28,9 +28,9 @@ final class FreeClusters {
 
   /** Verifies the whole table, then visits the free byte ranges. */
   void visit(RangeVisitor visitor) throws IOException {
-    check(volume.isWhole(), "the file system is cut short");
+    check(volume.isWhole(), "the file system is truncated");
     check(!boot.dirty(), "the file system was not unmounted cleanly");
-    check(boot.mirrored(), "the FATs are not kept equal");
+    check(boot.mirrored(), "FAT mirroring is disabled");
     check(table.value(0) == Links.mediaEntry(boot), "the first FAT is damaged");
     int clean = boot.width() == 32 ? CLEAN_32 : boot.width() == 16 ? CLEAN_16 : 0;
     check((table.value(1) & clean) == clean, "the file system was not unmounted cleanly");
@@ -67,7 +67,7 @@ final class FreeClusters {
         visitor.range(boot.clusterOffset(first), (long) (cluster - first) * boot.clusterBytes());
       } else {
         int value = table.value(cluster);
-        check(boot.isCluster(value) || value >= bad, "entry of cluster " + cluster);
+        check(boot.isCluster(value) || value >= bad, "bad FAT entry for cluster " + cluster);
         cluster++;
       }
     }

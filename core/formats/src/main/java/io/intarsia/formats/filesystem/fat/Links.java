@@ -67,6 +67,6 @@ final class Links {
       return END;
     }
     throw new MalformedException(
-        where, "FAT entry of cluster " + cluster + ": no cluster of a chain: " + value);
+        where, "FAT entry of cluster " + cluster + " has invalid value " + value);
   }
 }

@@ -41,7 +41,7 @@ final class Volume {
   /** Counts a step along a chain. */
   void step() throws IOException {
     if (!budget.take()) {
-      throw malformed("its files have the same clusters many times over");
+      throw malformed("too many cross-linked clusters");
     }
   }
 
@@ -78,7 +78,7 @@ final class Volume {
 
   void read(long offset, byte[] target, int length) throws IOException {
     if (!Ranges.fits(offset, length, source.size())) {
-      throw malformed("the file system is cut short");
+      throw malformed("the file system is truncated");
     }
     pages.read(offset, target, 0, length);
   }

@@ -78,7 +78,7 @@ record Descriptors(VolumeDescriptor primary, @Nullable VolumeDescriptor joliet) 
     }
     if (primary.blockSize() != BLOCK) {
       throw new UnsupportedException(
-          source.description(), "ISO 9660 with blocks of " + primary.blockSize() + " bytes");
+          source.description(), "unsupported ISO 9660 block size " + primary.blockSize());
     }
     if (primary.blocks() > source.size() / BLOCK && session == 0) {
       notes.add("The file system is larger than its source; what lies beyond cannot be read.");

@@ -26,13 +26,13 @@ final class DirectoryReader {
   void list(long firstBlock) throws IOException {
     DirectoryRecord self = volume.self(firstBlock);
     if (self.extent() != firstBlock) {
-      throw volume.malformed("the directory in block " + firstBlock + " says it is elsewhere");
+      throw volume.malformed("the directory in block " + firstBlock + " has a bad '.' entry");
     }
     long size = self.size();
     for (long done = 0; done < size; done += BLOCK) {
       long number = firstBlock + done / BLOCK;
       if (!volume.directoryBlocks().claim((int) number, firstBlock)) {
-        throw volume.malformed("block " + number + " is part of another directory, too");
+        throw volume.malformed("block " + number + " is shared with another directory");
       }
       block(number, (int) Math.min(BLOCK, size - done));
     }

@@ -40,7 +40,7 @@ final class FileRecord {
     boolean rocky = volume.form() == Volume.NameForm.ROCK_RIDGE;
     FileRecord file = new FileRecord(volume, first, rocky ? RockRidge.read(volume, first) : null);
     if (first.has(FLAG_DIRECTORY) && !first.isSelf()) {
-      throw volume.malformed("record " + number + " is another directory's");
+      throw volume.malformed("record " + number + " belongs to another directory");
     }
     file.addContinuations();
     return file;
@@ -153,11 +153,11 @@ final class FileRecord {
     long done = 0;
     for (DirectoryRecord record : records) {
       if (record.isInterleaved()) {
-        throw new UnsupportedException(volume.source().description(), "interleaved file");
+        throw new UnsupportedException(volume.source().description(), "file is interleaved");
       }
       long place = record.extent() * BLOCK;
       if (record.size() > 0 && !Ranges.fits(place, record.size(), volume.source().size())) {
-        throw volume.malformed("a file reaches past the end of the source");
+        throw volume.malformed("a file extends past the end of the device");
       }
       if (record.size() > 0) {
         visitor.extent(new Extent(done, record.size(), Extent.Kind.PLAIN, place));

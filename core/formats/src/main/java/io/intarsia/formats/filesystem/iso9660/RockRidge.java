@@ -117,7 +117,7 @@ final class RockRidge {
       name.write(b, at + 5, length - 5);
     }
     if (name.size() > MAX_NAME) {
-      throw volume.malformed("a name of more than " + MAX_NAME + " bytes");
+      throw volume.malformed("file name is longer than " + MAX_NAME + " bytes");
     }
   }
 
@@ -128,13 +128,13 @@ final class RockRidge {
       int flags = b[at];
       int length = b[at + 1] & 0xFF;
       if (at + 2 + length > to) {
-        throw volume.malformed("a component of a link target leaves its entry");
+        throw volume.malformed("symlink component overruns its entry");
       }
       component(flags, b, at + 2, length);
       at += 2 + length;
     }
     if (target.size() > MAX_LINK_TARGET) {
-      throw volume.malformed("a link target of more than " + MAX_LINK_TARGET + " bytes");
+      throw volume.malformed("symlink target is longer than " + MAX_LINK_TARGET + " bytes");
     }
   }
 
@@ -236,7 +236,7 @@ final class RockRidge {
 
   void requireReadable() throws UnsupportedException {
     if (sparse) {
-      throw new UnsupportedException(volume.source().description(), "Rock Ridge sparse file (SF)");
+      throw new UnsupportedException(volume.source().description(), "unsupported sparse file (SF)");
     }
   }
 }

@@ -86,10 +86,10 @@ final class SystemUse {
       return false;
     }
     if (++continuations > MAX_CONTINUATIONS) {
-      throw volume.malformed("system use entries that continue without end");
+      throw volume.malformed("too many system use continuation areas");
     }
     if (nextOffset < 0 || nextLength < 0 || nextOffset > BLOCK - nextLength) {
-      throw volume.malformed("continuation of system use entries leaves its block");
+      throw volume.malformed("system use continuation area overruns its block");
     }
     bytes = volume.block(nextBlock);
     at = nextOffset;

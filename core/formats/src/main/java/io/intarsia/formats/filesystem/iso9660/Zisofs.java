@@ -23,12 +23,12 @@ record Zisofs(int headerBytes, int blockShift, long size) {
     if (b[at + SU_DATA] != 'p' || b[at + SU_DATA + 1] != 'z') {
       throw new UnsupportedException(
           volume.source().description(),
-          "compression method " + (char) b[at + SU_DATA] + (char) b[at + SU_DATA + 1]);
+          "unsupported compression method " + (char) b[at + SU_DATA] + (char) b[at + SU_DATA + 1]);
     }
     int header = (b[at + 6] & 0xFF) * 4;
     int shift = b[at + 7] & 0xFF;
     if (header < MIN_HEADER || shift < MIN_SHIFT || shift > MAX_SHIFT) {
-      throw volume.malformed("zisofs: header of " + header + " bytes, blocks of 2^" + shift);
+      throw volume.malformed("zisofs: bad header size " + header + " or block size 2^" + shift);
     }
     return new Zisofs(header, shift, LittleEndian.u32(b, at + 8));
   }

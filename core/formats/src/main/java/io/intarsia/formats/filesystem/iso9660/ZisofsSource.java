@@ -35,7 +35,7 @@ final class ZisofsSource extends AbstractSource {
     long blocks = Math.ceilDiv(form.size(), form.blockBytes());
     long table = (blocks + 1) * Integer.BYTES;
     if (form.size() > 0 && form.headerBytes() + table > stored.size()) {
-      throw source.malformed("no room for its table of blocks");
+      throw source.malformed("block table is truncated");
     }
     if (form.size() > 0 && !Arrays.equals(stored.read(0, MAGIC.length), MAGIC)) {
       throw source.malformed("magic");
@@ -67,7 +67,7 @@ final class ZisofsSource extends AbstractSource {
     long to = LittleEndian.u32(pointers, Integer.BYTES);
     // Deflate makes at most a little more of what it cannot compress.
     if (to < from || to > stored.size() || to - from > 2L * form.blockBytes()) {
-      throw malformed("place of block " + number);
+      throw malformed("invalid offset of block " + number);
     }
     long start = number << form.blockShift();
     byte[] bytes = new byte[(int) Math.min(form.blockBytes(), form.size() - start)];

@@ -25,7 +25,7 @@ final class AllocationMap {
       throw volume.malformed("allocation map is not sound: " + state.unsettled().getFirst());
     }
     if (!volume.isWhole() || volume.boot().place() != 0 || mft.mirrorUsed()) {
-      throw volume.malformed("allocation map is not sound: the volume is cut short or damaged");
+      throw volume.malformed("allocation map is not sound: the volume is truncated or damaged");
     }
     AllocationMap map = new AllocationMap(mft);
     map.checkBootSectors();
@@ -47,7 +47,7 @@ final class AllocationMap {
 
   private void requireInUse(long first, long count) throws IOException {
     if (!bitmap.isInUse(first, count)) {
-      throw volume.malformed("allocation map is not sound: cluster " + first + " is in use");
+      throw volume.malformed("allocation map is not sound: cluster " + first + " is marked free");
     }
   }
 
@@ -74,11 +74,11 @@ final class AllocationMap {
     }
     boolean empty = runs.end() == 0 && attribute.highestVcn() == 0;
     if (!empty && attribute.lowestVcn() + runs.end() - 1 != attribute.highestVcn()) {
-      throw volume.malformed("allocation map is not sound: runs end before their attribute says");
+      throw volume.malformed("allocation map is not sound: a run list is too short");
     }
     used += runs.allocated();
     if (!volume.holds(0, used)) {
-      throw volume.malformed("allocation map is not sound: clusters have several owners");
+      throw volume.malformed("allocation map is not sound: clusters are cross-linked");
     }
     for (int run = 0; run < runs.count(); run++) {
       if (runs.place(run) != Runs.SPARSE) {

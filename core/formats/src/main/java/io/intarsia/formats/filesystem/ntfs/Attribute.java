@@ -14,7 +14,7 @@ record Attribute(byte[] record, int at, int length) {
   static Attribute parse(byte[] record, int at, int end, Volume volume) throws MalformedException {
     long length = end - at < RESIDENT_HEADER_SIZE ? -1 : LittleEndian.u32(record, at + 4);
     if (length < RESIDENT_HEADER_SIZE || length > end - at) {
-      throw volume.malformed("an attribute that does not fit its record");
+      throw volume.malformed("attribute overruns its MFT record");
     }
     Attribute attribute = new Attribute(record, at, (int) length);
     int name = LittleEndian.u16(record, at + ATTRIBUTE_NAME_OFFSET);
@@ -28,7 +28,7 @@ record Attribute(byte[] record, int at, int length) {
       fits &= attribute.lowestVcn() >= 0;
     }
     if (!fits) {
-      throw volume.malformed("an attribute whose parts do not fit");
+      throw volume.malformed("invalid offset or length in an attribute");
     }
     return attribute;
   }

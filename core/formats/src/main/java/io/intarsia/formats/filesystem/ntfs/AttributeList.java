@@ -31,7 +31,7 @@ final class AttributeList {
       int left = bytes.length - at;
       int length = left < LIST_ENTRY_SIZE ? 0 : LittleEndian.u16(bytes, at + LIST_LENGTH);
       if (length < LIST_ENTRY_SIZE || length > left) {
-        throw volume.malformed("an attribute list whose entries do not fit");
+        throw volume.malformed("invalid attribute list entry");
       }
       entries.add(
           new Entry(

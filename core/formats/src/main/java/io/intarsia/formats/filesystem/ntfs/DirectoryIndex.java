@@ -27,7 +27,7 @@ final class DirectoryIndex {
     this.directory = directory;
     Attribute first = directory.first(TYPE_INDEX_ROOT, I30);
     if (first == null || !first.isResident()) {
-      throw directory.malformed("a directory without an index");
+      throw directory.malformed("directory has no index");
     }
     this.root = first.value();
     boolean fits = root.length >= ROOT_HEADER + HEADER_SIZE;
@@ -38,7 +38,7 @@ final class DirectoryIndex {
             && size <= MAX_BLOCK_SIZE
             && LittleEndian.i32(root, ROOT_INDEXED_TYPE) == TYPE_FILE_NAME;
     if (!sound) {
-      throw directory.malformed("the root of its index");
+      throw directory.malformed("invalid index root");
     }
     this.blockSize = (int) size;
     Stream stream = directory.stream(TYPE_INDEX_ALLOCATION, I30);
@@ -86,7 +86,7 @@ final class DirectoryIndex {
   private byte[] block(long number) throws IOException {
     ByteSource all = blocks;
     if (all == null || number < 0 || number >= all.size() / blockSize) {
-      throw directory.malformed("a block of its index does not exist");
+      throw directory.malformed("missing index block");
     }
     byte[] block = all.read(number * blockSize, blockSize);
     String damage = Fixups.apply(block, MAGIC_INDX);
@@ -94,7 +94,7 @@ final class DirectoryIndex {
       throw directory.malformed("block " + number + " of its index: " + damage);
     }
     if (LittleEndian.i64(block, BLOCK_VCN) != number * (blockSize / vcnBytes())) {
-      throw directory.malformed("block " + number + " of its index is another one");
+      throw directory.malformed("block " + number + " of its index has the wrong block number");
     }
     return block;
   }
@@ -117,7 +117,7 @@ final class DirectoryIndex {
   private int end(byte[] node, int header) throws IOException {
     long used = LittleEndian.u32(node, header + HEADER_USED);
     if (used > node.length - header) {
-      throw directory.malformed("a node of its index is longer than there is room");
+      throw directory.malformed("index node is too long");
     }
     return header + (int) used;
   }
@@ -125,7 +125,7 @@ final class DirectoryIndex {
   private int firstEntry(byte[] node, int header) throws IOException {
     long first = LittleEndian.u32(node, header + HEADER_FIRST_ENTRY);
     if (first < HEADER_SIZE || first > node.length) {
-      throw directory.malformed("a node of its index has no entries");
+      throw directory.malformed("index node has no entries");
     }
     return header + (int) first;
   }
@@ -134,13 +134,13 @@ final class DirectoryIndex {
   private boolean isLast(byte[] node, int at, int end) throws IOException {
     int length = at > end - ENTRY_KEY ? 0 : LittleEndian.u16(node, at + ENTRY_LENGTH);
     if (length < ENTRY_KEY || length > end - at || (length & 7) != 0) {
-      throw directory.malformed("an entry of its index does not fit");
+      throw directory.malformed("invalid index entry length");
     }
     int flags = LittleEndian.u16(node, at + ENTRY_FLAGS);
     int room = length - ((flags & ENTRY_HAS_CHILD) != 0 ? Long.BYTES : 0);
     if ((flags & ENTRY_IS_LAST) != 0) {
       if (room < ENTRY_KEY) {
-        throw directory.malformed("an entry of its index does not fit");
+        throw directory.malformed("invalid index entry length");
       }
       return true;
     }
@@ -148,7 +148,7 @@ final class DirectoryIndex {
         room >= ENTRY_KEY + NAME_CHARS
             && room >= ENTRY_KEY + NAME_CHARS + 2 * nameLength(node, at + ENTRY_KEY);
     if (!fits) {
-      throw directory.malformed("a name of its index does not fit");
+      throw directory.malformed("invalid name length in an index entry");
     }
     return false;
   }

@@ -112,7 +112,7 @@ final class FileExtents {
     long length = end - start;
     if (kind == Extent.Kind.PLAIN && place > volume.source().size() - length) {
       throw new MalformedException(
-          volume.source().description(), "a file's clusters beyond the end of the source");
+          volume.source().description(), "a file extends past the end of the device");
     }
     visitor.extent(new Extent(start, length, kind, place));
     start = end;

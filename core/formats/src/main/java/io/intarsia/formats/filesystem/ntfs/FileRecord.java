@@ -21,7 +21,7 @@ record FileRecord(Volume volume, long number, boolean isDirectory, List<Attribut
     byte[] base = mft.record(number);
     int flags = LittleEndian.u16(base, FILE_FLAGS);
     if ((flags & FILE_IN_USE) == 0 || LittleEndian.i64(base, FILE_BASE_REFERENCE) != 0) {
-      throw volume.malformed("record " + number + " is not a file's");
+      throw volume.malformed("record " + number + " is not a base file record");
     }
     List<Attribute> attributes = attributesOf(volume, base, number);
     Attribute list = find(attributes, TYPE_ATTRIBUTE_LIST, Attribute.NO_NAME);
@@ -52,7 +52,7 @@ record FileRecord(Volume volume, long number, boolean isDirectory, List<Attribut
                 && (LittleEndian.u16(record, FILE_FLAGS) & FILE_IN_USE) != 0;
         if (!mine) {
           throw volume.malformed(
-              "record " + number + ": its attribute list names a record that is not its own");
+              "record " + number + ": attribute list refers to another file's record");
         }
         attributes.addAll(attributesOf(volume, record, entry.record()));
       }
@@ -66,7 +66,7 @@ record FileRecord(Volume volume, long number, boolean isDirectory, List<Attribut
     long used = LittleEndian.u32(record, FILE_BYTES_IN_USE);
     int at = LittleEndian.u16(record, FILE_ATTRIBUTES_OFFSET);
     if (used > record.length || at < FILE_HEADER_SIZE) {
-      throw volume.malformed("record " + number + ": its attributes do not fit");
+      throw volume.malformed("record " + number + ": attributes overrun the record");
     }
     List<Attribute> attributes = new ArrayList<>();
     while (at <= used - Integer.BYTES && LittleEndian.i32(record, at) != TYPE_END) {

@@ -15,7 +15,7 @@ final class Fixups {
   /** Checks the magic and undoes the fixups; returns what is wrong, or null if it is usable. */
   static @Nullable String apply(byte[] record, int magic) {
     if (LittleEndian.i32(record, RECORD_MAGIC) != magic) {
-      return "no magic";
+      return "bad magic number";
     }
     int offset = LittleEndian.u16(record, RECORD_FIXUP_OFFSET);
     int strides = LittleEndian.u16(record, RECORD_FIXUP_COUNT) - 1;
@@ -24,12 +24,12 @@ final class Fixups {
             && (offset & 1) == 0
             && offset + 2 * (strides + 1) <= FIXUP_STRIDE - 2;
     if (!fits) {
-      return "update sequence does not fit";
+      return "invalid update sequence array";
     }
     int number = LittleEndian.u16(record, offset);
     for (int i = 1; i <= strides; i++) {
       if (LittleEndian.u16(record, i * FIXUP_STRIDE - 2) != number) {
-        return "update sequence: not written in full";
+        return "update sequence mismatch (incomplete write)";
       }
     }
     for (int i = 1; i <= strides; i++) {

@@ -29,12 +29,12 @@ final class Lznt1 {
       int end = in + (header & LENGTH_MASK) + 1;
       int room = Math.min(BLOCK, target.length - out);
       if (end > sourceLength) {
-        return "compressed block longer than its clusters";
+        return "compressed block overruns its clusters";
       }
       if ((header & COMPRESSED) == 0) {
         System.arraycopy(source, in, target, out, Math.min(room, end - in));
       } else if (!block(source, in, end, target, out, out + room)) {
-        return "compressed block that is damaged";
+        return "compressed block is damaged";
       }
       in = end;
       out += BLOCK;

@@ -79,7 +79,7 @@ final class Mft {
   private static @Nullable String readAt(Volume volume, long place, byte[] record)
       throws IOException {
     if (!Ranges.fits(place, record.length, volume.source().size())) {
-      return "beyond the end of the source";
+      return "beyond the end of the device";
     }
     volume.pages().read(place, record, 0, record.length);
     return Fixups.apply(record, MAGIC_FILE);
@@ -119,7 +119,7 @@ final class Mft {
       content = contentOf(volume, runs, data);
     }
     if (runs.end() * volume.clusterSize() < data.dataSize()) {
-      throw volume.malformed("$MFT: its runs end before its size");
+      throw volume.malformed("$MFT: run list is too short");
     }
   }
 

@@ -49,7 +49,7 @@ final class NtfsFileSystem implements FileSystem {
   static NtfsFileSystem open(ByteSource source) throws IOException {
     BootSector boot = BootSector.find(source);
     if (boot == null) {
-      throw new MalformedException(source.description(), "boot sector and its copy");
+      throw new MalformedException(source.description(), "both boot sectors are invalid");
     }
     Volume volume = new Volume(source, boot);
     Mft mft = Mft.open(volume);
@@ -153,7 +153,7 @@ final class NtfsFileSystem implements FileSystem {
           }
         });
     if (impossible[0]) {
-      throw record.malformed("a directory holds a name with a slash or a zero, or an empty one");
+      throw record.malformed("a file name is empty or contains a slash or NUL");
     }
   }
 
@@ -198,7 +198,7 @@ final class NtfsFileSystem implements FileSystem {
       throws IOException {
     Stream packed = kind.record().stream(TYPE_DATA, WOF_STREAM);
     if (packed == null) {
-      throw kind.record().malformed("a file compressed by WOF without its stream");
+      throw kind.record().malformed("WOF-compressed file has no data stream");
     }
     ByteSource chunks = packed.open(volume, volume.source(), name);
     ByteSource content = WofContent.open(point, chunks, kind.inode().size());

@@ -48,7 +48,7 @@ final class RunContent extends AbstractSource {
 
   private void readDisk(long place, byte[] target, int at, int length) throws IOException {
     if (!Ranges.fits(place, length, disk.size())) {
-      throw new MalformedException(description, "clusters beyond the end of the source");
+      throw new MalformedException(description, "clusters lie beyond the end of the device");
     }
     disk.read(place, target, at, length);
   }

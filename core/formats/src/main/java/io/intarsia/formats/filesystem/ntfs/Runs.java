@@ -39,12 +39,12 @@ final class Runs {
   /** Appends the runs of the next piece of the attribute (mapping pairs). */
   void append(Attribute piece) throws MalformedException, UnsupportedException {
     if (piece.isResident() || piece.lowestVcn() != end()) {
-      throw volume.malformed("pieces of an attribute do not follow each other");
+      throw volume.malformed("attribute extents are not contiguous");
     }
     decode(piece);
     // An attribute without clusters may say either -1 or 0.
     if (piece.highestVcn() != end() - 1 && piece.highestVcn() != 0) {
-      throw volume.malformed("runs that end before their attribute says");
+      throw volume.malformed("a run list is shorter than its attribute");
     }
   }
 
@@ -57,7 +57,7 @@ final class Runs {
       int placeBytes = (bytes[at] >> 4) & 0xF;
       int next = at + 1 + lengthBytes + placeBytes;
       if (lengthBytes == 0 || lengthBytes > 8 || placeBytes > 8 || next > piece.end()) {
-        throw volume.malformed("a run that does not fit its attribute");
+        throw volume.malformed("data run overruns its attribute");
       }
       long length = signed(bytes, at + 1, lengthBytes);
       place += signed(bytes, at + 1 + lengthBytes, placeBytes);
@@ -79,7 +79,7 @@ final class Runs {
 
   private void add(long length, long place) throws MalformedException, UnsupportedException {
     if (length <= 0 || length > maxVcn - end()) {
-      throw volume.malformed("a run of " + length + " clusters");
+      throw volume.malformed("invalid data run of " + length + " clusters");
     }
     if (place != SPARSE) {
       allocated += length;
@@ -93,7 +93,7 @@ final class Runs {
       return;
     }
     if (count == MAX_RUNS) {
-      throw volume.unsupported("an attribute of more than " + MAX_RUNS + " runs");
+      throw volume.unsupported("an attribute has more than " + MAX_RUNS + " runs");
     }
     if (count == ends.length) {
       ends = Arrays.copyOf(ends, 2 * count);

@@ -40,7 +40,7 @@ record Stream(
       runs.append(piece);
     }
     if (first.dataSize() > runs.end() * volume.clusterSize()) {
-      throw volume.malformed("an attribute with fewer clusters than bytes");
+      throw volume.malformed("attribute has too few clusters for its size");
     }
     return new Stream(
         first.dataSize(),
@@ -59,21 +59,21 @@ record Stream(
             && first.initializedSize() >= 0
             && first.initializedSize() <= first.dataSize();
     if (!sound) {
-      throw volume.malformed("an attribute whose sizes make no sense");
+      throw volume.malformed("attribute has inconsistent sizes");
     }
   }
 
   private static int unitClusters(Volume volume, Attribute first)
       throws MalformedException, UnsupportedException {
     if (first.hasUnknownCompression()) {
-      throw volume.unsupported("compression other than LZNT1");
+      throw volume.unsupported("only LZNT1 compression is supported");
     }
     if (!first.isCompressed() || first.compressionUnit() == 0) {
       return 0;
     }
     int power = first.compressionUnit();
     if (power > 8 || volume.clusterSize() > CompressedContent.MAX_UNIT_BYTES >> power) {
-      throw volume.unsupported("compression units of 2^" + power + " clusters");
+      throw volume.unsupported("unsupported compression unit of 2^" + power + " clusters");
     }
     return 1 << power;
   }
@@ -98,7 +98,7 @@ record Stream(
       return resident;
     }
     if (size > limit) {
-      throw volume.malformed("an attribute of " + size + " bytes, which is too long");
+      throw volume.malformed("an attribute of " + size + " bytes is too large");
     }
     return open(volume, volume.pages(), "attribute").read(0, (int) size);
   }

@@ -54,7 +54,7 @@ record VolumeState(@Nullable String label, List<String> unsettled) {
         unsettled.add("Windows is hibernated on it; what it holds in memory is not on disk.");
       }
     } catch (MalformedException | UnsupportedException e) {
-      unsettled.add("Whether its log is clean cannot be told: " + e.getMessage() + ".");
+      unsettled.add("Cannot determine whether the log is clean: " + e.getMessage() + ".");
     }
     return new VolumeState(label, unsettled);
   }

@@ -52,7 +52,7 @@ final class WofContent extends AbstractSource {
         };
     WofContent content = new WofContent(packed, size, chunkSize, algorithm == LZX);
     if (content.tableSize > packed.size()) {
-      throw new MalformedException(packed.description(), "table of chunks beyond its end");
+      throw new MalformedException(packed.description(), "chunk table is truncated");
     }
     return content;
   }
@@ -86,7 +86,7 @@ final class WofContent extends AbstractSource {
     boolean last = number == Math.ceilDiv(size, chunkSize) - 1;
     long to = last ? packed.size() - tableSize : place(number);
     if (from < 0 || to <= from || to - from > plain || to > packed.size() - tableSize) {
-      throw new MalformedException(description(), "place of chunk " + number);
+      throw new MalformedException(description(), "invalid offset of chunk " + number);
     }
     byte[] bytes = packed.read(tableSize + from, (int) (to - from));
     if (bytes.length == plain) {

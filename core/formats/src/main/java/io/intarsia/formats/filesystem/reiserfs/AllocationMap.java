@@ -37,7 +37,7 @@ final class AllocationMap implements Tree.Visitor {
       throw unsound("the file system needs repair");
     }
     if (superblock.blocks() > volume.disk().size() / volume.blockSize()) {
-      throw unsound("the file system is cut short");
+      throw unsound("the file system is truncated");
     }
     requireUsed(0, superblock.block());
     requireUsed(superblock.journalStart(), superblock.journalStart() + superblock.journalBlocks());
@@ -45,7 +45,7 @@ final class AllocationMap implements Tree.Visitor {
     long[] freeBytes = {0};
     visitFree((_, length) -> freeBytes[0] += length);
     if (freeBytes[0] != superblock.freeBlocks() * volume.blockSize()) {
-      throw unsound("the superblock counts other free blocks");
+      throw unsound("the free block count in the superblock is wrong");
     }
     visitFree(visitor);
   }
@@ -87,7 +87,7 @@ final class AllocationMap implements Tree.Visitor {
   private void requireUsed(long first, long last) throws IOException {
     for (long block = first; block <= last; block++) {
       if (block >= superblock.blocks() || !bitmapOf(block).get((int) (block % blocksPerBitmap))) {
-        throw unsound("block " + block + " is used but not marked so");
+        throw unsound("block " + block + " is in use but marked free");
       }
     }
   }

@@ -33,18 +33,18 @@ final class DirectoryReader {
 
   private void entries(Item item) throws IOException {
     if (item.key().type() != Key.Type.DIRECTORY) {
-      throw malformed(item, "data of a file");
+      throw malformed(item, "a file data item");
     }
     byte[] leaf = item.leaf();
     int headsEnd = item.start() + item.entries() * HEAD_SIZE;
     int end = item.start() + item.length();
     if (headsEnd > end) {
-      throw malformed(item, "more entries than fit");
+      throw malformed(item, "an invalid entry count");
     }
     for (int head = item.start(); head < headsEnd; head += HEAD_SIZE) {
       int start = item.start() + u16(leaf, head + HEAD_NAME);
       if (start < headsEnd || start >= end) {
-        throw malformed(item, "names that overlap");
+        throw malformed(item, "overlapping names");
       }
       // A rename makes an invisible entry first.
       if ((u16(leaf, head + HEAD_STATE) & VISIBLE) != 0) {
@@ -74,7 +74,7 @@ final class DirectoryReader {
     }
     // Ids are used again, so that none comes near 2^31.
     if (object < 0) {
-      throw malformed(item, "an entry for " + Key.name(object));
+      throw malformed(item, "an invalid entry for " + Key.name(object));
     }
     visitor.entry(name, object);
   }

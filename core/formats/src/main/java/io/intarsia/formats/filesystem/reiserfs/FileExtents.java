@@ -57,13 +57,13 @@ final class FileExtents {
   private void item(Item item) throws IOException {
     long start = item.key().offset() - 1;
     if (start < end) {
-      throw volume.malformed(Key.name(file.number()) + " has items that overlap");
+      throw volume.malformed(Key.name(file.number()) + " has overlapping items");
     }
     end = start;
     switch (item.key().type()) {
       case DIRECT -> add(item.diskOffset(), item.length());
       case INDIRECT -> blocks(item);
-      default -> throw volume.malformed(Key.name(file.number()) + " has an item that is no data");
+      default -> throw volume.malformed(Key.name(file.number()) + " has an item of the wrong type");
     }
   }
 

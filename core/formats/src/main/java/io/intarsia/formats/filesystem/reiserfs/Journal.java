@@ -106,7 +106,7 @@ final class Journal {
               : u32(commit, COMMIT_TARGETS + 4 * (i - targetsPerBlock));
       // The superblock's count is no bound: a transaction may make the file system larger.
       if (target >= disk.size() / superblock.blockSize() || superblock.isInJournal(target)) {
-        throw malformed("the journal would write block " + target);
+        throw malformed("the journal refers to invalid block " + target);
       }
       copies.put(target, block(firstCopy + i));
     }

@@ -49,7 +49,7 @@ final class Node {
     int step = leaf ? HEAD_SIZE : Key.SIZE;
     int end = HEADER_SIZE + count * step + (leaf ? 0 : (count + 1) * CHILD_SIZE);
     if (level < LEAF_LEVEL || level > MAX_LEVEL || count == 0 || end > bytes.length) {
-      throw volume.malformed("block " + block + " is no node of the tree");
+      throw volume.malformed("block " + block + " is not a valid tree node");
     }
     Key[] keys = new Key[count];
     for (int i = 0; i < count; i++) {

@@ -89,7 +89,7 @@ final class ReiserFileSystem implements FileSystem {
   @Override
   public byte[] linkTarget(Inode link) throws IOException {
     if (require(link, FileType.SYMLINK).size() > blockSize()) {
-      throw volume.malformed(Key.name(link.number()) + " is a link that is longer than a block");
+      throw volume.malformed(Key.name(link.number()) + " is a symlink longer than one block");
     }
     return FileExtents.read(tree, link);
   }

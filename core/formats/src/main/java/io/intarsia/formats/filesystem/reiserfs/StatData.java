@@ -46,14 +46,14 @@ record StatData(Inode inode, boolean old, int generation) {
     long object = item.key().object();
     boolean old = item.old();
     if (item.length() != (old ? OLD_LENGTH : LENGTH)) {
-      throw volume.malformed(Key.name(object) + " has stat data of " + item.length() + " bytes");
+      throw volume.malformed(Key.name(object) + " has bad stat data length " + item.length());
     }
     byte[] bytes = item.leaf();
     int at = item.start();
     int mode = u16(bytes, at + MODE);
     FileType type = UnixMode.type(mode);
     if (type == null) {
-      throw volume.malformed(Key.name(object) + " has no known type");
+      throw volume.malformed(Key.name(object) + " has an unknown type");
     }
     long size = old ? u32(bytes, at + OLD_SIZE) : i64(bytes, at + SIZE);
     if (size < 0) {

@@ -89,7 +89,7 @@ record Superblock(
     int blockSize = u16(bytes, BLOCK_SIZE);
     if (Integer.bitCount(blockSize) != 1 || blockSize < 512 || blockSize > 8192) {
       throw new MalformedException(
-          source.description(), "ReiserFS with blocks of " + blockSize + " bytes");
+          source.description(), "invalid ReiserFS block size of " + blockSize + " bytes");
     }
     boolean named = isFormat36(source, bytes);
     return new Superblock(
@@ -111,14 +111,14 @@ record Superblock(
   private static boolean isFormat36(ByteSource source, byte[] bytes) throws IOException {
     String magic = magic(bytes);
     if (magic == null) {
-      throw new MalformedException(source.description(), "no superblock of ReiserFS");
+      throw new MalformedException(source.description(), "no ReiserFS superblock");
     }
     if (!magic.equals(MAGIC_EITHER)) {
       return magic.equals(MAGIC_3_6);
     }
     int version = u16(bytes, VERSION);
     if (version != VERSION_3_5 && version != VERSION_3_6) {
-      throw new UnsupportedException(source.description(), "ReiserFS of format number " + version);
+      throw new UnsupportedException(source.description(), "unknown ReiserFS format " + version);
     }
     return version == VERSION_3_6;
   }

@@ -67,7 +67,7 @@ final class Tree {
       if (node.level() != level
           || node.key(0).compareTo(lowest) < 0
           || node.key(count - 1).compareTo(above) >= 0) {
-        throw volume.malformed("block " + block + " does not fit its place in the tree");
+        throw volume.malformed("block " + block + " is inconsistent with its parent node");
       }
       visitor.node(block);
       int first = node.find(from);

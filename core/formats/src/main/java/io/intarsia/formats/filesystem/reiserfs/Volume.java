@@ -26,7 +26,7 @@ record Volume(
   static Volume open(ByteSource disk) throws IOException {
     long offset = Superblock.find(disk);
     if (offset < 0) {
-      throw new MalformedException(disk.description(), "no superblock of ReiserFS");
+      throw new MalformedException(disk.description(), "no ReiserFS superblock");
     }
     Superblock stored = Superblock.read(disk, offset, offset);
     if (stored.journalElsewhere()) {
@@ -48,7 +48,7 @@ record Volume(
     long block = replay.copies().getOrDefault(stored.block(), stored.block());
     Superblock newest = Superblock.read(disk, stored.offset(), block * stored.blockSize());
     if (newest.blockSize() != stored.blockSize()) {
-      throw new MalformedException(disk.description(), "the journal changes the size of blocks");
+      throw new MalformedException(disk.description(), "the journal changes the block size");
     }
     String note =
         "The journal was replayed in memory (transactions: %d); no free space is dropped."
@@ -91,7 +91,7 @@ record Volume(
     }
     long place = copies.isEmpty() ? block : copies.getOrDefault(block, block);
     if (place >= disk.size() / blockSize()) {
-      throw malformed("block " + block + " lies beyond the end of the source");
+      throw malformed("block " + block + " lies beyond the end of the device");
     }
     return place * blockSize();
   }

@@ -81,7 +81,7 @@ final class XattrReader {
         return Arrays.copyOfRange(bytes, HEADER_SIZE, bytes.length);
       }
     }
-    throw tree.volume().malformed(Key.name(object) + " is no extended attribute");
+    throw tree.volume().malformed(Key.name(object) + " is not a valid extended attribute");
   }
 
   private synchronized AttributeDirectories directories() throws IOException {

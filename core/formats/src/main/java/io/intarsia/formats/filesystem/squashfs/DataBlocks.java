@@ -45,7 +45,7 @@ final class DataBlocks {
             && position <= superblock.bytesUsed() - length;
     if (!good) {
       throw new MalformedException(
-          source.description(), "a block of " + length + " bytes at byte " + position);
+          source.description(), "invalid block of " + length + " bytes at byte " + position);
     }
   }
 

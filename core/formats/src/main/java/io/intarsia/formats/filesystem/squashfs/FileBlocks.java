@@ -48,7 +48,7 @@ final class FileBlocks {
     long count = Math.ceilDiv(inode.size() - blocks.tail.length(), (long) blockSize);
     if (count > MAX_BLOCKS) {
       throw new UnsupportedException(
-          volume.description(), "a file of more than " + MAX_BLOCKS + " blocks");
+          volume.description(), "a file has more than " + MAX_BLOCKS + " blocks");
     }
     blocks.readSizes(volume, inode, (int) count);
     return blocks;
@@ -64,7 +64,7 @@ final class FileBlocks {
     boolean plain = DataBlocks.isPlain(fragment.size());
     long room = plain ? DataBlocks.stored(fragment.size()) : volume.superblock().blockSize();
     if (inode.offset() > room - length || DataBlocks.stored(fragment.size()) == 0) {
-      throw volume.malformed("inode " + inode.reference() + ": place in its fragment");
+      throw volume.malformed("inode " + inode.reference() + ": invalid fragment offset");
     }
     return new Tail(length, fragment.start(), fragment.size(), inode.offset());
   }
@@ -97,7 +97,7 @@ final class FileBlocks {
     }
     volume.data().check(position, stored);
     if (DataBlocks.isPlain(stored) && DataBlocks.stored(stored) != length(count)) {
-      throw volume.malformed("inode " + reference + ": length of block " + count);
+      throw volume.malformed("inode " + reference + ": bad length of block " + count);
     }
   }
 

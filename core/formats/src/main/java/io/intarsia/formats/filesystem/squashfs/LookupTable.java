@@ -25,7 +25,7 @@ final class LookupTable {
 
   byte[] entry(long index) throws IOException {
     if (index < 0 || index >= count) {
-      throw blocks.malformed("entry " + index + " of " + count + " in the table of " + name);
+      throw blocks.malformed("bad entry " + index + " of " + count + " in the table of " + name);
     }
     int perBlock = METADATA_BYTES / entryBytes;
     long place = positions + index / perBlock * Long.BYTES;
@@ -33,7 +33,7 @@ final class LookupTable {
     byte[] block = blocks.at(position);
     int offset = (int) (index % perBlock) * entryBytes;
     if (offset + entryBytes > MetadataBlocks.length(block)) {
-      throw blocks.malformed("the table of " + name + " is cut off");
+      throw blocks.malformed("the table of " + name + " is truncated");
     }
     return Arrays.copyOfRange(block, offset, offset + entryBytes);
   }

@@ -24,7 +24,7 @@ final class LzmaDecoder implements BlockDecoder {
     try (InputStream in = open(new ByteArrayInputStream(source, 0, length))) {
       int done = in.readNBytes(target, 0, target.length);
       if (in.read() >= 0) {
-        throw new IOException("too long");
+        throw new IOException("decompressed data is too long");
       }
       return done;
     }

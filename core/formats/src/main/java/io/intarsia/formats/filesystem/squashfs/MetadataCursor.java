@@ -16,7 +16,7 @@ final class MetadataCursor {
     this.offset = offset;
     this.block = blocks.at(position);
     if (offset > MetadataBlocks.length(block)) {
-      throw blocks.malformed("place " + offset + " of the metadata block at byte " + position);
+      throw blocks.malformed("bad offset " + offset + " in metadata block at byte " + position);
     }
   }
 

@@ -57,13 +57,13 @@ record RawInode(
     byte[] target = NO_TARGET;
     if (type == FileType.SYMLINK) {
       if (body.size < 1 || body.size > MAX_TARGET_BYTES) {
-        throw volume.malformed("inode " + reference + ": length of link target");
+        throw volume.malformed("inode " + reference + ": invalid symlink length");
       }
       target = cursor.take((int) body.size);
     }
     boolean later = extended && type == FileType.SYMLINK;
     if (body.size < 0) {
-      throw volume.malformed("inode " + reference + ": size");
+      throw volume.malformed("inode " + reference + ": invalid size");
     }
     return new RawInode(
         reference,

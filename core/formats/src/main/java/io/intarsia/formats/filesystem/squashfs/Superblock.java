@@ -35,7 +35,7 @@ record Superblock(
     int major = LittleEndian.u16(b, S_MAJOR);
     int minor = LittleEndian.u16(b, S_MINOR);
     if (major != VERSION_MAJOR || minor != 0) {
-      throw new UnsupportedException(where, "squashfs version " + major + "." + minor);
+      throw new UnsupportedException(where, "unsupported squashfs version " + major + "." + minor);
     }
     Superblock superblock =
         new Superblock(
@@ -59,11 +59,11 @@ record Superblock(
     boolean size =
         blockLog >= MIN_BLOCK_LOG && blockLog <= MAX_BLOCK_LOG && blockSize == 1 << blockLog;
     if (!size) {
-      throw new MalformedException(where, "superblock: block size");
+      throw new MalformedException(where, "superblock: bad block size");
     }
     if (bytesUsed < SUPERBLOCK_BYTES || bytesUsed > sourceSize) {
       throw new MalformedException(
-          where, "superblock: a file system of " + bytesUsed + " bytes in " + sourceSize);
+          where, "superblock: bad file system size " + bytesUsed + ", device size " + sourceSize);
     }
     boolean tables =
         isInside(inodeTable)
@@ -73,10 +73,10 @@ record Superblock(
             && (xattrTable == NO_TABLE || isInside(xattrTable))
             && (fragmentTable == NO_TABLE || isInside(fragmentTable));
     if (!tables) {
-      throw new MalformedException(where, "superblock: a table outside the file system");
+      throw new MalformedException(where, "superblock: a table lies outside the file system");
     }
     if (compression < COMPRESSION_GZIP || compression > COMPRESSION_ZSTD) {
-      throw new UnsupportedException(where, "squashfs compression " + compression);
+      throw new UnsupportedException(where, "unsupported squashfs compression " + compression);
     }
   }
 

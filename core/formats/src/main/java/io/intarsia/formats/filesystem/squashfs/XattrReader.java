@@ -81,7 +81,7 @@ final class XattrReader {
       return value(cursor);
     }
     byte[] place = value(cursor);
-    check(place.length == Long.BYTES, "place of a value");
+    check(place.length == Long.BYTES, "value offset");
     return value(at(LittleEndian.i64(place, 0)));
   }
 

@@ -17,7 +17,7 @@ final class ZlibDecoder implements BlockDecoder {
       while (!inflater.finished()) {
         int n = inflater.inflate(target, done, target.length - done);
         if (n == 0 && !inflater.finished()) {
-          throw new IOException("too short or too long");
+          throw new IOException("wrong decompressed size");
         }
         done += n;
       }

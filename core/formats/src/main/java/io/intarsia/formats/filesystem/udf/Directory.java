@@ -56,7 +56,7 @@ final class Directory {
         extent.kind() == Extent.Kind.PLAIN && at < end;
         at += size) {
       if (!volume.directoryBlocks().claim((int) (at / size), number)) {
-        throw volume.malformed("a block of directory " + number + " is part of another, too");
+        throw volume.malformed("a block of directory " + number + " is cross-linked");
       }
     }
   }

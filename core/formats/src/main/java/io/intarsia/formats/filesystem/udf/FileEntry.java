@@ -40,11 +40,11 @@ final class FileEntry {
     if (kind == INDIRECT_ENTRY || LittleEndian.u16(bytes, FE_STRATEGY) != DEFAULT_STRATEGY) {
       if (kind == INDIRECT_ENTRY || kind == FILE_ENTRY || kind == EXTENDED_FILE_ENTRY) {
         throw new UnsupportedException(
-            volume.source().description(), "indirect entries of write-once media");
+            volume.source().description(), "indirect entries (write-once media) are not supported");
       }
     }
     if (kind != FILE_ENTRY && kind != EXTENDED_FILE_ENTRY) {
-      throw volume.malformed("block " + block + " holds no sound file entry");
+      throw volume.malformed("block " + block + " holds no valid file entry");
     }
     FileEntry entry = new FileEntry(volume, partition, bytes, kind == EXTENDED_FILE_ENTRY);
     if (entry.size() < 0 || entry.data() < 0 || entry.dataBytes() > bytes.length - entry.data()) {
@@ -105,7 +105,7 @@ final class FileEntry {
       case 10 -> FileType.SOCKET;
       case 12 -> FileType.SYMLINK;
       default ->
-          throw new UnsupportedException(volume.source().description(), "UDF file type " + type);
+          throw new UnsupportedException(volume.source().description(), "bad file type " + type);
     };
   }
 
@@ -139,7 +139,7 @@ final class FileEntry {
       return;
     }
     if (form != SHORT_PIECES && form != LONG_PIECES) {
-      throw new UnsupportedException(volume.source().description(), "extended allocation of UDF");
+      throw new UnsupportedException(volume.source().description(), "unsupported extent format");
     }
     int width = form == SHORT_PIECES ? SHORT_BYTES : LONG_BYTES;
     byte[] places = bytes;
@@ -175,7 +175,7 @@ final class FileEntry {
   private int continuation(byte[] block, int count) throws IOException {
     long end = AED_DATA + LittleEndian.u32(block, AED_BYTES);
     if (Tag.read(block) != ALLOCATION_EXTENT || end > block.length || count > MAX_CONTINUATIONS) {
-      throw volume.malformed("the places of a file go on in a damaged block");
+      throw volume.malformed("damaged allocation extent descriptor");
     }
     return (int) end;
   }
@@ -188,7 +188,7 @@ final class FileEntry {
           type() == FileType.FILE ? volume.source() : volume.pages(), name, size(), this::extents);
     }
     if (size() > dataBytes()) {
-      throw volume.malformed("inode " + number + " holds less than its size");
+      throw volume.malformed("inode " + number + " has less data than its size indicates");
     }
     return new MemorySource(name, Arrays.copyOfRange(bytes, data(), data() + (int) size()));
   }

@@ -22,7 +22,7 @@ record Partition(String where, List<Extent> pieces) {
       }
     }
     if (done < length) {
-      throw new MalformedException(where, "something reaches past the end of its partition");
+      throw new MalformedException(where, "an extent runs past the end of its partition");
     }
   }
 }

@@ -39,7 +39,7 @@ final class Volume {
     if (blockSize != volume.blockSize()) {
       throw new UnsupportedException(
           source.description(),
-          "UDF with blocks of " + blockSize + " bytes on sectors of " + volume.blockSize());
+          "UDF block size " + blockSize + " differs from sector size " + volume.blockSize());
     }
     volume.addPartitions(logical);
     return volume;
@@ -69,7 +69,7 @@ final class Volume {
             : new String(logical, at + MAP_NAME, MAP_NAME_BYTES, StandardCharsets.ISO_8859_1)
                 .replace("\0", "");
     if (!name.equals(METADATA)) {
-      throw new UnsupportedException(source.description(), "UDF partition " + name);
+      throw new UnsupportedException(source.description(), "unsupported UDF partition " + name);
     }
     Partition holder = physical(LittleEndian.u16(logical, at + MAP_NAMED_PARTITION));
     long file = LittleEndian.u32(logical, at + MAP_METADATA_FILE);

@@ -45,7 +45,7 @@ final class VolumeDescriptors {
         }
       }
     }
-    throw new MalformedException(source.description(), "no anchor of a UDF volume");
+    throw new MalformedException(source.description(), "no UDF anchor volume descriptor");
   }
 
   private static VolumeDescriptors ofAnchor(ByteSource source, int blockSize, byte[] anchor)
@@ -57,7 +57,7 @@ final class VolumeDescriptors {
         return found;
       }
     }
-    throw new MalformedException(source.description(), "the UDF volume has no sound descriptors");
+    throw new MalformedException(source.description(), "the UDF volume has no valid descriptors");
   }
 
   private byte @Nullable [] block(long number) throws IOException {

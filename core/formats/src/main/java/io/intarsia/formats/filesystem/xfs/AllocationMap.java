@@ -30,13 +30,13 @@ final class AllocationMap {
     Superblock superblock = volume.superblock();
     if ((superblock.roCompat() & ~RO_COMPAT_KNOWN) != 0) {
       throw new UnsupportedException(
-          volume.source().description(), "free space with unknown XFS features");
+          volume.source().description(), "unknown XFS features prevent free space detection");
     }
     if (superblock.hasIncompat(INCOMPAT_NEEDSREPAIR)) {
       throw volume.malformed("allocation map is not sound: the file system needs repair");
     }
     if (superblock.dataBlocks() > volume.source().size() >> superblock.blockLog()) {
-      throw volume.malformed("allocation map is not sound: the file system is cut short");
+      throw volume.malformed("allocation map is not sound: the file system is truncated");
     }
   }
 }

@@ -90,7 +90,7 @@ final class AttributeTree {
   private void entry(ExtentSource content, byte[] block, int flags, int place) throws IOException {
     boolean local = (flags & ATTR_LOCAL) != 0;
     int lengthAt = place + (local ? 2 : 2 * Integer.BYTES);
-    check(lengthAt < block.length, "place of an entry");
+    check(lengthAt < block.length, "entry offset");
     int name = lengthAt + 1;
     int nameEnd = name + (block[lengthAt] & 0xFF);
     check(nameEnd <= block.length, "name");
@@ -116,7 +116,7 @@ final class AttributeTree {
     int done = 0;
     for (long at = first * blockSize; done < value.length; at += blockSize) {
       long place = content.place(at);
-      check(place >= 0, "place of a value");
+      check(place >= 0, "value offset");
       byte[] block = content.read(at, blockSize);
       int here = Math.min(value.length - done, blockSize - header);
       if (five) {

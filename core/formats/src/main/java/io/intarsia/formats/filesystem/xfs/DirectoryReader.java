@@ -84,7 +84,7 @@ final class DirectoryReader {
     int magic = BigEndian.i32(block, 0);
     boolean five = volume.superblock().describesItself();
     boolean whole = magic == (five ? DIR_BLOCK_MAGIC_V5 : DIR_BLOCK_MAGIC);
-    check(whole || magic == (five ? DIR_DATA_MAGIC_V5 : DIR_DATA_MAGIC), "magic of a block");
+    check(whole || magic == (five ? DIR_DATA_MAGIC_V5 : DIR_DATA_MAGIC), "block magic number");
     long place = content.place(at);
     String what = "directory inode " + directory.number();
     if (content.place(at + block.length - 1) == place + block.length - 1) {
@@ -96,9 +96,9 @@ final class DirectoryReader {
     int end = block.length;
     if (whole) {
       long leaves = BigEndian.u32(block, block.length - DIR_TAIL_SIZE);
-      check(leaves <= block.length / DIR_LEAF_ENTRY_SIZE, "number of entries of a block");
+      check(leaves <= block.length / DIR_LEAF_ENTRY_SIZE, "block entry count");
       end -= DIR_TAIL_SIZE + (int) leaves * DIR_LEAF_ENTRY_SIZE;
-      check(end >= header, "number of entries of a block");
+      check(end >= header, "block entry count");
     }
     entries(block, header, end);
   }

@@ -39,7 +39,7 @@ final class ExtentMap {
     switch (fork.format()) {
       case FMT_EXTENTS -> map.inInode();
       case FMT_BTREE -> map.root();
-      default -> throw volume.malformed(map.where() + "format " + fork.format());
+      default -> throw volume.malformed(map.where() + "bad format " + fork.format());
     }
   }
 

@@ -67,12 +67,12 @@ final class FileMap implements RunVisitor {
     long blocks =
         Math.min(volume.superblock().dataBlocks(), volume.blocksFor(volume.source().size()));
     if (writtenTotal > blocks && !inode.sharesBlocks()) {
-      throw volume.malformed("inode " + inode.number() + ": more blocks than there are");
+      throw volume.malformed("inode " + inode.number() + ": too many blocks");
     }
     if (writtenTotal / MAX_SHARING > blocks) {
       throw new UnsupportedException(
           volume.source().description(),
-          "inode %d: a file of more than %d times the size of the file system"
+          "inode %d: file is more than %d times the size of the file system"
               .formatted(inode.number(), MAX_SHARING));
     }
   }

@@ -51,9 +51,9 @@ final class GroupAllocation {
     headers.freeByBlock((block, at) -> {}, used::block);
     used.sort();
     headers.freeByBlock(this::byBlock, index -> {});
-    check(ranges == expected, "the trees of free space differ");
-    check(freeBlocks == headers.freeBlocks(), "number of free blocks");
-    check(longest == headers.longest(), "longest free range");
+    check(ranges == expected, "free space B-trees differ");
+    check(freeBlocks == headers.freeBlocks(), "wrong free block count");
+    check(longest == headers.longest(), "wrong longest free extent");
   }
 
   private void collectUsed(GroupHeaders headers) throws IOException {
@@ -61,7 +61,7 @@ final class GroupAllocation {
     used.add(0, volume.blocksFor(headerBytes));
     headers.reserved(used::block);
     headers.inodes(this::chunk, used::block);
-    check(inodes == headers.inodeCount(), "number of inodes");
+    check(inodes == headers.inodeCount(), "wrong inode count");
     long log = superblock.logStart();
     if (log != 0 && log >>> superblock.agBlockLog() == group) {
       long start = log - volume.blockInGroup(group, 0);
@@ -72,7 +72,7 @@ final class GroupAllocation {
   /** A chunk of 64 inodes, parts of which need not exist. */
   private void chunk(byte[] block, int at) throws IOException {
     long first = BigEndian.u32(block, at);
-    check(first > lastInode, "order of inodes");
+    check(first > lastInode, "inodes out of order");
     lastInode = first;
     boolean sparse = superblock.hasIncompat(INCOMPAT_SPINODES);
     int holes = sparse ? BigEndian.u16(block, at + IR_HOLEMASK) : 0;
@@ -90,7 +90,7 @@ final class GroupAllocation {
   private void bySize(byte[] block, int at) throws IOException {
     long start = BigEndian.u32(block, at);
     long size = BigEndian.u32(block, at + Integer.BYTES);
-    check(size > lastSize || (size == lastSize && start > lastStart), "order by size");
+    check(size > lastSize || (size == lastSize && start > lastStart), "unsorted by-size B-tree");
     lastStart = start;
     lastSize = size;
     ranges += fingerprint(start, size);
@@ -100,7 +100,7 @@ final class GroupAllocation {
     long start = BigEndian.u32(block, at);
     long size = BigEndian.u32(block, at + Integer.BYTES);
     boolean good = size > 0 && start >= lastEnd && start + size <= superblock.agLength(group);
-    check(good, "order of free blocks");
+    check(good, "free extents out of order");
     check(!used.overlap(start, start + size), "blocks are both free and in use");
     lastEnd = start + size;
     freeBlocks += size;
@@ -118,7 +118,7 @@ final class GroupAllocation {
   private void check(boolean good, String what) throws IOException {
     if (!good) {
       throw volume.malformed(
-          "allocation map is not sound: " + what + " of allocation group " + group);
+          "allocation map is not sound: " + what + " in allocation group " + group);
     }
   }
 }

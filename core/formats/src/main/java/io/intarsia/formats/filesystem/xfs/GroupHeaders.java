@@ -93,7 +93,7 @@ final class GroupHeaders {
     long first = BigEndian.u32(agf, AGF_FLFIRST);
     long last = BigEndian.u32(agf, AGF_FLLAST);
     long count = BigEndian.u32(agf, AGF_FLCOUNT);
-    check(first < size && last < size && count <= size, "places in AGFL");
+    check(first < size && last < size && count <= size, "AGFL indexes");
     check(count == 0 || (first + count - 1) % size == last, "number of blocks in AGFL");
     for (int i = 0; i < count; i++) {
       int at = start + (int) ((first + i) % size) * Integer.BYTES;

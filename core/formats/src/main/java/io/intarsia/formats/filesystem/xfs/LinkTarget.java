@@ -21,19 +21,19 @@ final class LinkTarget {
 
   static byte[] read(Volume volume, RawInode link) throws IOException {
     if (link.size() == 0 || link.size() > SYMLINK_MAX) {
-      throw volume.malformed("inode " + link.number() + ": length of link target");
+      throw volume.malformed("inode " + link.number() + ": invalid symlink length");
     }
     Fork data = link.data();
     if (data.format() == FMT_LOCAL) {
       if (link.size() > data.length()) {
-        throw volume.malformed("inode " + link.number() + ": length of link target");
+        throw volume.malformed("inode " + link.number() + ": invalid symlink length");
       }
       return Arrays.copyOfRange(link.bytes(), data.offset(), data.offset() + (int) link.size());
     }
     LinkTarget result = new LinkTarget(volume, link);
     ExtentMap.visit(volume, link, data, Long.MAX_VALUE, result::extent);
     if (result.done < result.target.length) {
-      throw volume.malformed("inode " + link.number() + ": link target is cut short");
+      throw volume.malformed("inode " + link.number() + ": link target is truncated");
     }
     return result.target;
   }
@@ -44,7 +44,7 @@ final class LinkTarget {
     }
     long most = Math.ceilDiv(SYMLINK_MAX, BASIC_BLOCK) + 1L;
     if (count > most || !written) {
-      throw volume.malformed("inode " + link.number() + ": extent of link target");
+      throw volume.malformed("inode " + link.number() + ": invalid symlink extent");
     }
     String what = "inode " + link.number() + ": link target";
     byte[] bytes = volume.blocks(physical, (int) count, what);
@@ -59,7 +59,7 @@ final class LinkTarget {
               && BigEndian.u32(bytes, REMOTE_OFFSET) == done
               && BigEndian.u32(bytes, REMOTE_BYTES) == here;
       if (!mine) {
-        throw volume.malformed(what + ": header");
+        throw volume.malformed(what + ": bad header");
       }
     }
     System.arraycopy(bytes, header, target, done, here);

@@ -40,7 +40,7 @@ record LogState(boolean clean, @Nullable ByteSource replayed, List<String> notes
       return notReplayed(
           "The log was not replayed: "
               + e.getMessage()
-              + ". What only it holds is not shown; mounting the file system may replay it.");
+              + ". Recent changes may be missing; mounting the file system may replay it.");
     }
   }
 
@@ -49,7 +49,7 @@ record LogState(boolean clean, @Nullable ByteSource replayed, List<String> notes
     int unknown = volume.superblock().logIncompat() & ~LOG_INCOMPAT_KNOWN;
     if (unknown != 0) {
       throw new UnsupportedException(
-          volume.source().description(), "log features 0x" + Integer.toHexString(unknown));
+          volume.source().description(), "unknown log features 0x" + Integer.toHexString(unknown));
     }
   }
 
@@ -80,7 +80,7 @@ record LogState(boolean clean, @Nullable ByteSource replayed, List<String> notes
             .formatted(replay.transactions()));
     if (replay.unfinished() > 0) {
       notes.add(
-          "The log holds changes of files that were not finished, and are not finished here: "
+          "The log holds unfinished file operations, which were not completed: "
               + replay.unfinished()
               + ".");
     }

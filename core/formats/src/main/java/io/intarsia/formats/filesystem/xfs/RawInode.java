@@ -25,7 +25,7 @@ record RawInode(
     long size = BigEndian.i64(b, DI_SIZE);
     long links = b[DI_VERSION] == 1 ? BigEndian.u16(b, DI_ONLINK) : BigEndian.u32(b, DI_NLINK);
     if (size < 0) {
-      throw volume.malformed("inode " + number + ": size");
+      throw volume.malformed("inode " + number + ": invalid size");
     }
     if (links == 0) {
       throw volume.malformed("inode " + number + " is not in use");
@@ -34,7 +34,7 @@ record RawInode(
     int split = (b[DI_FORKOFF] & 0xFF) * FORKOFF_UNIT;
     int end = split == 0 ? b.length : literal + split;
     if (end > b.length) {
-      throw volume.malformed("inode " + number + ": place of the attributes");
+      throw volume.malformed("inode " + number + ": bad attribute fork offset");
     }
     boolean wide = (flags2(b) & DIFLAG2_NREXT64) != 0;
     long extents = wide ? BigEndian.i64(b, DI_BIG_NEXTENTS) : BigEndian.u32(b, DI_NEXTENTS);
@@ -56,16 +56,16 @@ record RawInode(
     }
     boolean five = volume.superblock().describesItself();
     if (five ? b[DI_VERSION] != 3 : b[DI_VERSION] != 1 && b[DI_VERSION] != 2) {
-      throw volume.malformed("inode " + number + ": version " + b[DI_VERSION]);
+      throw volume.malformed("inode " + number + ": bad version " + b[DI_VERSION]);
     }
     if (!five) {
       return;
     }
     if (!BlockHeader.checksumIsRight(b, DI_CRC)) {
-      throw volume.malformed("inode " + number + ": checksum");
+      throw volume.malformed("inode " + number + ": bad checksum");
     }
     if (BigEndian.i64(b, DI_INO) != number || !volume.hasUuid(b, DI_UUID)) {
-      throw volume.malformed("inode " + number + ": of another place or file system");
+      throw volume.malformed("inode " + number + ": wrong inode number or UUID");
     }
   }
 

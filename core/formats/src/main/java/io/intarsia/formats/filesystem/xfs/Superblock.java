@@ -82,13 +82,13 @@ record Superblock(
     int bits = BigEndian.u16(b, SB_VERSIONNUM);
     int version = bits & VERSION_NUMBER_MASK;
     if (version != 4 && version != 5) {
-      throw new UnsupportedException(where, "XFS version " + version);
+      throw new UnsupportedException(where, "unsupported XFS version " + version);
     }
     if (version == 5) {
       check(where, BlockHeader.checksumIsRight(b, SB_CRC), "checksum");
       requireKnown(where, BigEndian.i32(b, SB_FEATURES_INCOMPAT));
     } else if ((bits & VERSION_DIRV2) == 0 || (bits & VERSION_SHARED) != 0) {
-      throw new UnsupportedException(where, "XFS with directories of version 1, or shared");
+      throw new UnsupportedException(where, "unsupported XFS: version 1 directories or shared");
     }
     check(where, b[SB_INPROGRESS] == 0, "state: mkfs did not finish");
     Superblock result = fields(b, bits);
@@ -100,7 +100,7 @@ record Superblock(
     int unknown = incompat & ~INCOMPAT_KNOWN;
     if (unknown != 0) {
       throw new UnsupportedException(
-          where, "XFS incompatible features 0x" + Integer.toHexString(unknown));
+          where, "unsupported XFS features 0x" + Integer.toHexString(unknown));
     }
   }
 

@@ -33,7 +33,7 @@ final class UsedBlocks {
   /** Adds {@code [start, end)}; what is added in order is joined. */
   void add(long start, long end) throws IOException {
     if (start < 0 || end > limit) {
-      throw new MalformedException(where, "block " + start + " in use outside its group");
+      throw new MalformedException(where, "block " + start + " is in use but outside its group");
     }
     long last = count > 0 ? ranges[count - 1] : 0;
     long lastStart = last >>> Integer.SIZE;

@@ -109,7 +109,7 @@ final class Volume {
       return;
     }
     if (!BlockHeader.checksumIsRight(block, header.crc())) {
-      throw malformed(what + ": checksum");
+      throw malformed(what + ": bad checksum");
     }
     verifyOwner(block, header, place, owner, what);
   }
@@ -135,7 +135,7 @@ final class Volume {
             && BigEndian.i64(block, header.blkno()) == place / BASIC_BLOCK
             && hasUuid(block, header.uuid());
     if (!mine) {
-      throw malformed(what + ": block of another place, owner or file system");
+      throw malformed(what + ": wrong block address, owner or UUID");
     }
   }
 

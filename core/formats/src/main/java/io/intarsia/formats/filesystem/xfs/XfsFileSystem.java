@@ -151,7 +151,7 @@ final class XfsFileSystem implements FileSystem {
   private byte[] inlineData(RawInode inode) throws IOException {
     Fork data = inode.data();
     if (inode.size() > data.length()) {
-      throw volume.malformed("inode " + inode.number() + ": more than its inline data");
+      throw volume.malformed("inode " + inode.number() + ": size exceeds its inline data");
     }
     return Arrays.copyOfRange(inode.bytes(), data.offset(), data.offset() + (int) inode.size());
   }

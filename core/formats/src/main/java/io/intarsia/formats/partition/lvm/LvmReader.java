@@ -51,7 +51,7 @@ public final class LvmReader {
     for (Text text : newest.values()) {
       try {
         if (!names.add(text.name())) {
-          throw new MalformedException(text.name(), "two groups have this name");
+          throw new MalformedException(text.name(), "duplicate volume group name");
         }
         volumes.addAll(
             new VolumeGroup(text.name(), text.section(), present).volumes(groupProblems));
@@ -66,7 +66,7 @@ public final class LvmReader {
     try {
       PvHeader header = PvHeader.read(volume.source());
       if (present.putIfAbsent(header.uuid(), volume) != null) {
-        return "another physical volume has its UUID";
+        return "another physical volume has the same UUID";
       }
       return readTexts(volume, header);
     } catch (MalformedException | OutOfRangeException e) {
@@ -96,7 +96,7 @@ public final class LvmReader {
       if (root.isSection(name)) {
         Section group = root.section(name);
         if (!Names.isValid(name)) {
-          throw new MalformedException(where, "LVM's text has a group of an impossible name");
+          throw new MalformedException(where, "invalid volume group name in LVM metadata");
         }
         Text found = new Text(name, group.number("seqno", Long.MAX_VALUE), group);
         newest.merge(group.text("id"), found, (a, b) -> b.number() > a.number() ? b : a);

@@ -35,7 +35,7 @@ final class MetadataArea {
     }
     long size = LittleEndian.i64(header, LvmLayout.MDA_SIZE);
     if (size <= MDA_HEADER_BYTES || !Ranges.fits(area.offset(), size, source.size())) {
-      throw damaged(source, "has an impossible size");
+      throw damaged(source, "has an invalid size");
     }
     long textOffset = LittleEndian.i64(header, LvmLayout.MDA_TEXT_OFFSET);
     long flags = LittleEndian.u32(header, LvmLayout.MDA_TEXT_FLAGS);
@@ -47,14 +47,14 @@ final class MetadataArea {
         || textOffset >= size
         || textSize <= 0
         || textSize > Math.min(LvmLayout.MAX_TEXT_BYTES, size - MDA_HEADER_BYTES)) {
-      throw damaged(source, "has a text of an impossible place or size");
+      throw damaged(source, "has an invalid text offset or size");
     }
     byte[] text = new byte[(int) textSize];
     int first = (int) Math.min(textSize, size - textOffset);
     source.read(area.offset() + textOffset, text, 0, first);
     source.read(area.offset() + MDA_HEADER_BYTES, text, first, text.length - first);
     if (LvmLayout.crc(text, 0, text.length) != LittleEndian.u32(header, LvmLayout.MDA_TEXT_CRC)) {
-      throw damaged(source, "has a text with a wrong checksum");
+      throw damaged(source, "has a bad checksum");
     }
     return new String(text, StandardCharsets.ISO_8859_1);
   }

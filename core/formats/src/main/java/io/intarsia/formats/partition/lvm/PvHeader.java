@@ -67,6 +67,6 @@ record PvHeader(String uuid, List<Area> metadataAreas) {
         metadata = true;
       }
     }
-    throw new MalformedException(source.description(), "the areas in its LVM header have no end");
+    throw new MalformedException(source.description(), "unterminated area list in the LVM header");
   }
 }

@@ -50,7 +50,7 @@ final class Section {
     if (values.get(name) instanceof Value.Amount(long number) && number >= 0 && number <= max) {
       return number;
     }
-    throw missing("sound number", name);
+    throw missing("valid number", name);
   }
 
   String text(String name) throws MalformedException {
@@ -68,6 +68,6 @@ final class Section {
   }
 
   private MalformedException missing(String what, String name) {
-    return new MalformedException(where, "LVM's text has no " + what + " '" + name + "'");
+    return new MalformedException(where, "LVM metadata has no " + what + " '" + name + "'");
   }
 }

@@ -43,7 +43,7 @@ final class TextParser {
       }
       if (text.charAt(at) == '}') {
         if (depth == 0) {
-          throw wrong("has a brace too many");
+          throw wrong("has unbalanced braces");
         }
         at++;
         return section;
@@ -65,7 +65,7 @@ final class TextParser {
       skipBlanks();
       section.put(name, value(0));
     } else {
-      throw wrong("has '" + sign + "' after a name");
+      throw wrong("has an unexpected '" + sign + "' after a name");
     }
   }
 
@@ -75,7 +75,7 @@ final class TextParser {
       at++;
     }
     if (at == start) {
-      throw wrong("has no name where one is due");
+      throw wrong("is missing a name");
     }
     return text.substring(start, at);
   }
@@ -137,7 +137,7 @@ final class TextParser {
 
   private char next() throws MalformedException {
     if (at == text.length()) {
-      throw wrong("ends early");
+      throw wrong("is truncated");
     }
     return text.charAt(at++);
   }
@@ -157,6 +157,6 @@ final class TextParser {
   }
 
   private MalformedException wrong(String what) {
-    return new MalformedException(where, "LVM's text " + what);
+    return new MalformedException(where, "LVM metadata " + what);
   }
 }

@@ -115,7 +115,7 @@ final class VolumeGroup {
       }
       length += bytes;
       if (length < 0 || length > Long.MAX_VALUE / 2) {
-        throw new MalformedException(path, "its length is impossible");
+        throw new MalformedException(path, "invalid volume size");
       }
     }
     VolumeMap map = problem == null ? new VolumeMap(segments) : null;
@@ -125,7 +125,7 @@ final class VolumeGroup {
 
   private long multiply(long extents) throws MalformedException {
     if (extents > Long.MAX_VALUE / 4 / Math.max(1, extentBytes)) {
-      throw new MalformedException(name, "a segment has an impossible number of extents");
+      throw new MalformedException(name, "a segment has an invalid number of extents");
     }
     return extents * extentBytes;
   }
@@ -144,13 +144,13 @@ final class VolumeGroup {
     List<Section.Value> stripes = segment.array("stripes");
     int count = stripes.size() / 2;
     if (stripes.size() % 2 != 0 || count == 0 || count > LvmLayout.MAX_STRIPES || bytes == 0) {
-      throw new MalformedException(path, "a segment has an impossible number of stripes");
+      throw new MalformedException(path, "a segment has an invalid number of stripes");
     }
     long stripeBytes = bytes;
     if (count > 1) {
       stripeBytes = segment.number("stripe_size", MAX_EXTENT_SECTORS) * LvmLayout.SECTOR;
       if (stripeBytes == 0 || bytes % count != 0 || bytes / count % stripeBytes != 0) {
-        throw new MalformedException(path, "a segment's stripes do not fit its length");
+        throw new MalformedException(path, "segment length does not match its stripes");
       }
     }
     List<Long> areas = new ArrayList<>(count);
@@ -165,7 +165,7 @@ final class VolumeGroup {
     if (!(member instanceof Section.Value.Text(String memberName))
         || !(extent instanceof Section.Value.Amount(long firstExtent))
         || firstExtent < 0) {
-      throw new MalformedException(path, "a stripe names no place");
+      throw new MalformedException(path, "a stripe has no valid location");
     }
     Member volume = member(memberName);
     PhysicalVolume here = volume.here();
@@ -175,7 +175,7 @@ final class VolumeGroup {
     }
     long offset = volume.dataOffset() + multiply(firstExtent);
     if (!Ranges.fits(offset, bytes, here.source().size())) {
-      throw new MalformedException(path, "a segment leaves its physical volume");
+      throw new MalformedException(path, "a segment extends beyond its physical volume");
     }
     return here.place() + offset;
   }

@@ -82,7 +82,7 @@ class ExfatDamageTest {
     made.add(0, "twin", new ExfatImage.Entry(16, 1, cluster, 8192, 8192));
     made.add(cluster, "below", new ExfatImage.Entry(0, 3, made.allocate(9), 30_000, 30_000));
     image = made.bytes();
-    assertListingIsDamaged("part of another directory");
+    assertListingIsDamaged("shared with another directory");
   }
 
   @Test
@@ -106,7 +106,7 @@ class ExfatDamageTest {
   @Test
   void directoriesInFreeClusters() throws IOException {
     image[bitmapByteOf(clusterOf(sub))] = 0;
-    assertListingIsDamaged("counts as free");
+    assertListingIsDamaged("is marked free");
   }
 
   private int clusterOf(int place) {
@@ -163,7 +163,7 @@ class ExfatDamageTest {
       HostileWalk.damaged(new ExfatReader(), Arrays.copyOf(image, length));
     }
     image = Arrays.copyOf(image, image.length - (1 << 20));
-    assertNoFreeSpace("cut short");
+    assertNoFreeSpace("truncated");
   }
 
   @Test

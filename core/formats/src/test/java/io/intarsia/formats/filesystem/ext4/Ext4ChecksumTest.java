@@ -118,6 +118,6 @@ class Ext4ChecksumTest {
     FileSystem fileSystem = ExtImage.open(bytes);
     assertThatThrownBy(() -> fileSystem.freeSpace((offset, length) -> {}))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("checksum of the superblock");
+        .hasMessageContaining("bad superblock checksum");
   }
 }

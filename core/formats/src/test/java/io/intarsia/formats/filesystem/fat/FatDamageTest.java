@@ -95,7 +95,7 @@ class FatDamageTest {
               }
             })
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("many times over");
+        .hasMessageContaining("too many cross-linked clusters");
   }
 
   @Test
@@ -107,7 +107,7 @@ class FatDamageTest {
     FileSystem fileSystem = FatImage.open(image);
     assertThatThrownBy(() -> Survey.inodes(fileSystem))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("part of another directory");
+        .hasMessageContaining("shared with another directory");
   }
 
   @Test

@@ -82,7 +82,7 @@ class IsoDamageTest {
     LittleEndian.put32(image, entry + 20, 28);
     assertThatThrownBy(() -> Survey.inodes(IsoImage.open(image)))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("without end");
+        .hasMessageContaining("too many system use continuation areas");
   }
 
   @Test
@@ -108,7 +108,7 @@ class IsoDamageTest {
     LittleEndian.put32(image, root * 2048 + 10, 2 * 2048);
     assertThatThrownBy(() -> Survey.inodes(IsoImage.open(image)))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("part of another directory");
+        .hasMessageContaining("shared with another directory");
   }
 
   @Test

@@ -146,7 +146,7 @@ class NtfsDamageTest {
     FileSystem fileSystem = NtfsImage.open(image);
     assertThatThrownBy(() -> fileSystem.inode(fragments.number()))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("not its own");
+        .hasMessageContaining("another file's record");
   }
 
   @Test

@@ -53,12 +53,12 @@ class ReiserDamageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "44, 0, blocks of 0 bytes",
-    "44, 3000, blocks of 3000 bytes",
-    "72, 1, format number 1",
+    "44, 0, block size of 0 bytes",
+    "44, 3000, block size of 3000 bytes",
+    "72, 1, ReiserFS format 1",
     "8, 0, block 0 lies outside",
     "8, 60000, block 60000 lies outside",
-    "8, 65, block 65 is no node",
+    "8, 65, block 65 is not a valid tree node",
   })
   void superblocks(int field, int value, String message) {
     LittleEndian.put16(image, SUPERBLOCK + field, value);
@@ -67,16 +67,16 @@ class ReiserDamageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/new/long-link, STAT_DATA, 8, 2000, longer than a block",
-    "/new/of-size-7, STAT_DATA, 0, 0, no known type",
+    "/new/long-link, STAT_DATA, 8, 2000, longer than one block",
+    "/new/of-size-7, STAT_DATA, 0, 0, an unknown type",
     "/new/of-size-7, STAT_DATA, 14, 32768, a negative size",
-    "/new/of-size-7, STAT_DATA, 0, 16384, data of a file",
-    "/new/a, STAT_DATA, 0, 32768, an item that is no data",
+    "/new/of-size-7, STAT_DATA, 0, 16384, a file data item",
+    "/new/a, STAT_DATA, 0, 32768, an item of the wrong type",
     "/new/of-size-70001, INDIRECT, 2, 9, lies outside",
-    "/new/a, DIRECTORY, 12, 0, names that overlap",
-    "/new/a, DIRECTORY, 28, 60000, names that overlap",
+    "/new/a, DIRECTORY, 12, 0, overlapping names",
+    "/new/a, DIRECTORY, 28, 60000, overlapping names",
     "/new/a, DIRECTORY, 42, 77, does not exist",
-    "/new/a, DIRECTORY, 38, 32768, an entry for",
+    "/new/a, DIRECTORY, 38, 32768, an invalid entry for",
   })
   void items(String path, Key.Type type, int field, int value, String message) throws IOException {
     LittleEndian.put16(image, body(path, type) + field, value);
@@ -97,7 +97,7 @@ class ReiserDamageTest {
     int children = root * BLOCK + 24 + 16 * LittleEndian.u16(image, root * BLOCK + 2);
     LittleEndian.put32(image, children + 8, itself ? root : LittleEndian.i32(image, children));
     assertThatThrownBy(() -> ReiserImage.items(image))
-        .hasMessageContaining("does not fit its place");
+        .hasMessageContaining("inconsistent with its parent");
   }
 
   @Test
@@ -125,15 +125,15 @@ class ReiserDamageTest {
         };
     image[BITMAP + block / 8] ^= (byte) (1 << block % 8);
     LittleEndian.put32(image, SUPERBLOCK + 4, LittleEndian.i32(image, SUPERBLOCK + 4) + 1);
-    assertNothingIsFree("block " + block + " is used but not marked so");
+    assertNothingIsFree("block " + block + " is in use but marked free");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "4, 1, counts other free blocks",
+    "4, 1, free block count",
     "50, 2, not unmounted",
     "62, 1, needs repair",
-    "0, 5000, cut short"
+    "0, 5000, truncated"
   })
   void freeSpaceThatIsNotSound(int field, int value, String message) {
     LittleEndian.put16(image, SUPERBLOCK + field, value);
@@ -160,7 +160,7 @@ class ReiserDamageTest {
     assertThat(fileSystem.notes())
         .singleElement()
         .asString()
-        .contains("would write block " + target);
+        .contains("refers to invalid block " + target);
     assertThat(Survey.inodes(fileSystem)).containsKey("/rewritten");
   }
 

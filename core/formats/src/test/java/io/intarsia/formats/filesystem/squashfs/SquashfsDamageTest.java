@@ -48,10 +48,10 @@ class SquashfsDamageTest {
   @CsvSource({
     "12, 131073, block size",
     "22, 21, block size",
-    "40, 99999999, a file system of",
-    "64, 1, a table outside",
-    "72, 99999999, a table outside",
-    "48, 5, a table outside",
+    "40, 99999999, bad file system size",
+    "64, 1, a table lies outside",
+    "72, 99999999, a table lies outside",
+    "48, 5, a table lies outside",
   })
   void superblocks(int field, int value, String message) throws IOException {
     byte[] image = image("");

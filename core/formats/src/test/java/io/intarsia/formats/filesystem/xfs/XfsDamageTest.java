@@ -89,7 +89,7 @@ class XfsDamageTest {
     int freeBlocks = SECTOR + 52;
     BigEndian.put32(counted, freeBlocks, BigEndian.i32(counted, freeBlocks) + 1);
     XfsImage.seal(counted, SECTOR, SECTOR, 216);
-    assertNoFreeSpace(XfsImage.open(counted), "number of free blocks");
+    assertNoFreeSpace(XfsImage.open(counted), "wrong free block count");
     byte[] overlapping = image.clone();
     int log = BigEndian.i32(image, 52);
     int tree = BigEndian.i32(image, SECTOR + 16) * 1024;
@@ -122,7 +122,7 @@ class XfsDamageTest {
     FileSystem damaged = XfsImage.open(image);
     assertThatThrownBy(damaged::root)
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("inode " + root + ": checksum");
+        .hasMessageContaining("inode " + root + ": bad checksum");
     for (long number : List.of(0L, -1L, root + 100_000, Long.MAX_VALUE, 1L << 40)) {
       assertThatThrownBy(() -> whole.inode(number)).isInstanceOf(MalformedException.class);
     }

@@ -84,7 +84,7 @@ final class ReadAhead implements AutoCloseable {
       fillingBytes = 0;
     }
     if (givenUp) {
-      throw new InterruptedIOException("the tree is not wanted any more");
+      throw new InterruptedIOException("indexing was cancelled");
     }
   }
 

@@ -143,7 +143,7 @@ final class TreeReader {
       enter(found, visitor);
     } else {
       problems.add(
-          fs.type() + ": a directory has two names or lies below " + MAX_DEPTH + " others");
+          fs.type() + ": a directory is hard-linked or over " + MAX_DEPTH + " levels deep");
     }
   }
 
@@ -157,7 +157,7 @@ final class TreeReader {
   private void hold(byte[] name) throws MalformedException {
     long bytes = (long) name.length + ENTRY_BYTES;
     if (bytes > MAX_NAME_BYTES - nameBytes) {
-      throw new MalformedException(fs.type(), "directories with more names than can be listed");
+      throw new MalformedException(fs.type(), "too many directory entries to index");
     }
     nameBytes += bytes;
   }
@@ -180,7 +180,7 @@ final class TreeReader {
       if (distinct.isEmpty() || !Arrays.equals(distinct.getLast().name, child.name)) {
         distinct.add(child);
       } else {
-        problems.add(fs.type() + ": a directory has one name twice");
+        problems.add(fs.type() + ": a directory has duplicate entries");
       }
     }
     return distinct;

@@ -87,7 +87,7 @@ final class Drops {
         place.name(),
         () -> {
           if (swap.lastPage() == 0) {
-            throw new MalformedException(place.name(), "its header does not say how long it is");
+            throw new MalformedException(place.name(), "its header has no valid size");
           }
           requireAlone(place, map);
           map.visit(
@@ -108,11 +108,11 @@ final class Drops {
         where,
         () -> {
           if (map == null || contents.isElsewhere(file.content())) {
-            throw new UnsupportedException(where, "its bytes do not lie in place");
+            throw new UnsupportedException(where, "its data is not stored in plain extents");
           }
           requireAlone(place, map);
           if (owned.isDisputed(file.content())) {
-            throw new MalformedException(where, "another file has some of its bytes");
+            throw new MalformedException(where, "it shares blocks with another file");
           }
           contents.visitClaims(
               file.content(),
@@ -142,7 +142,7 @@ final class Drops {
   /** Physical volumes contain the logical volumes, so that overlap does not count. */
   private void requireAlone(Place place, VolumeMap map) throws MalformedException {
     if (Areas.overlapsItself(map)) {
-      throw new MalformedException(place.name(), "it has some bytes twice");
+      throw new MalformedException(place.name(), "its extents overlap");
     }
     for (PlacePlan other : places) {
       VolumeMap theirs = other.place().map();

@@ -162,7 +162,7 @@ final class FileSystemWalk {
   private int claim(ReadInode read) throws IOException {
     Inode file = read.inode();
     if (file.size() > PlanLimits.MAX_CONTENT_BYTES) {
-      problems.add(fs.type() + ": a file says it has " + file.size() + " bytes");
+      problems.add(fs.type() + ": a file has an invalid size of " + file.size() + " bytes");
       return ContentOfInode.NONE;
     }
     Claims claims = state.claims();
@@ -200,14 +200,14 @@ final class FileSystemWalk {
   private void requireClaimable(long bytes) throws MalformedException {
     claimedBytes += bytes;
     if (claimedBytes > PlanLimits.claimable(place.length()) || !state.totals().claim(bytes)) {
-      throw new MalformedException(fs.type(), "files claim many times the bytes of their disk");
+      throw new MalformedException(fs.type(), "file extents far exceed the disk size");
     }
   }
 
   private void requireMakeable(long bytes) throws MalformedException {
     madeBytes += bytes;
     if (madeBytes > PlanLimits.makeable(place.length()) || !state.totals().make(bytes)) {
-      throw new MalformedException(fs.type(), "files are many times as large as their disk");
+      throw new MalformedException(fs.type(), "the total file size far exceeds the disk size");
     }
   }
 }

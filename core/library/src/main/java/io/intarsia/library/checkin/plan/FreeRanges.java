@@ -33,7 +33,7 @@ final class FreeRanges implements FileSystem.RangeVisitor {
   private void hide(long disk, long bytes) throws MalformedException {
     int next = owned.firstEndingAfter(disk);
     if (next < owned.size() && owned.disk(next) < disk + bytes) {
-      throw new MalformedException(place.name(), "its allocation map calls a file's blocks free");
+      throw new MalformedException(place.name(), "its allocation map marks used blocks as free");
     }
     hidden.add(disk, disk + bytes);
   }

@@ -7,6 +7,6 @@ public final class PlanStoppedException extends IOException {
   private static final long serialVersionUID = 1L;
 
   PlanStoppedException() {
-    super("the plan is not wanted any more");
+    super("the disk scan was cancelled");
   }
 }

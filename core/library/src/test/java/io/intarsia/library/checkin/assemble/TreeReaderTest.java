@@ -44,6 +44,6 @@ class TreeReaderTest {
     int[] steps = new int[1];
     new TreeReader(fs, null, problems).read(_ -> steps[0]++);
     assertThat(steps[0]).isLessThan(5);
-    assertThat(problems.summary()).contains("more names than can be listed");
+    assertThat(problems.summary()).contains("too many directory entries");
   }
 }

@@ -82,7 +82,7 @@ class DropsTest {
     fs.free(0, 10).free(35, 6);
 
     assertThat(plan())
-        .containsExactly("free space kept: p1: its allocation map calls a file's blocks free");
+        .containsExactly("free space kept: p1: its allocation map marks used blocks as free");
   }
 
   @Test

@@ -70,7 +70,7 @@ final class BufferReplay {
     }
     int length = blocks * BASIC_BLOCK;
     check(length > 0 && length <= MAX_BUFFER, "length of a buffer");
-    check(place >= 0 && place <= Long.MAX_VALUE / BASIC_BLOCK, "place of a buffer");
+    check(place >= 0 && place <= Long.MAX_VALUE / BASIC_BLOCK, "buffer address");
     long start = place * BASIC_BLOCK;
     overlay.require(start, length);
     if (!isNewerOnDisk(start, lsn)) {
@@ -106,7 +106,7 @@ final class BufferReplay {
   private void copy(LogItem item, byte[] format, long start, int length) throws IOException {
     int bits = length / BLF_CHUNK;
     long words = LittleEndian.u32(format, BLF_MAP_SIZE);
-    check(words <= (format.length - BLF_DATA_MAP) / Integer.BYTES, "map of a buffer");
+    check(words <= (format.length - BLF_DATA_MAP) / Integer.BYTES, "buffer bitmap");
     int region = 1;
     int bit = next(format, 0, bits, words, true);
     while (bit < bits) {

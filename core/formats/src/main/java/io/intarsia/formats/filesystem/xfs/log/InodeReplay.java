@@ -43,8 +43,8 @@ final class InodeReplay {
     check(item.regions() > 1, "number of regions");
     byte[] core = item.region(1);
     check(core.length >= (coreSize == CORE_V2 ? DI_NEXT_UNLINKED : CORE_V3), "length of the core");
-    check(BigEndian.u16(inode, 0) == DI_MAGIC, "place, where no inode is");
-    check(LittleEndian.u16(core, 0) == DI_MAGIC, "magic of the core");
+    check(BigEndian.u16(inode, 0) == DI_MAGIC, "inode address");
+    check(LittleEndian.u16(core, 0) == DI_MAGIC, "core magic number");
     check(core[DI_VERSION] == 3 == geometry.describesItself(), "version");
     if (isNewerOnDisk(inode, core, lsn)) {
       return true;
@@ -76,7 +76,7 @@ final class InodeReplay {
   private void forks(LogItem item, int fields, byte[] inode) throws IOException {
     int split = (inode[DI_FORKOFF] & 0xFF) * FORKOFF_UNIT;
     int end = split == 0 ? inode.length : coreSize + split;
-    check(end <= inode.length, "place of the attributes");
+    check(end <= inode.length, "attribute fork offset");
     int region = 2;
     if ((fields & ILOG_DFORK) != 0 && region < item.regions()) {
       fork(item.region(region++), (fields & ILOG_DBROOT) != 0, inode, coreSize, end);

@@ -32,7 +32,7 @@ final class Intents {
       default -> {
         if (type < LI_EFI_RT || type > LI_CUD_RT) {
           throw new UnsupportedException(
-              where, "item of type 0x" + Integer.toHexString(type) + " in the log");
+              where, "unsupported item type 0x" + Integer.toHexString(type) + " in the log");
         }
       }
     }

@@ -81,7 +81,7 @@ final class LogHead {
         head = block;
       }
     }
-    throw new MalformedException(ring.description(), "no record at the end");
+    throw new MalformedException(ring.description(), "no record at the log head");
   }
 
   /** The last record before the first one in flight that has a wrong checksum. */
@@ -99,7 +99,7 @@ final class LogHead {
       record = recordBefore(record);
     }
     if (torn) {
-      throw new MalformedException(ring.description(), "wrong checksums at the end");
+      throw new MalformedException(ring.description(), "bad checksums at the log head");
     }
     return sound;
   }

@@ -59,7 +59,7 @@ final class LogItem {
       length += pieces[i];
     }
     if (length > MAX_REGION) {
-      throw new MalformedException(log.description(), "bad length of a region");
+      throw new MalformedException(log.description(), "bad region length");
     }
     byte[] bytes = new byte[(int) length];
     int done = 0;
@@ -75,7 +75,7 @@ final class LogItem {
   byte[] format(int length) throws IOException {
     byte[] format = region(0);
     if (format.length < length) {
-      throw new MalformedException(log.description(), "item is cut short");
+      throw new MalformedException(log.description(), "item is truncated");
     }
     return format;
   }

@@ -45,7 +45,7 @@ record LogRecord(
     }
     for (int i = 0; i < UUID_LENGTH; i++) {
       if (header[H_FS_UUID + i] != uuid[i]) {
-        throw new MalformedException(ring.description(), "record of another file system");
+        throw new MalformedException(ring.description(), "record belongs to another file system");
       }
     }
     return new LogRecord(

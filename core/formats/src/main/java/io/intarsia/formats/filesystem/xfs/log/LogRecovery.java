@@ -69,14 +69,14 @@ public final class LogRecovery {
       LogRecord record = LogRecord.read(ring, block, geometry.uuid());
       left -= record.blocks();
       if (record.lsn() != lsn || left < 0) {
-        throw malformed("number of a record", block);
+        throw malformed("record sequence number", block);
       }
       if (BigEndian.i32(record.header(), H_FMT) != FMT_LINUX_LE) {
-        throw new UnsupportedException(ring.description(), "log of a big-endian machine");
+        throw new UnsupportedException(ring.description(), "big-endian logs are not supported");
       }
       RecordBody body = RecordBody.read(ring, record);
       if (!body.checksumIsRight()) {
-        throw malformed("checksum of a record", block);
+        throw malformed("record checksum", block);
       }
       open.add(record, log.open(record, body));
       if (block == last.block()) {

@@ -37,7 +37,7 @@ final class NewInodes {
             && block < geometry.agBlocks()
             && group * geometry.agBlocks() <= overlay.size() >> geometry.blockLog();
     if (!sensible) {
-      throw new MalformedException(overlay.description(), "log: bad place of new inodes");
+      throw new MalformedException(overlay.description(), "log: bad address of new inodes");
     }
     long start = (group * geometry.agBlocks() + block) << geometry.blockLog();
     overlay.require(start, bytes);

@@ -54,7 +54,7 @@ final class Overlay extends OverlaySource {
   void require(long offset, long length) throws MalformedException {
     if (!Ranges.fits(offset, length, size())) {
       throw new MalformedException(
-          description(), "the log changes what lies outside the file system, at " + offset);
+          description(), "the log writes outside the file system at offset " + offset);
     }
   }
 
@@ -98,7 +98,7 @@ final class Overlay extends OverlaySource {
     }
     if (total > MAX_PACKED) {
       throw new UnsupportedException(
-          description(), "more than 64 MiB of packed changes in the log");
+          description(), "more than 64 MiB of compressed changes in the log");
     }
   }
 

@@ -37,10 +37,10 @@ final class Transactions {
       int flags = body[at + OP_FLAGS] & 0xFF & ~OP_END;
       at += OP_HEADER_SIZE;
       check(length <= body.length - at, "length of an operation");
-      check(client == CLIENT_TRANSACTION || client == CLIENT_LOG, "client of an operation");
+      check(client == CLIENT_TRANSACTION || client == CLIENT_LOG, "operation client ID");
       Transaction transaction = open.get(id);
       if (flags == OP_START) {
-        check(transaction == null, "beginning of a transaction");
+        check(transaction == null, "transaction start");
         start(id, record.lsn());
       } else if (transaction != null) {
         operation(
@@ -80,7 +80,7 @@ final class Transactions {
     held += more;
     if (held > MAX_HELD_BYTES) {
       throw new UnsupportedException(
-          log.description(), "transactions that take more than " + (MAX_HELD_BYTES >> 20) + " MiB");
+          log.description(), "transactions exceed " + (MAX_HELD_BYTES >> 20) + " MiB");
     }
   }
 
