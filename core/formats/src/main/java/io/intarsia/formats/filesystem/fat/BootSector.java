@@ -81,8 +81,7 @@ record BootSector(
     clusters = Math.min(Math.min(clusters, room), width == 32 ? 0x0FFFFFF5L : MAX_FAT16);
     check(where, clusters > 0, "number of clusters");
     if (is32 && LittleEndian.u16(b, BPB_VERSION) != 0) {
-      throw new UnsupportedException(
-          where, "bad FAT32 version " + LittleEndian.u16(b, BPB_VERSION));
+      throw new UnsupportedException(where, "bad FAT version " + LittleEndian.u16(b, BPB_VERSION));
     }
     int flags = is32 ? LittleEndian.u16(b, BPB_EXT_FLAGS) : 0;
     boolean mirrored = (flags & EXT_FLAGS_NOT_MIRRORED) == 0;
