@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,38 @@ class ClusterTest {
   void encrypted() throws Exception {
     String key = Files.writeString(home.resolve("key"), KEY).toString();
     spendADay("--encrypt", "--key-file", key);
+  }
+
+  @Test
+  void aLargeFileHasSmallFramesThatAreFetchedTogether() throws Exception {
+    String store = cluster.create();
+    Path one = cluster.host(store, home.resolve("one"));
+    Path other = cluster.host(store, home.resolve("other"));
+    String[] key = {"--key-file", Files.writeString(home.resolve("key"), KEY).toString()};
+    int chunks = 512;
+    byte[] table = new byte[chunks << 16];
+    Random random = new Random(1);
+    for (int at = 0; at < table.length; at += 64) {
+      table[at] = (byte) (1 + random.nextInt(255));
+    }
+    Path tree = Files.createDirectory(home.resolve("tree"));
+    run(one, key, "init", "--encrypt");
+    for (int version = 1; version <= 2; version++) {
+      for (int at = 100; at < table.length; at += 2 << 16) {
+        table[at] = (byte) version;
+      }
+      Files.write(tree.resolve("table"), table);
+      run(one, key, "checkin", image(tree, "48m").toString(), "db");
+    }
+    assertDisk(other, key, "db@2");
+    try (Stream<Path> ranges = Files.walk(home.resolve("other/local/cache"))) {
+      assertThat(ranges.filter(Files::isRegularFile).count()).isBetween(1L, chunks / 8L);
+    }
+    assertThat(run(other, key, "optimize", "--dry-run").text()).contains("amplification is 1.0");
+    run(other, key, "remove", "db@1");
+    run(other, key, "gc");
+    assertDisk(one, key, "db@2");
+    run(one, key, "verify");
   }
 
   @Test
@@ -167,9 +200,14 @@ class ClusterTest {
     new Random(1).nextBytes(noise);
     Files.write(tree.resolve("noise"), noise);
     Files.writeString(tree.resolve("hostname"), "here\n");
+    return image(tree, "8m");
+  }
+
+  private Path image(Path tree, String size) throws Exception {
     Path image = home.resolve("disk.raw");
+    Files.deleteIfExists(image);
     ProcessBuilder builder =
-        new ProcessBuilder("mke2fs", "-q", "-t", "ext4", "-d", tree + "", image + "", "8m");
+        new ProcessBuilder("mke2fs", "-q", "-t", "ext4", "-d", tree + "", image + "", size);
     builder.environment().merge("PATH", ":/usr/sbin:/sbin", String::concat);
     assertThat(builder.inheritIO().start().waitFor()).isZero();
     disk = Files.readAllBytes(image);

@@ -35,6 +35,11 @@ public final class CachedBlob implements Blob {
   }
 
   @Override
+  public boolean isRemote() {
+    return true;
+  }
+
+  @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     if (position < 0 || position > row.size() - length) {
       throw new EOFException(key + " ends at byte " + row.size());

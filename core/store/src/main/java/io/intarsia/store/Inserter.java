@@ -37,6 +37,7 @@ public final class Inserter implements AutoCloseable {
   private final PendingIndex pending = new PendingIndex();
   private final Pipeline pipeline;
   private final Set<PackId> referenced = new HashSet<>();
+  private final int chunkSize;
   private final BaseChoice baseChoice;
   private final BasesOfChunks basesOfChunks;
   private @Nullable PackId lastReferenced;
@@ -51,6 +52,7 @@ public final class Inserter implements AutoCloseable {
   Inserter(Store store, StoreParts parts, Executor compressors) {
     this.store = store;
     this.parts = parts;
+    this.chunkSize = store.settings().options().chunkSize();
     this.baseChoice = new BaseChoice(store.settings().options().frameSize());
     this.basesOfChunks = new BasesOfChunks(parts.index()::places, parts.packs());
     this.pipeline = parts.pipeline(store.settings(), compressors, pending);
@@ -92,13 +94,31 @@ public final class Inserter implements AutoCloseable {
   public boolean putChunk(
       Fingerprint fingerprint, byte[] bytes, int offset, int length, Resembled.Source like)
       throws IOException {
+    return putChunk(fingerprint, bytes, offset, length, like, false);
+  }
+
+  /**
+   * With {@code inSmallFrame}, a full chunk gets a frame of its own, so that it is cheap to read
+   * alone and as a delta base. A chunk whose base has such a frame always gets one.
+   */
+  public boolean putChunk(
+      Fingerprint fingerprint,
+      byte[] bytes,
+      int offset,
+      int length,
+      Resembled.Source like,
+      boolean inSmallFrame)
+      throws IOException {
     checkPut(length);
     if (reference(fingerprint)) {
       return false;
     }
     checkpointIfFull();
-    Base base = base(like.resembled(), length);
-    if (base == null) {
+    Located located = base(like.resembled(), length);
+    Base base = located == null ? null : located.base;
+    if (length == chunkSize && (located == null ? inSmallFrame : located.isInSmallFrame)) {
+      pipeline.addSmallFrame(fingerprint, bytes, offset, length, base);
+    } else if (base == null) {
       pipeline.addChunk(fingerprint, bytes, offset, length);
     } else {
       pipeline.addChunk(fingerprint, bytes, offset, length, base);
@@ -129,8 +149,10 @@ public final class Inserter implements AutoCloseable {
     }
   }
 
+  private record Located(Base base, boolean isInSmallFrame) {}
+
   /** Chooses a delta base, which gc must keep until the new chunk is published. */
-  private @Nullable Base base(@Nullable Resembled like, int length) throws IOException {
+  private @Nullable Located base(@Nullable Resembled like, int length) throws IOException {
     if (like == null) {
       return null;
     }
@@ -146,16 +168,21 @@ public final class Inserter implements AutoCloseable {
     }
     if (place == null
         || view.condemned().state(place.frame().pack()) != 0
-        || place.length() > store.settings().options().frameSize()
-        || !baseChoice.isWorth(place.frame(), length, like.run())) {
+        || place.length() > store.settings().options().frameSize()) {
       return null;
     }
     Base base = new Base(chunk, place.length(), (int) place.storedLength());
-    if (!pipeline.trusts(base, length)) {
+    boolean isSmall = length == chunkSize && place.isSmallFrame(chunkSize);
+    boolean isWorth =
+        isSmall
+            ? pipeline.trustsSmallFrame(length)
+            : baseChoice.isWorth(place.frame(), length, like.run())
+                && pipeline.trusts(base, length);
+    if (!isWorth) {
       return null;
     }
     referenced.add(place.frame().pack());
-    return base;
+    return new Located(base, isSmall);
   }
 
   /**

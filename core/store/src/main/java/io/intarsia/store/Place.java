@@ -6,4 +6,9 @@ public record Place(FrameId frame, int offset, int length) {
   public double storedLength() {
     return (double) length * frame.storedLength() / frame.plainLength();
   }
+
+  /** Whether this is a full chunk with a frame of its own. */
+  public boolean isSmallFrame(int chunkSize) {
+    return length == chunkSize && frame.plainLength() == chunkSize;
+  }
 }

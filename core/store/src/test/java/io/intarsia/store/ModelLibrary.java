@@ -9,6 +9,7 @@ import io.intarsia.store.gc.RootsSource;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +33,9 @@ final class ModelLibrary implements RootsSource {
   ModelLibrary(long seed) {
     random = new Random(seed);
     for (int i = 0; i < 400; i++) {
-      pool.add(i % 2 == 0 ? Samples.chunk(random) : Samples.like(pool.getLast(), random));
+      byte[] chunk = i % 2 == 0 ? Samples.chunk(random) : Samples.like(pool.getLast(), random);
+      // full chunks, for small frames
+      pool.add(i % 8 == 0 ? Arrays.copyOf(chunk, Samples.SMALL.chunkSize()) : chunk);
     }
   }
 
@@ -79,7 +82,8 @@ final class ModelLibrary implements RootsSource {
             bytes,
             0,
             bytes.length,
-            () -> new Resembled(Samples.fingerprint(pool.get(number ^ 1)), 4L * bytes.length));
+            () -> new Resembled(Samples.fingerprint(pool.get(number ^ 1)), 4L * bytes.length),
+            number % 16 < 8);
         plain.put(fingerprint, bytes);
         files.add(fingerprint);
         chunks.add(fingerprint);

@@ -25,7 +25,7 @@ public final class GcReport {
       text.line(
           (result.dryRun() ? "would use an extra " : "used an extra ")
               + Sizes.text(-freed)
-              + " temporarily");
+              + (result.waitingBytes() > 0 ? " temporarily" : ""));
     } else {
       text.line((result.dryRun() ? "would free " : "freed ") + Sizes.text(freed));
     }

@@ -8,19 +8,23 @@ import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.HostCache;
+import io.intarsia.store.PackId;
 import io.intarsia.store.StoreParts;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import io.intarsia.store.read.PackReader;
+import io.intarsia.store.read.RemoteBlocks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -55,6 +59,11 @@ public final class FillHost {
     private final RecentlyUsed<FrameId, List<FrameId>> needed =
         new RecentlyUsed<>(100_000, List::size);
 
+    /** Small frames are cached in blocks. The first frame seen in a block stands for all of it. */
+    private final Map<Block, FrameId> blocks = new HashMap<>();
+
+    private record Block(PackId pack, long number) {}
+
     Frames(DefaultVersions versions, StoreParts parts) {
       this.versions = versions;
       this.parts = parts;
@@ -69,10 +78,20 @@ public final class FillHost {
     private List<FrameId> withBases(FrameId frame) throws IOException {
       Set<FrameId> frames = new LinkedHashSet<>();
       for (Fingerprint base : parts.packs().bases(frame)) {
-        frames.add(versions.locate(base).frame());
+        add(versions.locate(base).frame(), frames);
       }
-      frames.add(frame);
+      add(frame, frames);
       return List.copyOf(frames);
+    }
+
+    private void add(FrameId frame, Set<FrameId> frames) {
+      if (!RemoteBlocks.covers(frame)) {
+        frames.add(frame);
+        return;
+      }
+      for (long number = RemoteBlocks.first(frame); number <= RemoteBlocks.last(frame); number++) {
+        frames.add(blocks.computeIfAbsent(new Block(frame.pack(), number), _ -> frame));
+      }
     }
 
     @Override
@@ -83,7 +102,7 @@ public final class FillHost {
 
     @Override
     public int bytes(FrameId frame) {
-      int stored = frame.storedLength();
+      int stored = RemoteBlocks.fetchedBytes(frame);
       return stored + (parts.keys().isEncrypted() ? SEAL_BYTES + stored / 512 : Long.BYTES);
     }
   }

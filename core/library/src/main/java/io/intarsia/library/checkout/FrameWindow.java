@@ -7,7 +7,9 @@ import io.intarsia.store.FrameId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -21,10 +23,16 @@ public final class FrameWindow {
   /** About 40 MB of places. */
   public static final int MAX_PIECES = 1 << 18;
 
+  private static final int SMALL_FRAMES_PER_TURN = 32;
+
   private final Output sink;
   private final boolean verify;
   private final Progress progress;
-  private TreeMap<FrameId, FrameWork> frames = new TreeMap<>();
+  private final Map<FrameId, FrameWork> frames = new TreeMap<>();
+
+  /** Frames of one chunk keep the order of the disk, so that the output is sequential. */
+  private final Map<FrameId, FrameWork> smallFrames = new LinkedHashMap<>();
+
   private int pieces;
 
   /** Accepts concurrent writes in any order. */
@@ -46,22 +54,31 @@ public final class FrameWindow {
   }
 
   public void add(FrameId frame, FrameWork.Piece piece) {
-    frames.computeIfAbsent(frame, FrameWork::new).add(piece);
+    boolean isSmall = piece.chunkLength() == frame.plainLength();
+    (isSmall ? smallFrames : frames).computeIfAbsent(frame, FrameWork::new).add(piece);
     pieces++;
   }
 
   /** Writes all pieces to the sink. */
   public void write(ChunkReader reader, ExecutorService threads) throws IOException {
-    ConcurrentLinkedQueue<FrameWork> queue = new ConcurrentLinkedQueue<>(frames.values());
-    frames = new TreeMap<>();
+    ConcurrentLinkedQueue<List<FrameWork>> queue = new ConcurrentLinkedQueue<>();
+    frames.values().forEach(work -> queue.add(List.of(work)));
+    List<FrameWork> small = List.copyOf(smallFrames.values());
+    for (int at = 0; at < small.size(); at += SMALL_FRAMES_PER_TURN) {
+      queue.add(small.subList(at, Math.min(small.size(), at + SMALL_FRAMES_PER_TURN)));
+    }
+    frames.clear();
+    smallFrames.clear();
     pieces = 0;
     List<Future<?>> workers = new ArrayList<>();
     for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
       workers.add(
           threads.submit(() -> {
             FrameWriter writer = new FrameWriter(reader, sink, verify, progress);
-            for (FrameWork work = queue.poll(); work != null; work = queue.poll()) {
-              writer.write(work);
+            for (List<FrameWork> turn = queue.poll(); turn != null; turn = queue.poll()) {
+              for (FrameWork work : turn) {
+                writer.write(work);
+              }
             }
             return null;
           }));
@@ -69,8 +86,7 @@ public final class FrameWindow {
     awaitAll(workers, queue);
   }
 
-  private static void awaitAll(List<Future<?>> workers, Collection<FrameWork> queue)
-      throws IOException {
+  private static void awaitAll(List<Future<?>> workers, Collection<?> queue) throws IOException {
     try {
       for (Future<?> worker : workers) {
         Threads.await(worker);

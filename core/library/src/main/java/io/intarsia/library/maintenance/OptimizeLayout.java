@@ -5,6 +5,7 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.boot.BootChunks;
+import io.intarsia.library.manifest.SmallFrames;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -14,6 +15,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.Gc;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,11 @@ public final class OptimizeLayout {
       long lastRecord = workspace.caughtUp(workspace.store().records()).lastRecord();
       return new Roots(
           versions(versions).stream().map(OptimizeLayout::manifest).toList(), lastRecord);
+    }
+
+    @Override
+    public boolean wantsSmallFrames(Fingerprint name, StoredObject object) throws IOException {
+      return SmallFrames.suit(name, object, workspace.store().reader());
     }
 
     @Override

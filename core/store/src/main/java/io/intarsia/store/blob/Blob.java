@@ -16,6 +16,11 @@ public interface Blob extends Closeable {
    */
   void read(long position, byte[] into, int offset, int length) throws IOException;
 
+  /** Whether each read may take a network request. */
+  default boolean isRemote() {
+    return false;
+  }
+
   /** Whether {@link #map} can return large ranges without allocating memory. */
   default boolean isMappable() {
     return false;

@@ -47,6 +47,11 @@ final class SealedBlob implements Blob {
   }
 
   @Override
+  public boolean isRemote() {
+    return raw.isRemote();
+  }
+
+  @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, into.length);
     if (position < 0 || position > plainLength - length) {

@@ -27,7 +27,13 @@ public class FrameCodec implements AutoCloseable {
   private static final int MIN_TABLE_LOG = 18;
   private static final int LAST_LOW_LEVEL = 4;
 
+  /** Up to this length of prefix, setting up a context costs more than compressing. */
+  private static final int MAX_SHORT_PREFIX = (64 << 10) + 1;
+
+  private static final int SHORT_TABLE_LOG = 15;
+
   private final int level;
+  private final ArrayDeque<ZstdCompressCtx> afterShortPrefix = new ArrayDeque<>();
   private final ArrayDeque<ZstdCompressCtx> compressors = new ArrayDeque<>();
   private final ArrayDeque<ZstdDecompressCtx> decompressors = new ArrayDeque<>();
   private boolean closed;
@@ -41,12 +47,12 @@ public class FrameCodec implements AutoCloseable {
 
   /** Needs {@code Zstd.compressBound} bytes; returns the length, or -1 if it saves too little. */
   public int compress(byte[] plain, int length, byte[] into) {
-    ZstdCompressCtx context = takeCompressor();
+    ZstdCompressCtx context = takeCompressor(compressors);
     try {
       int stored = context.compressByteArray(into, 0, into.length, plain, 0, length);
       return stored <= length - length / MIN_SAVING - 1 ? stored : -1;
     } finally {
-      give(context);
+      give(context, compressors);
     }
   }
 
@@ -69,10 +75,14 @@ public class FrameCodec implements AutoCloseable {
    * @return compressed length; -1 if it saves too little, counting the first {@code offset} bytes
    */
   public int compress(byte[] prefix, byte[] plain, int length, byte[] into, int offset) {
-    try (ZstdCompressCtx context = new ZstdCompressCtx()) {
-      context.setLevel(level).setWindowLog(WINDOW_LOG);
+    boolean isShort = prefix.length <= MAX_SHORT_PREFIX;
+    ZstdCompressCtx context = isShort ? takeCompressor(afterShortPrefix) : newCompressor();
+    try {
       if (level <= LAST_LOW_LEVEL) {
-        int table = Math.max(MIN_TABLE_LOG, log2(prefix.length) - TABLE_PER_PREFIX_LOG);
+        int table =
+            isShort
+                ? SHORT_TABLE_LOG
+                : Math.max(MIN_TABLE_LOG, log2(prefix.length) - TABLE_PER_PREFIX_LOG);
         context.setHashLog(table).setChainLog(table);
       }
       context.loadDict(prefix);
@@ -80,7 +90,14 @@ public class FrameCodec implements AutoCloseable {
       int stored = context.compressByteArray(into, offset, room, plain, 0, length);
       return offset + stored <= length - length / MIN_SAVING - 1 ? stored : -1;
     } catch (ZstdException e) {
+      isShort = false; // the context is left in the middle of a frame
       return -1; // it does not fit, so nothing is saved
+    } finally {
+      if (isShort) {
+        give(context, afterShortPrefix);
+      } else {
+        context.close();
+      }
     }
   }
 
@@ -99,13 +116,17 @@ public class FrameCodec implements AutoCloseable {
     }
   }
 
-  private ZstdCompressCtx takeCompressor() {
+  private ZstdCompressCtx takeCompressor(ArrayDeque<ZstdCompressCtx> pool) {
     synchronized (this) {
-      ZstdCompressCtx idle = compressors.poll();
+      ZstdCompressCtx idle = pool.poll();
       if (idle != null) {
         return idle;
       }
     }
+    return newCompressor();
+  }
+
+  private ZstdCompressCtx newCompressor() {
     return new ZstdCompressCtx().setLevel(level).setWindowLog(WINDOW_LOG);
   }
 
@@ -119,11 +140,11 @@ public class FrameCodec implements AutoCloseable {
     return new ZstdDecompressCtx();
   }
 
-  private synchronized void give(ZstdCompressCtx context) {
-    if (closed || compressors.size() >= MAX_IDLE) {
+  private synchronized void give(ZstdCompressCtx context, ArrayDeque<ZstdCompressCtx> pool) {
+    if (closed || pool.size() >= MAX_IDLE) {
       context.close();
     } else {
-      compressors.push(context);
+      pool.push(context);
     }
   }
 
@@ -140,6 +161,8 @@ public class FrameCodec implements AutoCloseable {
     closed = true;
     compressors.forEach(ZstdCompressCtx::close);
     compressors.clear();
+    afterShortPrefix.forEach(ZstdCompressCtx::close);
+    afterShortPrefix.clear();
     decompressors.forEach(ZstdDecompressCtx::close);
     decompressors.clear();
   }

@@ -56,7 +56,7 @@ final class DependentMoves {
         } else if (marks.isMarked(fingerprint, pack.id())) {
           plain = plain == null ? read(id) : plain;
           if (written.add(fingerprint)) {
-            target.add(pack.id(), PackLayout.CHUNKS, fingerprint, plain, offset, length, null);
+            target.add(id, PackLayout.CHUNKS, fingerprint, plain, offset, length, null);
           }
           replaced.put(base, fingerprint);
         }
@@ -86,16 +86,17 @@ final class DependentMoves {
               && !written.contains(fingerprint);
       any |= moves[chunk];
       staysWhole &= moves[chunk] && target.isSame(frame.fingerprint(0), fingerprint, pack.id());
+      staysWhole &=
+          moves.length == 1 || !target.getsSmallFrame(id, fingerprint, frame.chunkLengths()[chunk]);
     }
     if (staysWhole) {
       target.add(pack.id(), frame, reader.readStored(id));
     } else if (any) {
-      moveChunks(pack, id, frame, bases, moves);
+      moveChunks(id, frame, bases, moves);
     }
   }
 
-  private void moveChunks(
-      PackFile pack, FrameId id, PackFrame frame, List<Fingerprint> bases, boolean[] moves)
+  private void moveChunks(FrameId id, PackFrame frame, List<Fingerprint> bases, boolean[] moves)
       throws IOException {
     byte[] plain = read(id);
     int offset = 0;
@@ -104,7 +105,7 @@ final class DependentMoves {
       Fingerprint fingerprint = frame.fingerprint(chunk);
       if (moves[chunk] && !target.isPending(fingerprint)) {
         Fingerprint base = bases.get(BasePairs.base(chunk, moves.length, bases.size()));
-        target.add(pack.id(), PackLayout.CHUNKS, fingerprint, plain, offset, length, base(base));
+        target.add(id, PackLayout.CHUNKS, fingerprint, plain, offset, length, base(base));
       }
       offset += length;
     }

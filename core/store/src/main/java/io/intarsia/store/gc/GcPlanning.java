@@ -11,6 +11,7 @@ import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
 import io.intarsia.store.session.Condemned;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +53,9 @@ final class GcPlanning implements AutoCloseable {
     mark();
     Collection<Fingerprint> versions = favoured.roots().objects();
     this.readFirst = favoured.readFirst();
-    this.layout = layout(versions, before);
+    List<Fingerprint> large = new ArrayList<>();
+    Layout measured = layout(versions, before, favoured, large);
+    this.layout = large.isEmpty() ? measured : measured.with(reframing(large, before));
     // not the store's reader, which keeps packs open that are to be deleted
     PackReader reader = new PackReader(parts.blobs(), parts.codec(), parts.index()::places);
     this.bases = new BaseMarks(marks, parts.blobs(), reader);
@@ -92,17 +95,48 @@ final class GcPlanning implements AutoCloseable {
         });
   }
 
-  /** Under the gc lock, so that nothing that the versions need is deleted meanwhile. */
-  private Layout layout(Collection<Fingerprint> versions, IndexView view) throws IOException {
+  /**
+   * Under the gc lock, so that nothing that the versions need is deleted meanwhile.
+   *
+   * @param large receives the objects whose chunks belong in small frames
+   */
+  private Layout layout(
+      Collection<Fingerprint> versions,
+      IndexView view,
+      RootsSource favoured,
+      List<Fingerprint> large)
+      throws IOException {
     if (versions.isEmpty()) {
       return Layout.NONE;
     }
     Marks wanted = new Marks(view);
     ReferenceWalk below = new ReferenceWalk(store.reader(), wanted::markObject);
+    Marking marking =
+        new Marking(wanted) {
+          @Override
+          public boolean object(Fingerprint fingerprint, StoredObject object, int depth)
+              throws IOException {
+            if (favoured.wantsSmallFrames(fingerprint, object)) {
+              large.add(fingerprint);
+            }
+            return true;
+          }
+        };
     for (Fingerprint root : versions) {
-      below.walk(root, new Marking(wanted));
+      below.walk(root, marking);
     }
     return Layout.of(wanted, readFirst);
+  }
+
+  private Reframing reframing(List<Fingerprint> large, IndexView view) throws IOException {
+    Marks chunks = new Marks(view);
+    ReferenceWalk below = new ReferenceWalk(store.reader());
+    for (Fingerprint object : large) {
+      below.walk(object, new Marking(chunks));
+    }
+    try (PackReader reader = new PackReader(parts.blobs(), parts.codec(), parts.index()::places)) {
+      return Reframing.of(chunks, reader, store.settings().options().chunkSize());
+    }
   }
 
   /** Makes the plan. Under the commit lock, which is held until the plan has begun. */
@@ -190,7 +224,7 @@ final class GcPlanning implements AutoCloseable {
   }
 
   /** Marks chunks; objects are marked by the walk. */
-  private final class Marking implements ReferenceWalk.Visitor {
+  private class Marking implements ReferenceWalk.Visitor {
     private final Marks target;
 
     Marking(Marks target) {
@@ -198,7 +232,8 @@ final class GcPlanning implements AutoCloseable {
     }
 
     @Override
-    public boolean object(Fingerprint fingerprint, StoredObject object, int depth) {
+    public boolean object(Fingerprint fingerprint, StoredObject object, int depth)
+        throws IOException {
       return true;
     }
 

@@ -90,7 +90,8 @@ final class GcRun {
     freedBytes += files.delete(timeout); // on a full disk, rewriting needs this space
     Layout layout = planning.layout();
     Rewriting rewriting =
-        new Rewriting(store, planning.marks(), layout::isWanted, new Publishing());
+        new Rewriting(
+            store, planning.marks(), layout::isWanted, layout.reframing(), new Publishing());
     List<PackUse> blocked =
         rewriting.run(planning.uses(plan.rewritten()), planning.readFirst(), progress);
     freedBytes -= rewriting.storedBytes();

@@ -19,7 +19,8 @@ final class Layout {
   /** The tolerated excess reading, as a fraction of the needed bytes. */
   private static final double SLACK = 0.1;
 
-  static final Layout NONE = new Layout(new Marks(IndexView.empty()), Map.of(), 0, null);
+  static final Layout NONE =
+      new Layout(new Marks(IndexView.empty()), Map.of(), 0, null, Reframing.NONE);
 
   private final Marks wanted;
   private final Map<PackId, Long> inVain;
@@ -29,7 +30,15 @@ final class Layout {
   /** The layout of the chunks that are read first; null if that does not matter. */
   private final @Nullable Layout first;
 
-  private Layout(Marks wanted, Map<PackId, Long> inVain, long neededBytes, @Nullable Layout first) {
+  private final Reframing reframing;
+
+  private Layout(
+      Marks wanted,
+      Map<PackId, Long> inVain,
+      long neededBytes,
+      @Nullable Layout first,
+      Reframing reframing) {
+    this.reframing = reframing;
     this.wanted = wanted;
     this.inVain = inVain;
     this.neededBytes = neededBytes;
@@ -69,7 +78,16 @@ final class Layout {
         }
       }
     }
-    return new Layout(wanted, inVain, needed, first);
+    return new Layout(wanted, inVain, needed, first, Reframing.NONE);
+  }
+
+  /** This layout, with packs that are to be rewritten in any case. */
+  Layout with(Reframing small) {
+    return new Layout(wanted, inVain, neededBytes, first, small);
+  }
+
+  Reframing reframing() {
+    return reframing;
   }
 
   /** Plain bytes that the versions need. */
@@ -96,7 +114,7 @@ final class Layout {
     return wanted.isMarked(fingerprint, pack);
   }
 
-  /** Chooses the packs that cause the most excess reading. */
+  /** Chooses the packs that need reframing or cause the most excess reading. */
   Set<PackId> choose(Collection<PackUse> candidates) {
     List<PackUse> costly = new ArrayList<>();
     for (PackUse use : candidates) {
@@ -106,6 +124,11 @@ final class Layout {
     }
     costly.sort((a, b) -> Double.compare(inVainPart(b), inVainPart(a)));
     Set<PackId> chosen = first == null ? new HashSet<>() : first.choose(candidates);
+    for (PackUse use : candidates) {
+      if (reframing.packs().contains(use.pack().id())) {
+        chosen.add(use.pack().id());
+      }
+    }
     double left = inVainBytes;
     for (PackUse use : costly) {
       if (left <= neededBytes * SLACK) {

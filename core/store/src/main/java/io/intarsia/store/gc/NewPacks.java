@@ -1,5 +1,6 @@
 package io.intarsia.store.gc;
 
+import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.Store;
@@ -28,17 +29,26 @@ import org.jspecify.annotations.Nullable;
 final class NewPacks {
   private final StoreParts parts;
   private final Rewriting.Together together;
+  private final Reframing reframing;
+  private final int chunkSize;
   private final Rewriting.Rounds rounds;
   private final PendingIndex pending = new PendingIndex();
   private final Pipeline apart;
   private final Pipeline rest;
   private long takenBackBytes;
 
-  NewPacks(Store store, Rewriting.Together together, Prefixes prefixes, Rewriting.Rounds rounds) {
+  NewPacks(
+      Store store,
+      Rewriting.Together together,
+      Reframing reframing,
+      Prefixes prefixes,
+      Rewriting.Rounds rounds) {
     this.parts = store.parts();
     this.together = together;
     this.rounds = rounds;
     StoreSettings settings = store.settings();
+    this.reframing = reframing;
+    this.chunkSize = settings.options().chunkSize();
     this.apart = parts.pipeline(settings, prefixes, parts.workers().compressors(), pending);
     this.rest = parts.pipeline(settings, prefixes, parts.workers().compressors(), pending);
   }
@@ -58,9 +68,19 @@ final class NewPacks {
     return one.equals(other) || together.holds(one, pack) == together.holds(other, pack);
   }
 
+  boolean isSmall(PackFrame frame) {
+    return frame.isSmall(chunkSize);
+  }
+
+  /** Whether a chunk gets a small frame, because it has one or is being reframed. */
+  boolean getsSmallFrame(FrameId from, Fingerprint chunk, int length) throws DamagedException {
+    return length == chunkSize
+        && (from.plainLength() == length || reframing.holds(chunk, from.pack()));
+  }
+
   /** Adds a chunk or object, delta-compressed if a base is given. */
   void add(
-      PackId from,
+      FrameId from,
       byte kind,
       Fingerprint fingerprint,
       byte[] plain,
@@ -69,9 +89,14 @@ final class NewPacks {
       @Nullable Base base)
       throws IOException {
     publishIfFull();
-    Pipeline to = of(fingerprint, from);
+    Pipeline to = of(fingerprint, from.pack());
     if (kind == PackLayout.OBJECTS) {
       to.addObject(fingerprint, Arrays.copyOfRange(plain, offset, offset + length));
+    } else if (getsSmallFrame(from, fingerprint, length)) {
+      // a base in a large frame would make every read of this one expensive
+      Place below = base == null ? null : place(base.fingerprint());
+      boolean isCheap = below != null && below.frame().plainLength() <= chunkSize;
+      to.addSmallFrame(fingerprint, plain, offset, length, isCheap ? base : null);
     } else if (base != null) {
       to.addChunk(fingerprint, plain, offset, length, base);
     } else {
@@ -79,7 +104,7 @@ final class NewPacks {
     }
   }
 
-  /** Copies a dependent frame unchanged. */
+  /** Copies a frame of chunks unchanged. */
   void add(PackId from, PackFrame frame, byte[] stored) throws IOException {
     publishIfFull();
     of(frame.fingerprint(0), from).addFrame(frame, stored);

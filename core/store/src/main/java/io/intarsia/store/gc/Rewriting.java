@@ -71,14 +71,14 @@ final class Rewriting {
     void frame(PackFile pack, FrameId id, PackFrame frame) throws IOException;
   }
 
-  Rewriting(Store store, Marks marks, Together together, Rounds rounds) {
+  Rewriting(Store store, Marks marks, Together together, Reframing reframing, Rounds rounds) {
     this.parts = store.parts();
     this.marks = marks;
     this.rounds = rounds;
     this.roundBytes = store.settings().options().packSize();
     // not the store's, which keeps packs open that are to be deleted
     this.reader = new PackReader(parts.blobs(), parts.codec(), parts.index()::places);
-    this.target = new NewPacks(store, together, reader::prefix, rounds);
+    this.target = new NewPacks(store, together, reframing, reader::prefix, rounds);
     this.dependents =
         new DependentMoves(
             marks, reader, this.target, written, store.settings().options().frameSize());
@@ -116,8 +116,8 @@ final class Rewriting {
             new IndexPlaces(parts.index(), parts.blobs()), reader, parts.fingerprints());
     for (Fingerprint chunk : chunks) {
       Place place = parts.index().view().locate(chunk);
-      PackId pack = place == null ? null : place.frame().pack();
-      if (pack == null || !packs.contains(pack) || !marks.isMarked(chunk, pack)) {
+      FrameId from = place == null ? null : place.frame();
+      if (from == null || !packs.contains(from.pack()) || !marks.isMarked(chunk, from.pack())) {
         continue;
       }
       byte[] plain;
@@ -127,7 +127,7 @@ final class Rewriting {
         continue;
       }
       if (written.add(chunk)) {
-        target.add(pack, PackLayout.CHUNKS, chunk, plain, 0, plain.length, null);
+        target.add(from, PackLayout.CHUNKS, chunk, plain, 0, plain.length, null);
       }
     }
     target.publish();
@@ -225,11 +225,15 @@ final class Rewriting {
           marks.isMarked(fingerprint, pack.id())
               || (keepsReleased && marks.isReleased(fingerprint));
       if (isNeeded && !target.isPending(fingerprint) && !written.contains(fingerprint)) {
+        if (pack.kind() == PackLayout.CHUNKS && target.isSmall(frame)) {
+          target.add(pack.id(), frame, reader.readStored(id));
+          return;
+        }
         if (plain == null) {
           plain = new byte[id.plainLength()];
           reader.read(id, plain);
         }
-        target.add(pack.id(), pack.kind(), fingerprint, plain, offset, length, null);
+        target.add(id, pack.kind(), fingerprint, plain, offset, length, null);
       }
       offset += length;
     }

@@ -1,6 +1,7 @@
 package io.intarsia.store.gc;
 
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,11 @@ public interface RootsSource {
   /** The distinct chunks that the versions read first, in order. */
   default List<Fingerprint> readFirst() throws IOException {
     return List.of();
+  }
+
+  /** Whether the chunks below an object belong in small frames. */
+  default boolean wantsSmallFrames(Fingerprint name, StoredObject object) throws IOException {
+    return false;
   }
 
   /** The root objects as of record number {@code lastRecord}. */

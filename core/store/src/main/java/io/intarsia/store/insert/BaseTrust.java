@@ -8,6 +8,9 @@ final class BaseTrust {
   /** Frames in a row without gain before a pause. */
   private static final int MAX_MISSES = 2;
 
+  /** Small frames are worth trying while 1/n of them gain. */
+  private static final int GAINED_PART = 8;
+
   private static final int FIRST_PAUSE = 4;
   private static final int MAX_PAUSE = 128;
 
@@ -20,6 +23,11 @@ final class BaseTrust {
 
   /** Bytes to try after the pause, before the outcome is known. */
   private long trial;
+
+  /** Bytes of small frames since the last outcome, and how many of them gained. */
+  private long smallBytes;
+
+  private long gainedBytes;
 
   BaseTrust(int frameSize) {
     this.frameSize = frameSize;
@@ -37,6 +45,17 @@ final class BaseTrust {
     }
     trial -= length;
     return trial >= 0;
+  }
+
+  /** Records the outcome of a small frame; a frame's worth of them counts as one outcome. */
+  synchronized void turnedOut(boolean well, int length) {
+    smallBytes += length;
+    gainedBytes += well ? length : 0;
+    if (smallBytes >= frameSize) {
+      turnedOut(gainedBytes * GAINED_PART >= smallBytes);
+      smallBytes = 0;
+      gainedBytes = 0;
+    }
   }
 
   /** Records the outcome of a delta-compressed frame. */

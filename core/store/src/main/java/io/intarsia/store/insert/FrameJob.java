@@ -25,7 +25,11 @@ final class FrameJob {
   /** Bases must save at least 1/n of the frame's size, since they are read along with it. */
   private static final int MIN_GAIN = 4;
 
+  /** A small frame is cheap to store whole, and then gives later versions a closer base. */
+  private static final int MIN_SMALL_GAIN = 2;
+
   private final int frameNumber;
+  private final boolean isSmall;
   private final byte kind;
   private final byte[] plain;
   private final AtomicBoolean claimed = new AtomicBoolean();
@@ -50,7 +54,8 @@ final class FrameJob {
   }
 
   /** The frame number refers to the pending index, and the kind to the target pack. */
-  FrameJob(int frameNumber, byte kind, byte[] plain) {
+  FrameJob(int frameNumber, byte kind, byte[] plain, boolean isSmall) {
+    this.isSmall = isSmall;
     this.frameNumber = frameNumber;
     this.kind = kind;
     this.plain = plain;
@@ -58,6 +63,11 @@ final class FrameJob {
 
   int frameNumber() {
     return frameNumber;
+  }
+
+  /** Whether the frame is reserved for one chunk. */
+  boolean isSmall() {
+    return isSmall;
   }
 
   int room() {
@@ -145,8 +155,8 @@ final class FrameJob {
     return (int) ((long) length * storedBaseBytes / baseBytes);
   }
 
-  private static boolean isGain(int prefixed, int alone) {
-    return prefixed <= alone - alone / MIN_GAIN;
+  private boolean isGain(int prefixed, int alone) {
+    return prefixed <= alone - alone / (isSmall ? MIN_SMALL_GAIN : MIN_GAIN);
   }
 
   /** The bytes of the bases; null if there are none, or they cannot be read. */

@@ -6,6 +6,8 @@ import io.intarsia.store.pack.PackFrame;
 import io.intarsia.store.pack.PackWriter;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class PackLane {
   /** A pack is sealed at this many chunks, because its table of contents is kept in memory. */
   private static final int MAX_CHUNKS = 1 << 16;
+
+  /** Waking a thread for each small frame would cost a good part of compressing it. */
+  private static final int SMALL_FRAMES_PER_TASK = 8;
 
   private final Pipeline pipeline;
   private final PendingIndex pending;
@@ -28,6 +33,9 @@ final class PackLane {
 
   /** The open frame for {@link #addApart}. */
   private @Nullable FrameJob fillingApart;
+
+  /** Small frames in flight that no task has been started for. */
+  private final List<FrameJob> waiting = new ArrayList<>();
 
   private @Nullable PackWriter writer;
   private int packNumber;
@@ -48,8 +56,8 @@ final class PackLane {
     }
     FrameJob job = filling;
     if (job == null) {
-      byte[] buffer = pipeline.buffers().take(Math.max(frameSize, length));
-      job = new FrameJob(pending.addFrame(), kind, buffer);
+      byte[] buffer = pipeline.buffers(false).take(Math.max(frameSize, length));
+      job = new FrameJob(pending.addFrame(), kind, buffer, false);
       filling = job;
     }
     int at = job.add(fingerprint, bytes, offset, length);
@@ -74,10 +82,36 @@ final class PackLane {
     }
   }
 
+  /** Adds a full chunk in a frame of its own. Writer thread. */
+  void addSmall(Fingerprint fingerprint, byte[] bytes, int offset, int length, @Nullable Base base)
+      throws IOException {
+    FrameJob job =
+        new FrameJob(pending.addFrame(), kind, pipeline.buffers(true).take(length), true);
+    job.add(fingerprint, bytes, offset, length);
+    if (base != null) {
+      job.add(base);
+    }
+    pending.add(fingerprint, job.frameNumber(), 0, length);
+    enqueue(job);
+    waiting.add(job);
+    if (waiting.size() == SMALL_FRAMES_PER_TASK) {
+      executeWaiting();
+    }
+  }
+
+  private void executeWaiting() {
+    if (!waiting.isEmpty()) {
+      pipeline.execute(this, List.copyOf(waiting));
+      waiting.clear();
+    }
+  }
+
   /** Copies a frame from another pack. Writer thread. */
-  void add(PackFrame frame, byte[] stored) throws IOException {
-    flush();
-    FrameJob job = new FrameJob(pending.addFrame(), kind, stored);
+  void add(PackFrame frame, byte[] stored, boolean isSmall) throws IOException {
+    if (!isSmall) {
+      flush();
+    }
+    FrameJob job = new FrameJob(pending.addFrame(), kind, stored, isSmall);
     int at = 0;
     for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
       int length = frame.chunkLengths()[chunk];
@@ -85,14 +119,11 @@ final class PackLane {
       at += length;
     }
     job.finish(frame, stored);
-    pipeline.acquirePermit();
-    synchronized (inFlight) {
-      inFlight.addLast(job);
-    }
+    enqueue(job);
     drain();
   }
 
-  /** Takes a compressed frame of another lane, with its permit. */
+  /** Takes a compressed frame of another lane, with its permits. */
   void takeOver(FrameJob job) {
     synchronized (inFlight) {
       inFlight.addLast(job);
@@ -102,6 +133,7 @@ final class PackLane {
 
   /** Submits the partly filled frames. Writer thread. */
   void flush() throws IOException {
+    executeWaiting();
     if (filling != null) {
       submit(filling);
     }
@@ -113,11 +145,16 @@ final class PackLane {
 
   private void submit(FrameJob job) throws IOException {
     filling = null;
-    pipeline.acquirePermit();
+    executeWaiting();
+    enqueue(job);
+    pipeline.execute(this, List.of(job));
+  }
+
+  private void enqueue(FrameJob job) throws IOException {
+    pipeline.acquirePermits(job);
     synchronized (inFlight) {
       inFlight.addLast(job);
     }
-    pipeline.execute(this, job);
   }
 
   /** A frame that no thread has claimed yet; null if there is none. */

@@ -14,6 +14,7 @@ import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.pack.PackWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -38,6 +39,9 @@ public final class Pipeline {
   /** Plain, compressed and delta-compressed. */
   private static final int BUFFERS_PER_FRAME = 3;
 
+  /** A frame in flight takes up to this many permits, and a small frame takes one. */
+  private static final int MAX_PERMITS_PER_FRAME = 8;
+
   private static final int MAX_SEALINGS = 2;
   private static final int WAIT_MILLIS = 20;
 
@@ -48,15 +52,19 @@ public final class Pipeline {
   private final Fingerprints fingerprints;
   private final Prefixes prefixes;
   private final WriteCheck check;
+  private final WriteCheck smallCheck;
   private final BaseTrust trust;
   private final BaseTrust trustInDense;
+  private final BaseTrust trustInSmall;
   private final Executor compressors;
   private final Executor sealers;
   private final PackLane chunks;
   private final PackLane dependents;
   private final PackLane objects;
   private final BufferPool buffers;
-  private final int maxInFlight;
+  private final BufferPool smallBuffers;
+  private final int permitsPerFrame;
+  private final int allPermits;
   private final Semaphore permits;
   private final Semaphore sealings = new Semaphore(MAX_SEALINGS);
   private final AtomicLong storedBytes = new AtomicLong();
@@ -81,10 +89,18 @@ public final class Pipeline {
     this.prefixes = prefixes;
     this.trust = new BaseTrust(options.frameSize());
     this.trustInDense = new BaseTrust(options.frameSize());
+    this.trustInSmall = new BaseTrust(options.frameSize());
     this.compressors = compressors;
     this.sealers = sealers;
-    this.maxInFlight = maxInFlight(Runtime.getRuntime().availableProcessors(), options.frameSize());
-    this.permits = new Semaphore(maxInFlight);
+    int maxInFlight = maxInFlight(Runtime.getRuntime().availableProcessors(), options.frameSize());
+    this.permitsPerFrame =
+        Math.min(MAX_PERMITS_PER_FRAME, options.frameSize() / options.chunkSize());
+    this.allPermits = maxInFlight * permitsPerFrame;
+    this.permits = new Semaphore(allPermits);
+    this.smallBuffers =
+        new BufferPool(
+            BUFFERS_PER_FRAME * allPermits, (int) Zstd.compressBound(options.chunkSize()));
+    this.smallCheck = new WriteCheck(codec, smallBuffers, settings.checksFrames());
     this.buffers =
         new BufferPool(
             BUFFERS_PER_FRAME * maxInFlight, (int) Zstd.compressBound(options.frameSize()));
@@ -119,6 +135,11 @@ public final class Pipeline {
     return trust(base.isDense()).allows(length);
   }
 
+  /** Whether to delta-compress a chunk against one in a small frame. */
+  public boolean trustsSmallFrame(int length) {
+    return trustInSmall.allows(length);
+  }
+
   private BaseTrust trust(boolean inDense) {
     return inDense ? trustInDense : trust;
   }
@@ -130,10 +151,19 @@ public final class Pipeline {
     dependents.add(fingerprint, bytes, offset, length, base);
   }
 
-  /** Copies a dependent frame whose chunks are not pending; retains the array. Writer thread. */
+  /** Adds a full chunk that is not pending in a frame of its own. Writer thread. */
+  public void addSmallFrame(
+      Fingerprint fingerprint, byte[] bytes, int offset, int length, @Nullable Base base)
+      throws IOException {
+    throwFailure();
+    (base == null ? chunks : dependents).addSmall(fingerprint, bytes, offset, length, base);
+  }
+
+  /** Copies a frame of chunks that are not pending; retains the array. Writer thread. */
   public void addFrame(PackFrame frame, byte[] stored) throws IOException {
     throwFailure();
-    dependents.add(frame, stored);
+    PackLane lane = frame.codec() == PackLayout.PREFIXED ? dependents : chunks;
+    lane.add(frame, stored, frame.isSmall(options.chunkSize()));
   }
 
   /** Adds an encoded object that is not pending. Writer thread. */
@@ -199,8 +229,8 @@ public final class Pipeline {
     return blobs;
   }
 
-  BufferPool buffers() {
-    return buffers;
+  BufferPool buffers(boolean forSmallFrames) {
+    return forSmallFrames ? smallBuffers : buffers;
   }
 
   PackId nextPackId() {
@@ -211,17 +241,21 @@ public final class Pipeline {
     return options.packSize();
   }
 
-  void acquirePermit() throws IOException {
-    acquire(1);
+  private int permits(FrameJob job) {
+    return job.isSmall() ? 1 : permitsPerFrame;
+  }
+
+  void acquirePermits(FrameJob job) throws IOException {
+    acquire(permits(job));
     if (failure.get() != null) {
-      permits.release();
+      permits.release(permits(job));
       throwFailure();
     }
   }
 
   private void awaitFrames() throws IOException {
-    acquire(maxInFlight);
-    permits.release(maxInFlight);
+    acquire(allPermits);
+    permits.release(allPermits);
   }
 
   private void acquire(int count) throws IOException {
@@ -247,11 +281,12 @@ public final class Pipeline {
     return job != null;
   }
 
-  void execute(PackLane lane, FrameJob job) {
+  void execute(PackLane lane, List<FrameJob> jobs) {
+    Runnable task = () -> jobs.forEach(job -> run(lane, job));
     try {
-      compressors.execute(() -> run(lane, job));
+      compressors.execute(task);
     } catch (RejectedExecutionException e) {
-      run(lane, job);
+      task.run();
     }
   }
 
@@ -260,7 +295,8 @@ public final class Pipeline {
       return;
     }
     try {
-      job.compress(codec, fingerprints, buffers, prefixes, check);
+      boolean isSmall = job.isSmall();
+      job.compress(codec, fingerprints, buffers(isSmall), prefixes, isSmall ? smallCheck : check);
     } catch (IOException | RuntimeException | Error e) {
       failure.compareAndSet(null, e);
       job.fail();
@@ -272,7 +308,11 @@ public final class Pipeline {
   void append(PackLane lane, FrameJob job) {
     FrameJob.Result result = job.result();
     if (lane == dependents && result != null) {
-      trust(job.hasDenseBases()).turnedOut(result.isPrefixed());
+      if (job.isSmall()) {
+        trustInSmall.turnedOut(result.isPrefixed(), options.chunkSize());
+      } else {
+        trust(job.hasDenseBases()).turnedOut(result.isPrefixed());
+      }
       if (!result.isPrefixed()) {
         chunks.takeOver(job);
         return;
@@ -282,11 +322,11 @@ public final class Pipeline {
       if (failure.get() == null && result != null) {
         lane.append(job, result);
       }
-      job.release(buffers);
+      job.release(buffers(job.isSmall()));
     } catch (IOException | RuntimeException | Error e) {
       failure.compareAndSet(null, e);
     } finally {
-      permits.release();
+      permits.release(permits(job));
     }
   }
 

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockMatcher {
   private static final long MAX_BYTES = 16L << 20;
+
+  /** Each lookup that misses searches all loaded frames. */
+  private static final int MAX_FRAMES = 32;
+
   private static final int MAX_BUDGET = 64;
   private static final double BUDGET_PER_BLOCK = 4.0 / 256;
   private static final double BUDGET_PER_MATCH = 1.0 / 8;
@@ -126,7 +130,7 @@ public final class BlockMatcher {
     loadedFrames++;
     LoadedFrame frame;
     byte[] spare = null;
-    while (bytes > MAX_BYTES && !frames.isEmpty()) {
+    while (bytes > MAX_BYTES || frames.size() >= MAX_FRAMES) {
       spare = dropEldest().buffer();
     }
     try {

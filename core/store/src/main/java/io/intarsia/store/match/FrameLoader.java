@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Loads frames with their contents, caching a few tables of contents. */
 final class FrameLoader {
   private static final int MAX_PACKS = 8;
-  private static final int BUFFER_STEP = 256 << 10;
+  private static final int BUFFER_STEP = 64 << 10;
 
   private final BlobStore blobs;
   private final PackReader packs;
@@ -48,7 +48,7 @@ final class FrameLoader {
     }
     FrameId id = known.pack.frameId(number, frame.offset());
     byte[] buffer =
-        spare != null && spare.length >= id.plainLength()
+        spare != null && spare.length >= id.plainLength() && spare.length / 2 <= id.plainLength()
             ? spare
             : new byte[room(id.plainLength())];
     packs.read(id, buffer);

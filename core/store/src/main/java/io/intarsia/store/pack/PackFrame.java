@@ -27,4 +27,9 @@ public record PackFrame(
   public Fingerprint fingerprint(int chunk) {
     return Fingerprint.read(fingerprints, chunk * Fingerprint.LENGTH);
   }
+
+  /** Whether the frame consists of one full chunk. */
+  public boolean isSmall(int chunkSize) {
+    return chunkCount() == 1 && plainLength == chunkSize;
+  }
 }

@@ -36,6 +36,7 @@ public final class PackReader implements AutoCloseable {
   private final LinkedHashMap<PackId, Blob> open = new LinkedHashMap<>(16, 0.75f, true);
   private final Set<PackId> healed = new HashSet<>();
   private final ThreadLocal<byte[]> buffers = ThreadLocal.withInitial(() -> new byte[0]);
+  private final RemoteBlocks remote = new RemoteBlocks();
   private final BaseReader bases;
   private final Consumer<PackId> suspects;
 
@@ -315,7 +316,7 @@ public final class PackReader implements AutoCloseable {
     for (int attempt = 1; ; attempt++) {
       Blob blob = blob(frame.pack());
       try {
-        blob.read(frame.offset(), into, 0, length);
+        remote.read(blob, frame, into, length);
         return;
       } catch (ClosedChannelException e) {
         // closed by eviction, or by an interrupt that the caller handles

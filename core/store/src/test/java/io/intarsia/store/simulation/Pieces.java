@@ -15,13 +15,17 @@ final class Pieces {
   private static final int CHUNKS = 60;
   private static final int DIRECTORIES = 10;
   private static final int CHUNKS_OF_LEAF = 5;
+
+  /** The chunk size. Full chunks get small frames. */
+  private static final int FULL = 4 << 10;
+
   private static final long RUN = 1 << 20;
   private static final byte[][] BYTES = new byte[CHUNKS][];
 
   static {
     for (int i = 0; i < CHUNKS; i++) {
       Random random = new Random(i);
-      byte[] bytes = new byte[300 + random.nextInt(2200)];
+      byte[] bytes = new byte[i % 6 == 0 ? FULL : 300 + random.nextInt(2200)];
       random.nextBytes(bytes);
       BYTES[i] = i % 2 == 0 ? bytes : changed(BYTES[i - 1], random);
     }
@@ -74,7 +78,8 @@ final class Pieces {
             bytes,
             0,
             bytes.length,
-            () -> new Resembled(inserter.fingerprints().ofChunk(like, 0, like.length), RUN));
+            () -> new Resembled(inserter.fingerprints().ofChunk(like, 0, like.length), RUN),
+            true);
       }
       inserter.putObject(object);
     }

@@ -8,6 +8,7 @@ import io.intarsia.library.checkin.guide.FileGuide;
 import io.intarsia.library.checkin.plan.Contents;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.ContentWriter;
+import io.intarsia.library.manifest.SmallFrames;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Resembled;
 import io.intarsia.store.chunk.Fingerprint;
@@ -26,6 +27,7 @@ final class ContentAssembler {
   private final ContentIds ids;
   private final WholeDigest digest;
   private @Nullable ContentWriter writer;
+  private boolean inSmallFrames;
   private long newBytes;
 
   ContentAssembler(
@@ -76,6 +78,14 @@ final class ContentAssembler {
   private void take(int content, List<Piece> pieces, byte[] buffer) throws IOException {
     long size = contents.size(content);
     Fingerprint only = pieces.getFirst().fingerprint();
+    if (writer == null) {
+      Piece first = pieces.getFirst();
+      inSmallFrames =
+          SmallFrames.suitSize(size, chunkSize)
+              && (only == null
+                  || !first.isRead()
+                  || SmallFrames.suitStart(buffer, first.bufferOffset()));
+    }
     if (size <= chunkSize && only != null) {
       put(content, only, pieces.getFirst(), buffer);
       ids.set(content, ContentId.ofChunk(only, pieces.getFirst().sha256()));
@@ -121,7 +131,12 @@ final class ContentAssembler {
     int length = piece.chunkLength();
     boolean isNew =
         inserter.putChunk(
-            chunk, buffer, piece.bufferOffset(), length, () -> resembled(content, piece.offset()));
+            chunk,
+            buffer,
+            piece.bufferOffset(),
+            length,
+            () -> resembled(content, piece.offset()),
+            inSmallFrames);
     newBytes += isNew ? length : 0;
     return isNew;
   }

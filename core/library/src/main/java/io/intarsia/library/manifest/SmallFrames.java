@@ -1,0 +1,74 @@
+package io.intarsia.library.manifest;
+
+import io.intarsia.store.ChunkReader;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.StoreException;
+import io.intarsia.store.object.StoredObject;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Decides which contents get a frame per chunk: large files that may change in place, such as
+ * databases. That makes changes cheap, but compresses 4 to 12% worse.
+ */
+public final class SmallFrames {
+  /** Shorter chunks compress badly alone. */
+  private static final int MIN_CHUNK_SIZE = 64 << 10;
+
+  /** Files that are only ever replaced: ELF and PE programs, ZIP archives, Java runtime images. */
+  private static final List<byte[]> REPLACED_WHOLE =
+      List.of(
+          new byte[] {0x7f, 'E', 'L', 'F'},
+          new byte[] {'M', 'Z'},
+          new byte[] {'P', 'K', 3, 4},
+          new byte[] {(byte) 0xda, (byte) 0xda, (byte) 0xfe, (byte) 0xca});
+
+  private SmallFrames() {}
+
+  public static boolean suitSize(long contentSize, int chunkSize) {
+    return contentSize >= ContentList.LARGE_BYTES && chunkSize >= MIN_CHUNK_SIZE;
+  }
+
+  /** Whether they suit a content whose first chunk is at {@code offset}. */
+  public static boolean suitStart(byte[] bytes, int offset) {
+    for (byte[] magic : REPLACED_WHOLE) {
+      int end = Math.min(bytes.length, offset + magic.length);
+      if (Arrays.equals(bytes, offset, end, magic, 0, magic.length)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether an object is a content that they suit; false if it is damaged. */
+  public static boolean suit(Fingerprint name, StoredObject object, ChunkReader reader)
+      throws IOException {
+    if (object.kind() != Kinds.CONTENT) {
+      return false;
+    }
+    try {
+      ContentList content =
+          ContentList.open(each -> each.equals(name) ? object : reader.readObject(each), name);
+      if (!suitSize(content.size(), content.chunkSize())) {
+        return false;
+      }
+      boolean[] suits = {true};
+      content.visit(
+          0,
+          1,
+          new ContentList.Visitor() {
+            @Override
+            public void chunk(long offset, int length, Fingerprint first) throws IOException {
+              suits[0] = suitStart(reader.readChunk(first), 0);
+            }
+
+            @Override
+            public void hole(long offset, long length) {}
+          });
+      return suits[0];
+    } catch (StoreException e) {
+      return false;
+    }
+  }
+}

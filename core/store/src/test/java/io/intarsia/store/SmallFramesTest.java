@@ -1,0 +1,162 @@
+package io.intarsia.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.gc.Gc;
+import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.pack.PackLayout;
+import io.intarsia.store.verify.Verify;
+import io.intarsia.store.verify.VerifyOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Versions of a large file whose chunks have a frame each. */
+class SmallFramesTest {
+  private static final int CHUNK = Samples.SMALL.chunkSize();
+  private static final int COUNT = 40;
+
+  @TempDir Path temporary;
+  private Path directory = Path.of("");
+  private final Random random = new Random(5);
+  private final List<byte[]> first = new ArrayList<>();
+  private final List<byte[]> second = new ArrayList<>();
+  private final List<byte[]> third = new ArrayList<>();
+  private final Map<Fingerprint, List<byte[]>> versions = new LinkedHashMap<>();
+  private final RootsSource all = () -> new RootsSource.Roots(List.copyOf(versions.keySet()), 0);
+
+  @BeforeEach
+  void create() throws IOException {
+    directory = temporary.resolve("store");
+    Store.create(directory, Samples.SMALL).close();
+    for (int i = 0; i < COUNT; i++) {
+      byte[] bytes = new byte[CHUNK];
+      random.nextBytes(bytes);
+      first.add(bytes);
+      second.add(Samples.like(bytes, random));
+      third.add(Samples.like(second.getLast(), random));
+    }
+  }
+
+  private Fingerprint checkIn(List<byte[]> chunks, List<byte[]> like, boolean small)
+      throws IOException {
+    try (Store store = Store.open(directory, Access.WRITE);
+        Inserter inserter = store.inserter()) {
+      List<Fingerprint> names = chunks.stream().map(Samples::fingerprint).toList();
+      for (int i = 0; i < chunks.size(); i++) {
+        Resembled old = new Resembled(Samples.fingerprint(like.get(i)), 1 << 20);
+        inserter.putChunk(names.get(i), chunks.get(i), 0, CHUNK, () -> old, small);
+      }
+      Fingerprint root = inserter.putObject(Samples.object('F', List.of(), names));
+      inserter.seal();
+      store.commit(inserter, _ -> versions.put(root, chunks));
+      return root;
+    }
+  }
+
+  private void assertSmall(List<byte[]> chunks, byte codec) throws IOException {
+    try (Store store = Store.open(directory, Access.READ)) {
+      for (byte[] chunk : chunks) {
+        FrameId frame = store.reader().require(Samples.fingerprint(chunk)).frame();
+        assertThat(frame.plainLength()).isEqualTo(CHUNK);
+        assertThat(frame.codec()).isEqualTo(codec);
+        assertThat(store.reader().readFrame(frame)).isEqualTo(chunk);
+      }
+    }
+  }
+
+  private void assertSound() throws IOException {
+    assertThat(
+            Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
+        .isEmpty();
+  }
+
+  @Test
+  void aChunkIsADeltaOnlyIfThatSavesHalf() throws IOException {
+    checkIn(first, first, true);
+    List<byte[]> rewritten = new ArrayList<>();
+    for (byte[] chunk : first.subList(0, 4)) {
+      byte[] part = new byte[CHUNK * 6 / 10];
+      random.nextBytes(part);
+      rewritten.add(chunk.clone());
+      System.arraycopy(part, 0, rewritten.getLast(), 0, part.length);
+    }
+    checkIn(second, first, true);
+    checkIn(rewritten, second, true);
+    assertSmall(first, PackLayout.STORED);
+    assertSmall(second, PackLayout.PREFIXED);
+    assertSmall(rewritten, PackLayout.STORED);
+  }
+
+  @Test
+  void gcKeepsFramesSmallWhenItMovesThemAndReplacesTheirBases() throws IOException {
+    Fingerprint oldest = checkIn(first, first, true);
+    checkIn(second.subList(0, 10), first, true);
+    checkIn(third.subList(0, 10), second, true);
+    checkIn(first.subList(20, 22), first, true);
+    versions.remove(oldest);
+    try (Store store = Store.open(directory, Access.WRITE)) {
+      assertThat(Gc.run(store, all).rewrittenPacks()).isGreaterThan(1);
+    }
+    assertSmall(first.subList(20, 22), PackLayout.STORED);
+    assertSmall(second.subList(0, 10), PackLayout.STORED);
+    assertSmall(third.subList(0, 10), PackLayout.PREFIXED);
+    assertSound();
+  }
+
+  @Test
+  void optimizeReframesAVersionAndItsBasesOnce() throws IOException {
+    checkIn(first, first, false);
+    Fingerprint newest = checkIn(second, first, false);
+    RootsSource favoured =
+        new RootsSource() {
+          @Override
+          public Roots roots() {
+            return new Roots(List.of(newest), 0);
+          }
+
+          @Override
+          public boolean wantsSmallFrames(Fingerprint name, StoredObject object) {
+            return true;
+          }
+        };
+    for (int run = 0; run < 2; run++) {
+      try (Store store = Store.open(directory, Access.WRITE)) {
+        int packs =
+            Gc.optimize(store, all, favoured, Duration.ZERO, (_, _) -> {}).gc().rewrittenPacks();
+        assertThat(packs > 0).isEqualTo(run == 0);
+      }
+      assertSmall(first, PackLayout.STORED);
+      assertSmall(second, PackLayout.PREFIXED);
+    }
+    assertSound();
+  }
+
+  @Test
+  void parityRepairsABaseAndItsDelta() throws IOException {
+    checkIn(first, first, true);
+    checkIn(second, first, true);
+    try (Store store = Store.open(directory, Access.READ)) {
+      for (byte[] chunk : List.of(first.get(3), second.get(3))) {
+        FrameId frame = store.reader().require(Samples.fingerprint(chunk)).frame();
+        Path pack = directory.resolve(PackLayout.key(frame.pack()));
+        byte[] bytes = Files.readAllBytes(pack);
+        bytes[(int) frame.offset() + 5] ^= 1;
+        Files.delete(pack);
+        Files.write(pack, bytes);
+      }
+    }
+    assertSmall(second, PackLayout.PREFIXED);
+  }
+}
