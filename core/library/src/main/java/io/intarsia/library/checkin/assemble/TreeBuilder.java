@@ -81,10 +81,10 @@ final class TreeBuilder {
     DirectoryEntry root = buildTree();
     problems.addAll(unread);
     if (linksLeftOut) {
-      problems.add(fs.type() + ": the paths of hard links are too long to be kept");
+      problems.add(fs.type() + ": the paths of hard links are too long to index");
     }
     if (xattrsLeftOut) {
-      problems.add(fs.type() + ": directories in each other with too many extended attributes");
+      problems.add(fs.type() + ": nested directories have too many extended attributes");
     }
     linked.values().removeIf(paths -> paths.size() < 2);
     List<Fingerprint> hardLinks = HardLinks.write(sink, hardLinks());
