@@ -73,7 +73,7 @@ public final class FilledRanges {
       throw new ClusterException(
           "cannot write to the cache ("
               + cause.getMessage()
-              + "): free some space on its disk, and run this command as the user that runs the node",
+              + "): check that its disk has free space and that you are the user that runs the node",
           cause);
     }
     if ((fetchedBytes + fetched) / stepBytes > fetchedBytes / stepBytes) {

@@ -113,7 +113,7 @@ final class VersionCheck {
   private void requireObject(Fingerprint name, boolean isObject) throws IOException {
     if (index.isObject(name) != isObject) {
       throw new InvalidObjectException(
-          "it refers to a chunk as an object, or to an object as a chunk");
+          "it has a reference of the wrong type (a chunk instead of an object, or vice versa)");
     }
   }
 
