@@ -26,6 +26,7 @@ start() {
 }
 stop() {
   pg pg_ctl -D "$data" -w -t 300 stop >/dev/null || true
+  sync -f "$work/mount" # another mount namespace may keep the file system mounted
   umount "$work/mount"
 }
 trap '! mountpoint -q "$work/mount" || stop; rm -rf --one-file-system "$work"' EXIT
