@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpg-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
   </dependencies>
 </project>

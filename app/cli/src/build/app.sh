@@ -15,20 +15,22 @@ home=$(cd -- "$(dirname -- "$0")/../../../.." && pwd -P)
 mkdir -p "$app/native"
 
 # Every start reads a SQLite resource, and therefore the jar's directory. Bouncy Castle has three fifths of all classes and is needed only
-# for encrypted stores, so it gets its own jar.
-bouncycastle= sqlite= zstd=
+# for encrypted stores and OpenPGP signatures, so it gets its own jar.
+bcprov= bcpg= bcutil= sqlite= zstd=
 for jar in "$@"; do
   shift
   case ${jar##*/} in
-  bcprov-*) bouncycastle=$jar ;;
+  bcprov-*) bcprov=$jar && continue ;;
+  bcpg-*) bcpg=$jar && continue ;;
+  bcutil-*) bcutil=$jar && continue ;;
   sqlite-jdbc-*) sqlite=$jar ;;
   zstd-jni-*) zstd=$jar ;;
   esac
-  [ "$jar" = "$bouncycastle" ] || set -- "$@" "$jar"
+  set -- "$@" "$jar"
 done
 # These runs are too short to gain from the optimizing compiler.
 merge() { "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms300m "$home/app/cli/src/build/MergeJars.java" "$@"; }
-merge "$app/bouncycastle.jar" "$bouncycastle"
+merge "$app/bouncycastle.jar" "$bcprov" "$bcpg" "$bcutil"
 merge "$app/intarsia.jar" "$@"
 
 # library JAR ENTRY FILE

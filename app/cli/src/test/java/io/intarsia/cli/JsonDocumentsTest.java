@@ -161,6 +161,11 @@ class JsonDocumentsTest {
     run("checkout", 0, "checkout", "disk", chain, "--layers");
     String top = chain + "/disk@2.qcow2";
     run("checkin", 0, "checkin", top, "chain", "--layers", "--allow-backing", chain);
+    try (Mirror mirror = new Mirror()) {
+      run("checkin", 0, "checkin", mirror.put("/disk.img", new byte[4096]), "downloaded");
+      run("show", 0, "show", "downloaded");
+      run("refresh", 0, "refresh", "--all");
+    }
     run("list", 0, "list");
     run("versions", 0, "versions", "disk");
     run("digest", 0, "digest", "disk");

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 public class CheckInCommand extends LibraryCommand {
   protected final Argument<String> file =
-      parameter("FILE", "An image file or block device, or - for standard input.");
+      parameter(
+          "FILE", "An image file, a block device, an http or https URL, or - for standard input.");
 
   private final Argument<String> name =
       parameter(
@@ -73,7 +74,7 @@ public class CheckInCommand extends LibraryCommand {
   private final Argument<Boolean> noIndex =
       flag("--no-index", "Do not look for file systems; store the disk as plain blocks.");
 
-  private final Argument<List<Path>> allowedBacking =
+  protected final Argument<List<Path>> allowedBacking =
       options(
           described(
                   "--allow-backing",

@@ -24,6 +24,7 @@ public abstract class LibraryCommand extends Command {
       Set.of(
           "init",
           "checkin",
+          "refresh",
           "backup",
           "clone",
           "restore",

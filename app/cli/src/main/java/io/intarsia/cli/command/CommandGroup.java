@@ -12,7 +12,7 @@ public enum CommandGroup {
   SOFTWARE("Software in images", "packages scan sbom inventory"),
   RUN("Run VMs", "deploy cache nbd clone live commit resize discard takeover"),
   BACKUP("Back up VMs", "backup backups restore"),
-  CHANGE("Modify images", "edit put rebase outdated"),
+  CHANGE("Modify images", "edit put refresh rebase outdated"),
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),
   SHARE("Servers and users", "push pull login logout serve notify node nodes user token access"),
   STORE(

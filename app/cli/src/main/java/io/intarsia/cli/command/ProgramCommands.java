@@ -13,6 +13,7 @@ public final class ProgramCommands {
       new Commands()
           .with(LibraryCommands.ALL, "init")
           .with("checkin", CheckInDiskCommand::new)
+          .with("refresh", RefreshCommand::new)
           .with(
               LibraryCommands.ALL,
               "checkout",

@@ -19,6 +19,7 @@ import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.library.view.VersionDetails.FileSystemDetails;
 import io.intarsia.library.view.VersionDetails.PartitionDetails;
 import io.intarsia.packages.InstalledSoftware;
+import io.intarsia.remote.download.Origin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public final class ShowReport {
     VersionJson.put(json, details.summary());
     json.put("format", details.format())
         .put("leftOut", details.leftOut())
-        .put("notes", details.notes())
+        .put("notes", Origin.otherNotes(details.notes()))
         .put("droppedBytes", details.droppedBytes());
     json(json, details.dropped());
     json.put("readers", details.readers()).array("disks");
@@ -69,6 +70,7 @@ public final class ShowReport {
           .put("sha256", kept.sha256())
           .endObject();
     }
+    OriginReport.json(json, Origin.of(details.notes()));
     SoftwareReport.json(json, software);
     json.put("owner", image.owner());
     ImageText.json(json, image.details());
@@ -168,6 +170,7 @@ public final class ShowReport {
     if (summary.message() != null) {
       text.pair(WIDTH, "message", MessageLine.of(summary.message()));
     }
+    OriginReport.text(text, WIDTH, Origin.of(details.notes()));
     text.pair(WIDTH, "format", details.format());
     VersionDetails.FileDetails file = details.file();
     if (file != null) {
@@ -177,7 +180,7 @@ public final class ShowReport {
     for (String leftOut : details.leftOut()) {
       text.pair(WIDTH, "omitted", leftOut);
     }
-    for (String note : details.notes()) {
+    for (String note : Origin.otherNotes(details.notes())) {
       text.pair(WIDTH, "note", note);
     }
     for (Dropped dropped : details.dropped()) {

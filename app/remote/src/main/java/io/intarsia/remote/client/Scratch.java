@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A scratch directory that an interrupted task finds again when it is rerun. Only one process holds
  * it at a time.
  */
-final class Scratch implements Closeable {
+public final class Scratch implements Closeable {
   private final Path directory;
   private final Path lockFile;
   private final FileChannel lock;
@@ -36,7 +36,7 @@ final class Scratch implements Closeable {
    *
    * @param work identifies the task
    */
-  static Scratch of(Path parent, String work) throws IOException {
+  public static Scratch of(Path parent, String work) throws IOException {
     Files.createDirectories(
         parent, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     String name = UUID.nameUUIDFromBytes(work.getBytes(StandardCharsets.UTF_8)).toString();
@@ -60,12 +60,12 @@ final class Scratch implements Closeable {
     return new Scratch(parent.resolve(name), lockFile, channel);
   }
 
-  Path directory() {
+  public Path directory() {
     return directory;
   }
 
   /** Deletes the contents after the task has finished. */
-  void clear() throws IOException {
+  public void clear() throws IOException {
     if (Files.exists(directory)) {
       try (Stream<Path> files = Files.walk(directory)) {
         List<Path> inner = files.sorted(Comparator.reverseOrder()).toList();

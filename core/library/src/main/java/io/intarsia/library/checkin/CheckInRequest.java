@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     of adding a new one
  * @param keepFile whether to also keep the original image file, for {@link
  *     io.intarsia.library.Library#openFile}
+ * @param notes remarks to store with the version, after those about its container
  */
 public record CheckInRequest(
     @Nullable Path file,
@@ -44,10 +45,48 @@ public record CheckInRequest(
     @Nullable ImageReference backing,
     boolean keepDefault,
     boolean reuse,
-    boolean keepFile) {
+    boolean keepFile,
+    List<String> notes) {
   public CheckInRequest {
     drop = Set.copyOf(drop);
     allowedBacking = List.copyOf(allowedBacking);
+    notes = List.copyOf(notes);
+  }
+
+  /** Creates a request without notes. */
+  public CheckInRequest(
+      @Nullable Path file,
+      String name,
+      @Nullable String format,
+      @Nullable ImageReference derivedFrom,
+      FreeSpace freeSpace,
+      Set<Junk> drop,
+      boolean index,
+      List<Path> allowedBacking,
+      @Nullable String message,
+      boolean ignoreWriters,
+      boolean skipManifest,
+      @Nullable ImageReference backing,
+      boolean keepDefault,
+      boolean reuse,
+      boolean keepFile) {
+    this(
+        file,
+        name,
+        format,
+        derivedFrom,
+        freeSpace,
+        drop,
+        index,
+        allowedBacking,
+        message,
+        ignoreWriters,
+        skipManifest,
+        backing,
+        keepDefault,
+        reuse,
+        keepFile,
+        List.of());
   }
 
   /** Creates a request that does not keep the original image file. */
@@ -252,6 +291,7 @@ public record CheckInRequest(
         backing,
         keepDefault,
         reuse,
-        keepFile);
+        keepFile,
+        notes);
   }
 }

@@ -110,7 +110,7 @@ record VersionCommit(
               return new VersionRecord(
                   added,
                   leftOut(),
-                  notes(stored),
+                  Stream.concat(notes(stored).stream(), request.notes().stream()).toList(),
                   stored.droppedBytes(),
                   stored.dropped(),
                   null,

@@ -119,7 +119,10 @@ public final class CheckInElsewhere implements AutoCloseable {
         request.ignoreWriters(),
         request.skipManifest(),
         null,
-        false);
+        false,
+        false,
+        false,
+        request.notes());
   }
 
   /** Sends the result of {@link #checkIn} and returns it with the remote number. Retryable. */

@@ -1,0 +1,202 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.remote.download.Origin;
+import io.intarsia.remote.download.Source;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+final class RefreshCommand extends LibraryCommand {
+  private static final String FAILED = "failed";
+
+  private final Argument<String> name =
+      optionalParameter("NAME", Converters::name, "An image that was checked in from a URL.");
+  private final Argument<Boolean> all =
+      flag("--all", "Refresh every image that you checked in from a URL.");
+  private final Argument<Boolean> trust =
+      flag(
+          "--trust",
+          "Follow the source of NAME from now on, even though it was set by another user or on another host. Review it with 'intarsia show' first.");
+  private final Argument<Boolean> keepDefault = keepDefaultFlag();
+
+  private record Downloaded(VersionSummary version, Origin origin, boolean isNewest) {}
+
+  private record Outcome(
+      String image, String status, @Nullable Long version, @Nullable String problem) {}
+
+  RefreshCommand(Intarsia program) {
+    super(
+        program,
+        "refresh",
+        "Download an image again if its source has changed.",
+        "Repeats the last 'checkin URL' of the image with the same verification and options, and stores a new version only if the file has changed. With --all, a failure does not stop the other images, and the exit status is 1.");
+    examples("intarsia refresh debian", "intarsia refresh --all");
+  }
+
+  @Override
+  protected void check() {
+    if (name.isAbsent() != all.get()) {
+      throw program.wrongUsage("specify either NAME or --all");
+    }
+    if (trust.get() && all.get()) {
+      throw program.wrongUsage("--trust requires NAME, not --all");
+    }
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        json.array();
+        for (Outcome each : outcomes) {
+          json.object()
+              .put("image", each.image)
+              .put("status", each.status)
+              .putOptional("version", each.version)
+              .put("problem", each.problem)
+              .endObject();
+        }
+        json.endArray();
+      }
+    } else if (outcomes.isEmpty()) {
+      program.hint("no image was checked in from a URL");
+    }
+    return outcomes.stream().anyMatch(each -> each.status.equals(FAILED))
+        ? ExitStatus.FAILED
+        : ExitStatus.DONE;
+  }
+
+  private Outcome refreshNamed(Library library) throws IOException {
+    Downloaded last = lastDownload(library, name.get());
+    if (last == null) {
+      throw new LibraryException(
+          "no version of '"
+              + name.get()
+              + "' was downloaded; use 'intarsia checkin URL "
+              + name.get()
+              + "' first");
+    }
+    TrustedSources trusted = new TrustedSources(program);
+    Source source = trusted.find(last.version, last.origin);
+    if (source == null) {
+      source = last.origin.source();
+      if (!trust.get() || source.lacksQuery()) {
+        throw new LibraryException(untrusted(last));
+      }
+      trusted.add(last.version, last.origin, source);
+    }
+    return refresh(library, last, source);
+  }
+
+  private List<Outcome> refreshAll(Library library) throws IOException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (ImageSummary image : library.list()) {
+      try {
+        Downloaded last = lastDownload(library, image.name());
+        if (last == null) {
+          continue;
+        }
+        Source source = new TrustedSources(program).find(last.version, last.origin);
+        if (source == null) {
+          program.note("skipped: " + untrusted(last));
+          outcomes.add(new Outcome(image.name(), "skipped", null, untrusted(last)));
+        } else {
+          outcomes.add(refresh(library, last, source));
+        }
+      } catch (IOException e) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        String problem =
+            e instanceof FileSystemException file
+                ? "cannot access " + file.getMessage()
+                : e.getMessage();
+        program.note(image.name() + ": " + problem);
+        outcomes.add(new Outcome(image.name(), FAILED, null, problem));
+      }
+    }
+    return outcomes;
+  }
+
+  private Outcome refresh(Library library, Downloaded last, Source source) throws IOException {
+    String image = last.version.image();
+    CheckInResult result =
+        new UrlCheckIn(program, library)
+            .run(
+                source,
+                UrlCheckIn.request(null, image, last.origin, null, null, keepDefault.get()),
+                last.origin);
+    if (result != null) {
+      result.notes().forEach(program::note);
+      new DefaultVersion(library).after(result).forEach(program::note);
+      if (!last.isNewest) {
+        program.note(
+            image
+                + "@"
+                + result.version()
+                + " does not include the changes made after "
+                + reference(last.version));
+      }
+    }
+    if (!program.json()) {
+      try (TextOutput text = report()) {
+        if (result == null) {
+          text.line(reference(last.version) + " is up to date");
+        } else {
+          CheckInReport.text(text, result);
+        }
+      }
+    }
+    return result == null
+        ? new Outcome(image, "unchanged", (long) last.version.version(), null)
+        : new Outcome(image, "updated", (long) result.version(), null);
+  }
+
+  private static @Nullable Downloaded lastDownload(Library library, String image)
+      throws IOException {
+    List<VersionSummary> versions = library.versions(image);
+    for (VersionSummary version : versions.reversed()) {
+      Origin origin = Origin.of(library.show(reference(version)).notes());
+      if (origin != null) {
+        return new Downloaded(version, origin, version.equals(versions.getLast()));
+      }
+    }
+    return null;
+  }
+
+  private static String untrusted(Downloaded last) {
+    String image = last.version.image();
+    return "the source of "
+        + reference(last.version)
+        + " was set by another user or on another host; "
+        + (last.origin.source().lacksQuery()
+            ? "run 'intarsia checkin URL " + image + "' with the complete URL"
+            : "review it with 'intarsia show "
+                + reference(last.version)
+                + "', then run 'intarsia refresh "
+                + image
+                + " --trust'");
+  }
+
+  private static ImageReference reference(VersionSummary version) {
+    return new ImageReference(version.image(), version.version());
+  }
+}

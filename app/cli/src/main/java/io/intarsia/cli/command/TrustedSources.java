@@ -1,0 +1,74 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.AtomicFile;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.remote.download.Checksum;
+import io.intarsia.remote.download.Origin;
+import io.intarsia.remote.download.Source;
+import io.intarsia.remote.protocol.JsonText;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sources that this user has chosen on this host, with their credentials. They are kept outside
+ * the store, because others may be able to write to it.
+ */
+record TrustedSources(Intarsia program) {
+
+  /** Returns the complete source of a version, or null if this user has not chosen it. */
+  @Nullable Source find(VersionSummary version, Origin origin) throws IOException {
+    try {
+      return JsonText.read(Files.readString(file(version, origin)), Source.class);
+    } catch (NoSuchFileException e) {
+      return null;
+    }
+  }
+
+  void add(VersionSummary version, Origin origin, Source source) throws IOException {
+    Path path = file(version, origin);
+    Files.createDirectories(path.getParent());
+    try (AtomicFile file = new AtomicFile(path)) {
+      Channels.newOutputStream(file.channel())
+          .write(JsonText.of(source).getBytes(StandardCharsets.UTF_8));
+      file.finish();
+    }
+  }
+
+  /**
+   * The name covers the server and the author. Otherwise, another user could copy a source to an
+   * image of their own, and have it filled using this user's credentials.
+   */
+  private Path file(VersionSummary version, Origin origin) {
+    Source shown = origin.source();
+    String key =
+        "%s\0%s\0%s\0%s\0%s\0%s\0%s"
+            .formatted(
+                program.server(),
+                version.author(),
+                shown.url(),
+                shown.sha256(),
+                shown.checksums(),
+                shown.keyring(),
+                origin.options());
+    return directory(program, "XDG_CONFIG_HOME", ".config")
+        .resolve("sources")
+        .resolve(Checksum.ofText(key));
+  }
+
+  /** The program's part of an XDG base directory. A system service may have no $HOME. */
+  static Path directory(Intarsia program, String variable, String otherwise) {
+    Map<String, String> environment = program.streams().environment();
+    String named = environment.getOrDefault(variable, "");
+    String home = environment.getOrDefault("HOME", "");
+    return named.startsWith("/")
+        ? Path.of(named, "intarsia")
+        : Path.of(home.isEmpty() ? System.getProperty("user.home") : home, otherwise, "intarsia");
+  }
+}

@@ -1,0 +1,153 @@
+package io.intarsia.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** {@code checkin URL} and {@code refresh}. */
+class DownloadTest {
+  @TempDir Path home;
+  private final Mirror mirror = new Mirror();
+  private final String url = mirror.put("/disk.img", disk(1));
+
+  DownloadTest() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    mirror.close();
+  }
+
+  private static byte[] disk(int seed) {
+    byte[] disk = new byte[65536];
+    new Random(seed).nextBytes(disk);
+    return disk;
+  }
+
+  private static String hash(String algorithm, int seed) throws Exception {
+    return HexFormat.of().formatHex(MessageDigest.getInstance(algorithm).digest(disk(seed)));
+  }
+
+  private String publishList(int seed) throws Exception {
+    return mirror.put("/SUMS", (hash("SHA-512", seed) + "  disk.img\n").getBytes(UTF_8));
+  }
+
+  private void assertStored(String image, int seed) {
+    assertThat(Run.good(home, "checkout", image, "-").out()).isEqualTo(disk(seed));
+  }
+
+  private String failure(String... words) {
+    Run run = Run.at(home, words);
+    assertThat(run.status()).as(run.err()).isEqualTo(1);
+    return run.err();
+  }
+
+  private String refresh(String name) {
+    return Run.json(home, "refresh", name).get(0).get("status").asString();
+  }
+
+  @Test
+  void resumesAfterABrokenConnection() {
+    mirror.limitBytes = 40000;
+    Run.good(home, "checkin", url, "a");
+    assertThat(mirror.requests).containsExactly("/disk.img", "/disk.img bytes=40000-");
+    assertStored("a", 1);
+    assertThat(home.resolve(".cache/intarsia/download")).isEmptyDirectory();
+  }
+
+  @Test
+  void resumesInTheNextRunUnlessTheFileHasChanged() {
+    for (int seed : new int[] {1, 2}) {
+      mirror.limitBytes = 40000;
+      mirror.rangeStatus = 403;
+      failure("checkin", url, "a");
+      mirror.limitBytes = Integer.MAX_VALUE;
+      mirror.rangeStatus = 0;
+      mirror.put("/disk.img", disk(seed));
+      mirror.requests.clear();
+      Run.good(home, "checkin", url, "a");
+      assertThat(mirror.requests).startsWith("/disk.img bytes=40000-").hasSize(seed);
+      assertStored("a", seed);
+    }
+  }
+
+  @Test
+  void failuresStoreNothing() throws Exception {
+    assertThat(failure("checkin", url, "a", "--sha256", hash("SHA-256", 2)))
+        .contains("checksum mismatch");
+    assertThat(failure("checkin", url, "a", "--checksums", publishList(2)))
+        .contains("checksum mismatch");
+    assertThat(failure("checkin", url, "a", "--checksums", url)).contains("has no SHA-256");
+    assertThat(failure("checkin", mirror.url("/gone"), "a")).contains("404");
+    assertThat(failure("checkin", mirror.redirect("/loop", "/loop"), "a"))
+        .contains("redirects more");
+    String page = mirror.put("/page", "<!DOCTYPE html><html>Sign in</html>".getBytes(UTF_8));
+    assertThat(failure("checkin", page, "a")).contains(page).doesNotContain(".cache");
+    assertThat(Run.json(home, "list")).isEmpty();
+    assertThat(home.resolve(".cache/intarsia/download")).isEmptyDirectory();
+  }
+
+  @Test
+  void refreshRepeatsVerificationAndOptions() throws Exception {
+    Run.good(home, "checkin", url, "old", "--checksums", publishList(1), "--keep-file");
+    Run.good(home, "rename", "old", "a");
+    mirror.requests.clear();
+    assertThat(refresh("a")).isEqualTo("unchanged");
+    assertThat(mirror.requests).containsExactly("/SUMS");
+    publishList(2);
+    assertThat(failure("refresh", "--all")).contains("checksum mismatch");
+    mirror.put("/disk.img", disk(2));
+    assertThat(refresh("a")).isEqualTo("updated");
+    JsonNode shown = Run.json(home, "show", "a@2");
+    assertThat(shown.at("/source/checksum").asString()).isEqualTo(hash("SHA-512", 2));
+    assertThat(shown.at("/source/verified").asBoolean()).isTrue();
+    assertThat(shown.at("/file/sha256").asString()).isEqualTo(hash("SHA-256", 2));
+  }
+
+  @Test
+  void credentialsGoOnlyToTheirServerAndAreNotShown() throws Exception {
+    try (Mirror other = new Mirror()) {
+      mirror.redirect("/second", other.put("/disk.img", disk(1)));
+      String secret =
+          mirror.redirect("/first", "second").replace("//", "//anna:s%40cret@") + "?key=s3cret";
+      Run.good(home, "checkin", secret, "a");
+      assertThat(refresh("a")).isEqualTo("unchanged");
+      other.put("/disk.img", disk(2));
+      assertThat(refresh("a")).isEqualTo("updated");
+      assertThat(mirror.requests).allMatch(each -> each.endsWith(" Basic YW5uYTpzQGNyZXQ="));
+      assertThat(other.requests).containsOnly("/disk.img");
+      assertThat(Run.good(home, "show", "a").text())
+          .contains(mirror.url("/first?***"))
+          .doesNotContain("cret");
+      assertThat(failure("checkin", secret.replace("first", "gone"), "a")).doesNotContain("cret");
+    }
+  }
+
+  @Test
+  void refreshFollowsOnlySourcesThatTheUserChose() {
+    Map<String, String> other =
+        Map.of(
+            "HOME",
+            home.resolve("other").toString(),
+            "INTARSIA_STORE",
+            home.resolve(".intarsia").toString());
+    assertThat(Run.in(other, false, "checkin", url, "a").status()).isZero();
+    mirror.put("/disk.img", disk(2));
+    mirror.requests.clear();
+    assertThat(failure("refresh", "a")).contains("--trust");
+    assertThat(Run.good(home, "refresh", "--all").err()).contains("skipped");
+    assertThat(mirror.requests).isEmpty();
+    Run.good(home, "refresh", "a", "--trust");
+    assertStored("a", 2);
+    assertThat(refresh("a")).isEqualTo("unchanged");
+  }
+}

@@ -1,0 +1,84 @@
+package io.intarsia.cli;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A web server on loopback that serves files with ranges, and can break off. */
+final class Mirror implements AutoCloseable {
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+  private final Map<String, byte[]> files = new ConcurrentHashMap<>();
+  private final Map<String, String> redirects = new ConcurrentHashMap<>();
+
+  /** The path of each request, followed by its Range and Authorization headers if it has them. */
+  final List<String> requests = new CopyOnWriteArrayList<>();
+
+  /** The bytes after which each response breaks off. */
+  volatile int limitBytes = Integer.MAX_VALUE;
+
+  /** The status with which range requests are refused, or 0. */
+  volatile int rangeStatus;
+
+  Mirror() throws IOException {
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  String url(String path) {
+    return "http://127.0.0.1:" + server.getAddress().getPort() + path;
+  }
+
+  String put(String path, byte[] content) {
+    files.put(path, content);
+    return url(path);
+  }
+
+  String redirect(String path, String location) {
+    redirects.put(path, location);
+    return url(path);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      String path = exchange.getRequestURI().getPath();
+      String range = exchange.getRequestHeaders().getFirst("Range");
+      String login = exchange.getRequestHeaders().getFirst("Authorization");
+      requests.add(path + (range == null ? "" : " " + range) + (login == null ? "" : " " + login));
+      byte[] file = files.get(path);
+      if (redirects.containsKey(path)) {
+        exchange.getResponseHeaders().set("Location", redirects.get(path));
+        exchange.sendResponseHeaders(302, -1);
+      } else if (file == null || (range != null && rangeStatus != 0)) {
+        exchange.sendResponseHeaders(file == null ? 404 : rangeStatus, -1);
+      } else {
+        String tag = "\"" + Arrays.hashCode(file) + "\"";
+        int from =
+            range != null && tag.equals(exchange.getRequestHeaders().getFirst("If-Range"))
+                ? Integer.parseInt(range.replaceAll("\\D", ""))
+                : 0;
+        exchange.getResponseHeaders().set("ETag", tag);
+        if (from > 0) {
+          exchange
+              .getResponseHeaders()
+              .set("Content-Range", "bytes " + from + "-" + (file.length - 1) + "/" + file.length);
+        }
+        exchange.sendResponseHeaders(from > 0 ? 206 : 200, file.length - from);
+        exchange.getResponseBody().write(file, from, Math.min(limitBytes, file.length - from));
+        exchange.getResponseBody().flush();
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

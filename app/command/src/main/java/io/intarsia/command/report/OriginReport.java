@@ -1,0 +1,54 @@
+package io.intarsia.command.report;
+
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.remote.download.Origin;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Says where a version was downloaded from and what was verified. */
+final class OriginReport {
+  private OriginReport() {}
+
+  static void json(JsonOutput json, @Nullable Origin origin) {
+    if (origin != null) {
+      json.object("source")
+          .put("url", origin.source().url())
+          .put("algorithm", origin.checksum().algorithm())
+          .put("checksum", origin.checksum().hex())
+          .put("verified", origin.isVerified())
+          .put("checksums", origin.source().checksums())
+          .put("keyring", origin.source().keyring())
+          .put("signedBy", origin.signer())
+          .endObject();
+    }
+  }
+
+  static void text(TextOutput text, int width, @Nullable Origin origin) throws IOException {
+    if (origin == null) {
+      return;
+    }
+    String algorithm = origin.checksum().algorithm();
+    String list = origin.source().checksums();
+    text.pair(width, "source", MessageLine.printable(origin.source().url()));
+    text.pair(width, "checksum", MessageLine.printable(algorithm + " " + origin.checksum().hex()));
+    text.pair(
+        width,
+        "verified",
+        origin.isVerified()
+            ? MessageLine.printable(
+                algorithm + " against " + Objects.requireNonNullElse(list, "--sha256"))
+            : "no");
+    if (list != null) {
+      text.pair(
+          width,
+          "signature",
+          origin.signer() == null
+              ? "not checked"
+              : MessageLine.printable(
+                  "good, by key " + origin.signer() + " in " + origin.source().keyring()));
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.intarsia.remote.download;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a downloaded version records in its notes; see docs/internals/formats/download.md. Anyone
+ * who may add a version can write them, so they are not a reason to fetch or read anything.
+ *
+ * @param source without secrets
+ * @param checksum of the downloaded file
+ * @param signer the fingerprint of the key that signed the checksum list, if that was verified
+ * @param revision identifies the file on the web server; may be empty
+ * @param options the check-in options to repeat, separated by spaces
+ */
+public record Origin(
+    Source source, Checksum checksum, @Nullable String signer, String revision, String options) {
+  private static final String PREFIX = "download ";
+  private static final String SEPARATOR = ": ";
+
+  /** Returns null if the version was not downloaded. */
+  public static @Nullable Origin of(List<String> notes) {
+    Map<String, String> fields = new HashMap<>();
+    for (String note : notes) {
+      String[] parts = note.split(SEPARATOR, 2);
+      if (note.startsWith(PREFIX) && parts.length == 2) {
+        fields.put(parts[0].substring(PREFIX.length()), parts[1]);
+      }
+    }
+    String url = fields.get("url");
+    String checksum = fields.get("checksum");
+    return url == null || checksum == null
+        ? null
+        : new Origin(
+            new Source(
+                url,
+                fields.get("required sha256"),
+                fields.get("verified against"),
+                fields.get("keyring")),
+            new Checksum(checksum),
+            fields.get("signed by"),
+            fields.getOrDefault("revision", ""),
+            fields.getOrDefault("options", ""));
+  }
+
+  public static List<String> otherNotes(List<String> notes) {
+    return notes.stream().filter(note -> !note.startsWith(PREFIX)).toList();
+  }
+
+  public boolean isVerified() {
+    return source.sha256() != null || source.checksums() != null;
+  }
+
+  public List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    add(notes, "url", source.url());
+    add(notes, "checksum", checksum.hex());
+    add(notes, "required sha256", source.sha256());
+    add(notes, "verified against", source.checksums());
+    add(notes, "keyring", source.keyring());
+    add(notes, "signed by", signer);
+    add(notes, "revision", revision);
+    add(notes, "options", options);
+    return notes;
+  }
+
+  private static void add(List<String> notes, String key, @Nullable String value) {
+    if (value != null && !value.isEmpty()) {
+      notes.add(PREFIX + key + SEPARATOR + value);
+    }
+  }
+}

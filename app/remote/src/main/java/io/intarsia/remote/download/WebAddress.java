@@ -1,0 +1,111 @@
+package io.intarsia.remote.download;
+
+import io.intarsia.library.error.LibraryException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An http or https URL. Its string form omits the login and the query, which may hold a token.
+ *
+ * @param uri the URL without the login
+ * @param login {@code USER:PASSWORD}, percent-encoded, or null
+ */
+public record WebAddress(URI uri, @Nullable String login) {
+  static final String HIDDEN_QUERY = "?***";
+
+  private static final Pattern URL = Pattern.compile("(?is)(https?://)(?:([^/?#]*)@)?([^#]*).*");
+
+  public static boolean isMeant(String text) {
+    return URL.matcher(text).matches();
+  }
+
+  public static WebAddress parse(String text) throws LibraryException {
+    Matcher parts = URL.matcher(text.strip());
+    try {
+      if (parts.matches()) {
+        String rest = parts.group(3).replace(" ", "%20");
+        URI uri = new URI(new URI(parts.group(1).toLowerCase(Locale.ROOT) + rest).toASCIIString());
+        if (uri.getHost() != null && uri.getPort() <= 0xFFFF) {
+          return new WebAddress(uri, parts.group(2));
+        }
+      }
+    } catch (URISyntaxException e) {
+      // reported below, without the password that the text may contain
+    }
+    throw new LibraryException(
+        "invalid URL: expected https://HOST/PATH, with special characters percent-encoded");
+  }
+
+  /** The complete URL, which must not be shown. */
+  public String withSecrets() {
+    return login == null
+        ? uri.toString()
+        : uri.getScheme() + "://" + login + "@" + uri.toString().split("://", 2)[1];
+  }
+
+  String fileName() {
+    return uri.getPath().substring(uri.getPath().lastIndexOf('/') + 1);
+  }
+
+  /** The URL of the file whose name has this suffix added. */
+  WebAddress withSuffix(String suffix) {
+    String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+    return new WebAddress(URI.create(withoutQuery() + suffix + query), login);
+  }
+
+  /** The target of a redirect. The login follows only to the same scheme, host and port. */
+  WebAddress redirected(String location) throws LibraryException {
+    WebAddress target;
+    try {
+      target =
+          parse(
+              location.startsWith("?")
+                  ? withoutQuery() + location
+                  : uri.resolve(location.replace(" ", "%20")).toString());
+    } catch (IllegalArgumentException | LibraryException e) {
+      throw new LibraryException(this + " redirects to something other than an http or https URL");
+    }
+    if (uri.getScheme().equals("https") && !target.uri.getScheme().equals("https")) {
+      throw new LibraryException(
+          "refusing the redirect from https to http: "
+              + this
+              + " redirects to "
+              + target
+              + "; use a server that stays on https");
+    }
+    return target.login == null && target.server().equalsIgnoreCase(server())
+        ? new WebAddress(target.uri, login)
+        : target;
+  }
+
+  /** The value of the Authorization header, or null. */
+  @Nullable String authorization() {
+    if (login == null) {
+      return null;
+    }
+    String encoded = login.replace("+", "%2B").replaceAll("%(?!\\p{XDigit}{2})", "%25");
+    String plain =
+        URLDecoder.decode(encoded, StandardCharsets.UTF_8) + (login.contains(":") ? "" : ":");
+    return "Basic " + Base64.getEncoder().encodeToString(plain.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String server() {
+    return uri.getScheme() + "://" + uri.getRawAuthority();
+  }
+
+  String withoutQuery() {
+    return server() + uri.getRawPath();
+  }
+
+  @Override
+  public String toString() {
+    return withoutQuery() + (uri.getRawQuery() == null ? "" : HIDDEN_QUERY);
+  }
+}

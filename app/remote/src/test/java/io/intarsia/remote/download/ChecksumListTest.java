@@ -1,0 +1,106 @@
+package io.intarsia.remote.download;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.remote.client.OutwardConnections;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checksum lists, and signatures made by GnuPG. */
+class ChecksumListTest {
+  private static final String HASH = "ab".repeat(32);
+  private static final String OTHER = "cd".repeat(32);
+
+  private static final String SIGN =
+      """
+      export GNUPGHOME=$PWD/g
+      mkdir -m 700 g
+      trap 'gpgconf --kill gpg-agent' EXIT
+      g() { gpg -q --batch --passphrase '' "$@"; }
+      past() { g --faked-system-time 20200101T000000! "$@"; }
+      fingerprint() { g --with-colons -k "$1" | awk -F: '/^fpr/ { print $10; exit }'; }
+      g --quick-generate-key good@example.org ed25519 cert never
+      g --quick-add-key "$(fingerprint good@)" ed25519 sign never
+      g --quick-generate-key revoked@example.org ed25519 sign never
+      past --quick-generate-key expired@example.org ed25519 sign 1d
+      fingerprint good@ >fingerprint
+      for name in binary armored changed revoked expired unsigned; do cp list $name; done
+      g -u good@ -o binary.gpg -b list
+      past -u expired@ -o expired.sig -b list
+      g -u revoked@ -o revoked.sign -b list
+      g -u revoked@ -u good@ -a -o armored.asc -b list
+      g -u good@ -o inline --clearsign list
+      cp binary.gpg changed.gpg
+      echo >>changed
+      sed s/abab/cdcd/ inline >forged
+      g --export good@ >good.gpg
+      sed s/^:-/-/ "g/openpgp-revocs.d/$(fingerprint revoked@).rev" | g --import
+      g --export >all.gpg
+      for name in revoked expired good; do g -a --export $name@; done | sed 's/$/\\r/' >all.asc
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void findsAFileInEachFormat() throws IOException {
+    for (String list :
+        List.of(
+            HASH + "  a.img",
+            HASH + " *./a.img \r\n",
+            "# size\nSHA256 (a.img) = " + HASH,
+            HASH + "\n",
+            HASH + "  x/a.img",
+            OTHER + "  x/a.img\n" + HASH + "  a.img\n" + OTHER + "  ba.img")) {
+      assertThat(Checksum.find(list, "a.img")).as(list).isEqualTo(new Checksum(HASH));
+    }
+    assertThat(Checksum.find("ab".repeat(16) + "  a.img", "a.img")).isNull();
+    assertThatThrownBy(() -> Checksum.find(HASH + "  a\n" + OTHER + "  a", "a"))
+        .hasMessageContaining("conflicting");
+  }
+
+  @Test
+  void acceptsOnlyGoodSignaturesOfValidKeys() throws Exception {
+    Files.writeString(directory.resolve("list"), "- dash \n" + HASH + "  a.img\n");
+    Process gpg =
+        new ProcessBuilder("sh", "-ec", SIGN)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(gpg.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(gpg.waitFor()).as(output).isZero();
+    String signer = Files.readString(directory.resolve("fingerprint")).strip();
+    String unsigned = OTHER + "  b.img\n";
+    Path inline = directory.resolve("inline");
+    Files.writeString(inline, unsigned + Files.readString(inline) + unsigned);
+
+    for (String keyring : List.of("all.gpg", "all.asc", "g/pubring.kbx")) {
+      for (String list : List.of("binary", "armored", "inline")) {
+        ChecksumList read = read(list, keyring);
+        assertThat(read.signer()).isEqualTo(signer);
+        assertThat(read.text()).contains(HASH).doesNotContain(OTHER);
+      }
+      assertThatThrownBy(() -> read("revoked", keyring)).hasMessageContaining("has been revoked");
+      assertThatThrownBy(() -> read("expired", keyring))
+          .hasMessageContaining("expired on 2020-01-02");
+    }
+    assertThatThrownBy(() -> read("changed", "good.gpg")).hasMessageContaining("not the one");
+    assertThatThrownBy(() -> read("forged", "good.gpg")).hasMessageContaining("not the one");
+    assertThatThrownBy(() -> read("revoked", "good.gpg")).hasMessageContaining("which is not in");
+    assertThatThrownBy(() -> read("unsigned", "good.gpg")).hasMessageContaining("no signature");
+    assertThatThrownBy(() -> read("binary", "list")).hasMessageContaining("no readable OpenPGP");
+  }
+
+  private ChecksumList read(String list, String keyring) throws IOException {
+    return ChecksumList.read(
+        new OutwardConnections(Map.of()),
+        directory.resolve(list).toString(),
+        directory.resolve(keyring).toString());
+  }
+}

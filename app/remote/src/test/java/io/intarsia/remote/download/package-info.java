@@ -1,0 +1,4 @@
+@NullMarked
+package io.intarsia.remote.download;
+
+import org.jspecify.annotations.NullMarked;
