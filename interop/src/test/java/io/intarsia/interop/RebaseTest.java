@@ -46,7 +46,8 @@ class RebaseTest {
       cp --parents /usr/share/dpkg/*table system
       for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
           dpkg dpkg-deb dpkg-query dpkg-split dpkg-trigger dpkg-statoverride dpkg-divert \
-          apt-get apt-mark /usr/lib/apt/methods/file; do
+          apt-get apt-mark apt-cache apt-config /usr/lib/apt/methods/file /usr/lib/apt/methods/copy \
+          /usr/lib/apt/methods/store; do
         file=$(command -v $each)
         cp -L --parents "$file" system
         ldd "$file" 2>/dev/null | grep -o '/[^ ]*' | while read -r library; do
@@ -119,6 +120,32 @@ class RebaseTest {
       chroot chosen dpkg-divert --local --rename --divert /usr/bin/tool.real --add /usr/bin/tool
       echo wrapper of the base > chosen/usr/bin/tool
       with chosen held-2.0.deb strict-2.0.deb moved-2.0.deb renamed-2.0.deb
+
+      # An image with its own settings for apt and dpkg. Its repository has version 3.0 of all.
+      cp -a system plain
+      pack forbidden 1.0
+      with plain held-1.0.deb strict-1.0.deb moved-1.0.deb dropped-1.0.deb
+      cp -a plain configured
+      echo 'path-exclude=/usr/bin/moved-only-in-*' > excludes
+      mkdir -p plain-new configured/etc/dpkg/dpkg.cfg.d configured/etc/apt/own configured/srv
+      cp -a plain/. plain-new
+      dpkg --root=$PWD/plain-new --purge dropped
+      with plain-new held-2.0.deb strict-2.0.deb moved-2.0.deb tool-2.0.deb forbidden-1.0.deb
+      rm plain-new/usr/bin/strict
+      cp excludes configured/etc/dpkg/dpkg.cfg.d
+      echo force-confnew > configured/etc/dpkg/dpkg.cfg
+      echo mine > configured/etc/tool.conf
+      echo 'APT::Default-Release "mine"; Dir::Etc::sourceparts "own"; APT::Get::Purge "true";
+        APT::NeverAutoRemove { "^dropped$"; };' > configured/etc/apt/apt.conf
+      printf 'Types: deb\\nURIs: file:/srv\\nSuites: ./\\nTrusted: yes\\n' > configured/etc/apt/own/a.sources
+      printf 'Package: held\\nPin: version 1.*\\nPin-Priority: 995\\n' > configured/etc/apt/preferences
+      printf 'Package: forbid*\\nPin: release *\\nPin-Priority: -1\\n' > configured/etc/apt/preferences.d/no
+      for each in held strict moved tool; do
+        printf 'Package: %s\\nVersion: 3.0\\nArchitecture: all\\nFilename: ./none\\nSize: 1\\n\\n' $each
+      done > configured/srv/Packages
+      ( cd configured/srv
+        printf 'Suite: mine\\nDate: Thu, 01 Jan 2015 00:00:00 UTC\\nSHA256:\\n %s %s Packages\\n' \
+          $(sha256sum Packages | cut -d ' ' -f 1) $(stat -c %s Packages) > Release )
 
       cp -a system derived
       with derived lib-1.2.deb web-1.0.deb
@@ -224,6 +251,22 @@ class RebaseTest {
     assertThat(text("choosing:/usr/bin/strict")).isEqualTo("strict 2.0");
     assertThat(cli.json("ls", "choosing:/usr/bin/strict").get(0).get("mode").asString())
         .isEqualTo("0700");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"offline, --keep-default", "online, --online"})
+  void aptAndDpkgFollowTheImagesSettings(String name, String option) {
+    checkIn("plain", name + "-base");
+    checkIn("configured", name, "--derived-from", name + "-base");
+    checkIn("plain-new", name + "-base");
+    JsonNode result = rebase(0, name, "--onto", name + "-base", option);
+    assertThat(result.get("packages").valueStream().map(each -> each.get("to").asString()))
+        .containsExactly("2.0", "2.0", "2.0");
+    assertThat(result.get("removed")).isEmpty();
+    assertThat(result.get("warnings").toString())
+        .contains("dependencies: forbidden, held\"", "--reinstall': strict\"");
+    assertThat(text(name + "@2:/etc/tool.conf")).isEqualTo("changed");
+    cli.refused("there is no", "cat", name + "@2:/usr/bin/moved-only-in-2.0");
   }
 
   /** The base has replaced a package that one of the image's own needs. */

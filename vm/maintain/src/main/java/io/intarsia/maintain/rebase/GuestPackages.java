@@ -24,7 +24,7 @@ final class GuestPackages implements AutoCloseable {
 
   /** A line of apt's plan: what it does, the package, its old version, and the new one. */
   private static final Pattern STEP =
-      Pattern.compile("(Inst|Remv) (\\S+)(?: \\[([^]]*)])?(?: \\((\\S+).*)?.*");
+      Pattern.compile("(Inst|Remv|Purg) (\\S+)(?: \\[([^]]*)])?(?: \\((\\S+).*)?.*");
 
   private final PackageChoice choice;
   private final SystemFiles theirs;
@@ -61,9 +61,8 @@ final class GuestPackages implements AutoCloseable {
       archive.add(each);
     }
     write("Packages", archive.index());
-    write("sources.list", "deb [trusted=yes] file:/run/packages ./\n");
     write("apt.conf", configuration());
-    write("preferences", request.online() ? preferences() : "");
+    write("versions", versions());
     write("defaults", defaults());
     write("released", selections(choice.released(), "install"));
     write("held", selections(choice.held(), "hold"));
@@ -85,7 +84,8 @@ final class GuestPackages implements AutoCloseable {
                 "-c",
                 script(),
                 "sh",
-                request.dryRun() ? "plan" : request.online() ? "online" : "upgrade"));
+                request.dryRun() ? "plan" : "upgrade",
+                request.online() ? "online" : "offline"));
     command.addAll(choice.added());
     Path output = directory.resolve("plan");
     int status = mounted.runInside(command, directory, output);
@@ -123,15 +123,19 @@ final class GuestPackages implements AutoCloseable {
     }
   }
 
-  /** The apt configuration. Only packages that the base dropped may be autoremoved. */
+  /**
+   * What overrides the image's apt configuration. Only packages that the base dropped may be
+   * autoremoved. In dpkg, an image's own {@code force-confnew} beats {@code force-confold}, but not
+   * {@code force-confdef}, which therefore protects files that the user chose to keep or merge.
+   */
   private String configuration() {
     TreeSet<String> needed = new TreeSet<>(choice.all());
     choice.removed().forEach(needed::remove);
     String names =
         String.join("|", needed).replaceAll(":[^|]*", "").replace(".", "[.]").replace("+", "[+]");
     return """
-    Dir::Etc::sourcelist "/run/packages/sources.list";
-    Dir::Etc::sourceparts "/run/sources.list.d";
+    Dir::Etc::sourceparts "/run/sourceparts";
+    Dir::Etc::preferencesparts "/run/preferencesparts";
     Dir::State::lists "/run/lists";
     Dir::Cache::pkgcache "";
     Dir::Cache::srcpkgcache "";
@@ -139,24 +143,24 @@ final class GuestPackages implements AutoCloseable {
     APT::Sandbox::User "root";
     APT::Keep-Downloaded-Packages "false";
     APT::Get::AutomaticRemove "true";
+    APT::Get::Download-Only "false";
+    APT::Get::Simulate "false";
     APT::Protect-Kernels "false";
     #clear APT::NeverAutoRemove;
     APT::NeverAutoRemove { "^(%s)$"; };
-    Dpkg::Options { "--force-confdef"; "--force-confold"; "--force-unsafe-io"; };
-    %s
+    Dpkg::Options { %s "--force-confold"; "--force-unsafe-io"; };
     """
-        .formatted(
-            names, request.online() ? "Dir::Etc::preferences \"/run/packages/preferences\";" : "");
+        .formatted(names, request.resolution() == null ? "" : "\"--force-confdef\";");
   }
 
-  /** Pins the base's versions, even if other sources have newer ones. */
-  private String preferences() {
+  /** The base's versions, also for other architectures of a package, which must match them. */
+  private String versions() {
     StringBuilder text = new StringBuilder();
-    for (String key : choice.theirs().packages().keySet()) {
+    for (String key : choice.all()) {
       DpkgPackage their = choice.theirs().installed(key);
+      their = their == null ? choice.theirs().installed(key.replaceFirst(":.*", "")) : their;
       if (their != null) {
-        text.append("Package: " + key + "\nPin: version " + their.version())
-            .append("\nPin-Priority: 990\n\n");
+        text.append(key + " " + their.version() + "\n");
       }
     }
     return text.toString();

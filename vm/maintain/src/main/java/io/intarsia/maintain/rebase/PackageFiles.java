@@ -46,6 +46,13 @@ final class PackageFiles {
       boolean isSame = choice.isSame(key);
       Set<String> shared = new HashSet<>(isSame ? our : Set.of());
       shared.retainAll(their);
+      if (isSame && !isUnchanged(choice, key)) {
+        for (String path : our) {
+          if (ours.find(path) == null) {
+            shared.remove(path); // the image's dpkg excluded it from this version
+          }
+        }
+      }
       put(our, shared);
       put(their, shared);
       if (!isSame) {
@@ -56,6 +63,13 @@ final class PackageFiles {
         defaults(choice.theirs().installed(key), theirs, theirDefaults);
       }
     }
+  }
+
+  /** Whether the image still has the package's version of the common base. */
+  private static boolean isUnchanged(PackageChoice choice, String key) {
+    DpkgPackage before = choice.common().installed(key);
+    DpkgPackage our = choice.ours().installed(key);
+    return before != null && our != null && before.version().equals(our.version());
   }
 
   private static Collection<String> places(DpkgDatabase database, String key) throws IOException {
@@ -102,7 +116,8 @@ final class PackageFiles {
       return Choice.DPKG; // also if the administrator removed it
     }
     if (our.type() == FileType.FILE && md5(ours.read(path)).equals(ourDefault)) {
-      return their == null ? Choice.REMOVE : Choice.DPKG;
+      // A file that the new version no longer ships must stay if a pin keeps the old version.
+      return their == null && theirDefaults.containsKey(path) ? Choice.REMOVE : Choice.DPKG;
     }
     if (their == null || (before != null && EntryDifference.isSameButTimes(before, their))) {
       return Choice.DPKG;

@@ -45,12 +45,15 @@ public final class Rebase {
       progress.begin("comparing " + common + ", " + ours + " and " + theirs, -1);
       PackageChoice packages =
           PackageChoice.of(trees.commonFiles(), trees.ourFiles(), trees.theirFiles());
-      MergePlan plan = plan(trees, packages, request);
+      MergePlan plan = plan(trees, packages, request, progress);
       progress.end();
       Outcome outcome =
           request.dryRun() && !MountedImage.canRunInside()
               ? new Outcome(null, packages.likely())
               : make(trees, plan, packages, request, progress);
+      for (String note : PackageNotes.of(packages, trees, outcome.packages)) {
+        progress.note(ours + ": " + note);
+      }
       CheckInResult version = outcome.version;
       ImageReference made =
           version == null ? null : new ImageReference(version.image(), version.version());
@@ -63,16 +66,23 @@ public final class Rebase {
 
   private record Outcome(@Nullable CheckInResult version, List<PackageChange> packages) {}
 
-  private static MergePlan plan(ThreeTrees trees, PackageChoice packages, RebaseRequest request)
+  private static MergePlan plan(
+      ThreeTrees trees, PackageChoice packages, RebaseRequest request, Progress progress)
       throws IOException {
-    MergePlan plan =
+    TreeMerge merge =
         new TreeMerge(
-                trees.commonFiles(),
-                trees.ourFiles(),
-                trees.theirFiles(),
-                new PackageFiles(packages, trees.ourFiles(), trees.theirFiles()),
-                request.resolution() == Conflict.Resolution.THEIRS)
-            .run();
+            trees.commonFiles(),
+            trees.ourFiles(),
+            trees.theirFiles(),
+            new PackageFiles(packages, trees.ourFiles(), trees.theirFiles()),
+            request.resolution() == Conflict.Resolution.THEIRS);
+    MergePlan plan = merge.run();
+    if (merge.hasSkippedSnaps()) {
+      progress.note(
+          trees.ours()
+              + ": snapd has run in the image, so it keeps its own snaps and does not get the base"
+              + " image's changes to them; run 'snap refresh' in the guest");
+    }
     String command = request.command();
     return command == null || request.dryRun()
         ? plan

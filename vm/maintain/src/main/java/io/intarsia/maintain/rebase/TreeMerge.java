@@ -30,6 +30,8 @@ final class TreeMerge {
   private final List<Change.Removal> removals = new ArrayList<>();
   private final SortedMap<String, Change> changes = new TreeMap<>();
   private final List<Clash> clashes = new ArrayList<>();
+  private final boolean keepsSnaps;
+  private boolean hasSkippedSnaps;
 
   /** The entries of the three trees at one path, with the new base's owners renumbered. */
   private record Place(
@@ -53,6 +55,12 @@ final class TreeMerge {
     this.winner = prefersTheirs ? Conflict.Resolution.THEIRS : null;
     this.packages = packages;
     this.accounts = Accounts.of(common, ours, theirs);
+    this.keepsSnaps = Snaps.haveChanged(common, ours);
+  }
+
+  /** Whether {@link #run} left out changes that the base made to its snaps. */
+  boolean hasSkippedSnaps() {
+    return hasSkippedSnaps;
   }
 
   MergePlan run() throws IOException {
@@ -78,6 +86,10 @@ final class TreeMerge {
 
   private void merge(String path, @Nullable TreeEntry our, @Nullable TreeEntry their, int depth)
       throws IOException {
+    if (keepsSnaps && Snaps.own(path)) {
+      hasSkippedSnaps = hasSkippedSnaps || !isSameBelow(path, common, theirs, depth);
+      return;
+    }
     Place place =
         new Place(
             path,

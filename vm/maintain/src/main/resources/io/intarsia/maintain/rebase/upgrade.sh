@@ -1,38 +1,98 @@
 # Upgrades the packages of a system with its own apt, from a repository in /run/packages. Prints
-# apt's plan; other output is shown only on failure.
+# apt's plan; other output is shown only on failure. apt and dpkg read the system's configuration
+# as usual; /run/apt.conf is read after it.
 #
-# $1         plan, upgrade, or online (an upgrade that also uses the system's own sources)
-# $2 ...     packages to install
+# $1         plan or upgrade
+# $2         online to use the system's own sources too, or offline
+# $3 ...     packages to install
 #
+# /run/packages/versions            the base's packages, one per line: NAME VERSION
 # /run/packages/released, held      dpkg selections to set before and after the upgrade
 # /run/packages/defaults            sed script that edits dpkg's status file
 # /run/packages/unused              packages that may be removed if nothing depends on them
 # /run/packages/kept                packages that must not be removed
 # Exit status: 3 if a kept package would be removed, 1 for other failures
 task=$1
-shift
+network=$2
+shift 2
 from=/run/packages
 log=/run/packages.log
 
 apt() {
-  apt-get -q -y -c $from/apt.conf "$@"
+  apt-get -q -y -c /run/apt.conf "$@"
 }
 
-own_sources() {
-  test ! -e /etc/apt/sources.list || cp /etc/apt/sources.list /run/sources.list.d/main.list
-  cp /etc/apt/sources.list.d/* /run/sources.list.d/ 2>/dev/null || true
+# Copies the system's directory Dir::Etc::$1 to /run/$1, where files can be added to it.
+copy_parts() {
+  parts=/etc/apt/$2/
+  eval "$(apt-config shell parts "Dir::Etc::$1/d")"
+  test ! -d "$parts" || cp -L "$parts"/* "/run/$1" 2>/dev/null || true
+}
+
+# Prints NAME VERSION PRIORITY for each version that a pin selects by package name.
+pinned() {
+  apt-cache -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= "$@" policy |
+    sed -n 's/^ *\([^ ]*\) -> \([^ ]*\) with priority \(.*\)/\1 \2 \3/p'
+}
+
+pin() {
+  printf 'Package: %s\nPin: version %s\nPin-Priority: %s\n\n' "$@"
+}
+
+configure() {
+  cat $from/apt.conf
+  # Kernels follow the base, although apt protects them by default.
+  apt-config dump APT::NeverAutoRemove | grep '::NeverAutoRemove:: ' |
+    grep -Ev '"\^?(linux-|firmware-linux|kfreebsd-|gnumach-|\.\*-(modules|kernel))'
+  if test "$network" = offline; then
+    echo 'Dir::Etc::sourcelist "/dev/null";'
+    echo 'APT::Default-Release "";' # apt refuses a release that no source has
+  fi
+}
+
+# The first pin that matches a version counts, so the system's own come before these.
+pins() {
+  if test "$network" = offline; then
+    # Pins by release or origin need the system's package lists, which the upgrade does not use.
+    pinned 2>/dev/null | while read -r name version priority; do
+      pin "$name" "$version" "$priority"
+    done
+  else
+    # The base's versions outrank the default release, except for packages that the system pins.
+    own=$(pinned -c /run/apt.conf | sed 's/\([^ ]*\).*/<\1>/')
+    while read -r name version; do
+      case $own in
+        *"<$name>"*) ;;
+        *) pin "$name" "$version" 991 ;;
+      esac
+    done <$from/versions
+  fi
+}
+
+# Prints those of the packages that the system's pins allow.
+allowed() {
+  test $# != 0 || return 0
+  apt-cache -c /run/apt.conf policy "$@" |
+    sed -n '/^[^ ]/{s/:$//;h;};/^  Candidate: (none)/{g;p;}' >/run/forbidden
+  printf '%s\n' "$@" | grep -vxFf /run/forbidden || true
 }
 
 prepare() {
-  test "$task" = upgrade || test "$task" = plan || own_sources
+  configure >/run/apt.conf
+  copy_parts preferencesparts preferences.d
+  test "$network" = offline || copy_parts sourceparts sources.list.d
+  echo "deb [trusted=yes] file:$from ./" >/run/sourceparts/00-intarsia-base.list
   dpkg --set-selections <$from/released &&
     apt update &&
-    { test ! -s $from/unused || xargs apt-mark auto <$from/unused; } &&
-    apt --simulate dist-upgrade "$@" >/run/plan
+    pins >/run/pins &&
+    cp /run/pins /run/preferencesparts/zzzz-intarsia &&
+    added=$(allowed "$@") &&
+    { test ! -s $from/unused || xargs apt-mark -c /run/apt.conf auto <$from/unused; } &&
+    apt --simulate dist-upgrade $added >/run/plan
 }
 
 upgrade() {
-  apt dist-upgrade "$@" &&
+  apt dist-upgrade $added &&
     sed -i -f $from/defaults /var/lib/dpkg/status &&
     dpkg --set-selections <$from/held &&
     test -z "$(dpkg --audit | tee /dev/stderr)" &&
@@ -50,10 +110,10 @@ command -v apt-get >/dev/null || {
   echo "the image has dpkg packages, but apt-get is not installed in it" >&2
   exit 1
 }
-mkdir -p /run/lists/partial /run/sources.list.d
+mkdir -p /run/lists/partial /run/sourceparts /run/preferencesparts
 try prepare "$@"
-grep -E '^(Inst|Remv) ' /run/plan
-if sed -n 's/^Remv \([^ ]*\).*/\1/p' /run/plan | grep -qxFf $from/kept; then
+grep -E '^(Inst|Remv|Purg) ' /run/plan
+if sed -En 's/^(Remv|Purg) ([^ ]*).*/\2/p' /run/plan | grep -qxFf $from/kept; then
   exit 3
 fi
-test "$task" = plan || try upgrade "$@"
+test "$task" = plan || try upgrade

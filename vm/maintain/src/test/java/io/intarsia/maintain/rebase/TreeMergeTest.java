@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The three-way merge of file trees that a rebase plans. */
 class TreeMergeTest {
@@ -132,6 +134,25 @@ class TreeMergeTest {
         merge(configured, "put etc/edited own", "configured edited 2; configured untouched 2");
     assertThat(plan.clashes()).map(Clash::path).containsExactly("/etc/edited");
     assertThat(plan.changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 5", "put var/lib/snapd/state.json booted, 0"})
+  void takesAllOfTheBasesSnapsOrNone(String ours, int changes) throws Exception {
+    String snap =
+        """
+        snap() {
+          rm -rf var/lib/snapd etc/systemd/system/snap-* etc/systemd/system/a.wants/*
+          put var/lib/snapd/state.json $1; put var/lib/snapd/snaps/core_$1.snap $1
+          put etc/systemd/system/snap-core-$1.mount $1; put etc/systemd/system/a.wants/snap-core-$1.mount $1
+          put snap/core/current $1
+        }
+        snap 100
+        """;
+    MergePlan plan = merge(snap, ours, "snap 200");
+    assertThat(plan.changes()).hasSize(changes);
+    assertThat(plan.removals()).hasSize(changes == 0 ? 0 : 3);
+    assertThat(plan.clashes()).isEmpty();
   }
 
   @Test

@@ -1,0 +1,56 @@
+package io.intarsia.maintain.rebase;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Warnings about what an upgrade of packages left out. */
+final class PackageNotes {
+  private PackageNotes() {}
+
+  static List<String> of(PackageChoice choice, ThreeTrees trees, List<PackageChange> changes)
+      throws IOException {
+    Set<String> skipped = new TreeSet<>(choice.added());
+    choice.all().stream().filter(choice::isUpgraded).forEach(skipped::add);
+    Set<String> incomplete = new TreeSet<>();
+    for (PackageChange each : changes) {
+      skipped.remove(each.name());
+      DpkgPackage their = choice.theirs().installed(each.name());
+      if (their != null && their.version().equals(each.to()) && lacksFiles(choice, trees, their)) {
+        incomplete.add(each.name());
+      }
+    }
+    List<String> notes = new ArrayList<>();
+    if (!skipped.isEmpty()) {
+      notes.add(
+          "apt keeps back these packages of the base image, because of the image's pins, holds or"
+              + " dependencies: "
+              + String.join(", ", skipped));
+    }
+    if (!incomplete.isEmpty()) {
+      notes.add(
+          "these packages lose files that the base image lacks, usually because of dpkg's"
+              + " path-exclude; restore them with 'apt-get install --reinstall': "
+              + String.join(", ", incomplete));
+    }
+    return notes;
+  }
+
+  /** Whether the base lists a file of the package that only the image has. */
+  private static boolean lacksFiles(PackageChoice choice, ThreeTrees trees, DpkgPackage their)
+      throws IOException {
+    Map<String, String> configuration = their.configuration();
+    for (Map.Entry<String, String> place : choice.theirs().places(their).entrySet()) {
+      if (trees.theirFiles().find(place.getValue()) == null
+          && trees.ourFiles().find(place.getValue()) != null
+          && !configuration.containsKey(place.getKey())
+          && !their.isObsolete(place.getKey())) {
+        return true;
+      }
+    }
+    return false;
+  }
+}
