@@ -123,6 +123,12 @@ public final class LiveImages implements LiveService {
    * dies, the next call discards it.
    */
   public TemporaryImage createTemporary(String name, ImageReference base) throws IOException {
+    return createTemporary(name, base, null);
+  }
+
+  /** Like the other form, with a disk of {@code size} bytes unless that is null. */
+  public TemporaryImage createTemporary(String name, ImageReference base, @Nullable Long size)
+      throws IOException {
     for (LiveRecord live : records().list()) {
       if (directory.isAbandoned(live)) {
         discard(live.name());
@@ -137,7 +143,7 @@ public final class LiveImages implements LiveService {
               + " disks; only images with a single disk can be changed in place");
     }
     String unique = name + "-" + Long.toHexString(System.nanoTime());
-    create(unique, base, null, null);
+    create(unique, base, null, size);
     TemporaryImage made = new TemporaryImage(this, unique, open(unique));
     directory.markTemporary(records().find(unique));
     return made;

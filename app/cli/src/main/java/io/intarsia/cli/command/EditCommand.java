@@ -20,9 +20,15 @@ import io.intarsia.maintain.edit.EditImage;
 import io.intarsia.maintain.edit.EditMany;
 import io.intarsia.maintain.edit.EditOutcome;
 import io.intarsia.maintain.edit.EditRequest;
+import io.intarsia.maintain.edit.Login;
+import io.intarsia.maintain.edit.NewSize;
+import io.intarsia.maintain.edit.Password;
+import io.intarsia.maintain.edit.SshKeys;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 final class EditCommand extends LibraryCommand {
@@ -34,6 +40,27 @@ final class EditCommand extends LibraryCommand {
           word -> word,
           "The images to edit, then '--', then the command. The command runs in the root"
               + " directory of each image. With --all or --derived-from, omit the images.");
+  private final Argument<List<String>> sshKeys =
+      options(
+          described(
+                  "--ssh-key",
+                  "USER:FILE",
+                  "Add the public keys in FILE to the user's authorized_keys. Repeatable.")
+              .auxiliaryTypes(String.class));
+  private final Argument<List<String>> passwords =
+      options(
+          described(
+                  "--password",
+                  "USER:FILE",
+                  "Set the user's password to the first line of FILE. Repeatable.")
+              .auxiliaryTypes(String.class));
+  private final Argument<NewSize> size =
+      option(
+          "--grow",
+          "SIZE",
+          text -> new NewSize(Sizes.parseLong(text.replaceFirst("^\\+", "")), text.startsWith("+")),
+          "Enlarge the disk, its last partition and its file system: to a size such as 20G, or"
+              + " by one such as +5G.");
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
@@ -61,13 +88,19 @@ final class EditCommand extends LibraryCommand {
     super(
         program,
         "edit",
-        "Run a command on an image's files and store the result.",
+        "Change an image without booting it and store the result.",
         "The changes are stored as a"
             + " new version. If the command fails, the image is left unchanged.",
+        "The command becomes the version's message, permanently: everyone who can see the image"
+            + " can read it, and it stays in the log after the version is removed. Keep secrets"
+            + " out of it, or specify --message.",
+        "--grow, --ssh-key and --password work with or without a command. The disk grows before"
+            + " the command runs; keys and passwords are set after it.",
         "When run as root, all file systems of the guest are mounted. Without root, only one"
             + " file system is mounted, using fuse2fs or ntfs-3g.");
-    synopsis("[NAME[@V]...] -- COMMAND...");
+    synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
+        "intarsia edit debian --grow 20G --ssh-key root:key.pub",
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",
         "intarsia edit debian --chroot -- apt-get purge -y telnetd",
         "intarsia edit web db mail -- cp -a /root/ca.crt usr/local/share/ca-certificates/",
@@ -82,7 +115,15 @@ final class EditCommand extends LibraryCommand {
     if (end >= 0) {
       return words.get().size() - (given.size() - end - 1);
     }
+    if (hasOwnChanges()) {
+      return words.get().size();
+    }
     return isChosen() ? 0 : Math.min(1, words.get().size());
+  }
+
+  /** Whether an option changes the image, which makes the command optional. */
+  private boolean hasOwnChanges() {
+    return !size.isAbsent() || !sshKeys.get().isEmpty() || !passwords.get().isEmpty();
   }
 
   private List<String> names() {
@@ -106,11 +147,16 @@ final class EditCommand extends LibraryCommand {
     if (names().isEmpty() && !isChosen()) {
       throw program.wrongUsage("specify an image, as in 'edit debian -- rm etc/motd'");
     }
-    if (commandStart() == words.get().size()) {
+    if (Stream.concat(sshKeys.get().stream(), passwords.get().stream())
+        .anyMatch(each -> !each.matches("[^:\\s]+:.+"))) {
+      throw program.wrongUsage("--ssh-key and --password take USER:FILE, as in root:key.pub");
+    }
+    if (commandStart() == words.get().size() && !hasOwnChanges()) {
       throw program.wrongUsage("specify a command to run, as in 'edit debian -- rm etc/motd'");
     }
     List<String> given = program.line().getParseResult().originalArgs();
     if (!given.contains(END_OF_NAMES)
+        && !hasOwnChanges()
         && given.stream()
             .skip(given.indexOf("edit"))
             .dropWhile(word -> !word.equals(words.get().get(commandStart())))
@@ -136,6 +182,28 @@ final class EditCommand extends LibraryCommand {
     return references;
   }
 
+  private List<Login> logins() throws IOException {
+    List<Login> logins = new ArrayList<>();
+    for (String each : sshKeys.get()) {
+      logins.add(SshKeys.read(user(each), file(each)));
+    }
+    for (String each : passwords.get()) {
+      logins.add(Password.read(user(each), file(each)));
+    }
+    return logins;
+  }
+
+  private static String user(String userAndFile) {
+    return userAndFile.substring(0, userAndFile.indexOf(':'));
+  }
+
+  /** Expands {@code ~/}, which shells leave alone after a colon. */
+  private Path file(String userAndFile) {
+    String name = userAndFile.substring(userAndFile.indexOf(':') + 1);
+    String home = program.streams().environment().get("HOME");
+    return Path.of(home != null && name.startsWith("~/") ? home + name.substring(1) : name);
+  }
+
   /** This process will serve a disk that the kernel mounts. */
   @Override
   protected Library open() throws IOException {
@@ -149,7 +217,9 @@ final class EditCommand extends LibraryCommand {
     List<String> command = words.get().subList(commandStart(), words.get().size());
     EditRequest request =
         new EditRequest(
+            size.orNull(),
             command,
+            logins(),
             inside.get(),
             part.orNull(),
             message.orNull(),
@@ -163,7 +233,7 @@ final class EditCommand extends LibraryCommand {
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
       if (result == null
           && program.streams().errIsTerminal()) { // scripts use edit just to read images
-        program.note("the command changed nothing; no version was created");
+        program.note("nothing changed; no version was created");
       }
       print(result);
       return ExitStatus.of(result);
@@ -262,7 +332,7 @@ final class EditCommand extends LibraryCommand {
               + " in "
               + Durations.text(result.seconds());
     } else if (outcome.problem() == null) {
-      what = outcome.image() + ": the command changed nothing";
+      what = outcome.image() + ": nothing changed";
     } else {
       what = outcome.image() + ": failed: " + outcome.problem();
     }

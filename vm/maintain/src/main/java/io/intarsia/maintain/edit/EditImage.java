@@ -6,9 +6,11 @@ import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails.DiskDetails;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.TemporaryImage;
+import io.intarsia.maintain.mount.DiskGrowth;
 import io.intarsia.maintain.mount.MountedImage;
 import java.io.IOException;
 import java.util.function.Consumer;
@@ -27,26 +29,26 @@ public final class EditImage {
   }
 
   /**
-   * Runs the command and returns the new version, or null if the command wrote nothing.
+   * Makes the changes and returns the new version, or null if nothing was written.
    *
-   * @throws LibraryException if the command failed, in which case its changes are discarded
+   * @throws LibraryException if a step failed, in which case all changes are discarded
    */
   public @Nullable CheckInResult run(ImageReference image, EditRequest request, Progress progress)
       throws IOException {
     DefaultVersion said = new DefaultVersion(library);
     said.beforeWorkOn(image).forEach(notes);
-    try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image)) {
-      try (MountedImage mounted = MountedImage.open(library, images, live.name(), request.part())) {
-        mounted.notes().forEach(notes);
-        int status = mounted.run(request.command(), request.inside(), request.keepsOutput());
-        if (status != 0) {
-          throw new LibraryException(
-              "the command exited with status " + status + ": the image was not changed");
-        }
-        if (!mounted.isChanged()) {
-          return null;
-        }
-        mounted.requireStart();
+    DiskGrowth growth = growth(image, request.size());
+    Long diskBytes = growth == null ? null : growth.diskBytes();
+    try (TemporaryImage live = images.createTemporary("edit-" + image.name(), image, diskBytes)) {
+      DiskDetails grown = null;
+      if (growth != null) {
+        progress.begin("growing the disk", -1);
+        grown = growth.run(library, images, live.name(), notes);
+        progress.end();
+      }
+      boolean hasChangedFiles = changeFiles(live.name(), grown, request);
+      if (grown == null && !hasChangedFiles) {
+        return null;
       }
       CheckInResult made =
           images.commit(
@@ -58,6 +60,47 @@ public final class EditImage {
         said.after(made).forEach(notes);
       }
       return made;
+    }
+  }
+
+  /** Returns null if there is nothing to grow. */
+  private @Nullable DiskGrowth growth(ImageReference image, @Nullable NewSize size)
+      throws IOException {
+    if (size == null) {
+      return null;
+    }
+    DiskDetails disk = library.show(image).disks().getFirst();
+    DiskGrowth growth = new DiskGrowth(disk, size.of(disk.virtualBytes()));
+    if (growth.isDone()) {
+      notes.accept("the disk of " + image + " already has that size");
+      return null;
+    }
+    return growth;
+  }
+
+  /** Returns whether anything was written. */
+  private boolean changeFiles(String live, @Nullable DiskDetails layout, EditRequest request)
+      throws IOException {
+    if (request.command().isEmpty() && request.logins().isEmpty()) {
+      return false;
+    }
+    try (MountedImage mounted = MountedImage.open(library, images, live, request.part(), layout)) {
+      mounted.notes().forEach(notes);
+      if (!request.command().isEmpty()) {
+        int status = mounted.run(request.command(), request.inside(), request.keepsOutput());
+        if (status != 0) {
+          throw new LibraryException(
+              "the command exited with status " + status + ": the image was not changed");
+        }
+      }
+      for (Login login : request.logins()) {
+        login.addTo(mounted.root());
+      }
+      if (!mounted.isChanged()) {
+        return false;
+      }
+      mounted.requireStart();
+      return true;
     }
   }
 }

@@ -1,13 +1,44 @@
 package io.intarsia.maintain.mount;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves paths in a mounted system without following links, which could lead out of it. */
-final class InsidePath {
+/**
+ * Resolves paths in a mounted system, where the host must not follow links: they lead out of it.
+ */
+public final class InsidePath {
+  private static final int MAX_LINKS = 40;
+
   private InsidePath() {}
+
+  /** Resolves a path to a directory, following links as the guest would; null if it is missing. */
+  public static @Nullable Path linkedDirectory(Path root, String path) throws IOException {
+    List<String> names = new ArrayList<>(List.of(path.split("/", -1)));
+    Path found = root;
+    int links = 0;
+    while (!names.isEmpty()) {
+      String name = names.removeFirst();
+      Path next = found.resolve(name).normalize();
+      if (name.equals("..") && found.equals(root)) {
+        continue;
+      }
+      if (Files.isSymbolicLink(next) && ++links <= MAX_LINKS) {
+        Path target = Files.readSymbolicLink(next);
+        names.addAll(0, List.of(target.toString().split("/", -1)));
+        found = target.isAbsolute() ? root : found;
+      } else if (Files.isDirectory(next, LinkOption.NOFOLLOW_LINKS)) {
+        found = next;
+      } else {
+        return null;
+      }
+    }
+    return found;
+  }
 
   /** Resolves an absolute path to a directory; null if it is missing or passes through a link. */
   static @Nullable Path directory(Path root, String path) {
@@ -22,7 +53,7 @@ final class InsidePath {
   }
 
   /** Resolves a path to a regular file; null if it is missing or passes through a link. */
-  static @Nullable Path file(Path root, String path) {
+  public static @Nullable Path file(Path root, String path) {
     int slash = path.lastIndexOf('/');
     Path directory = directory(root, path.substring(0, slash));
     Path file = directory == null ? null : directory.resolve(path.substring(slash + 1));

@@ -64,14 +64,25 @@ public final class MountedImage implements AutoCloseable {
   /** Mounts one {@code part}, or the system if it is null. On failure nothing stays mounted. */
   public static MountedImage open(
       Library library, LiveImages images, String live, @Nullable String part) throws IOException {
-    return open(library, images, live, part, null, mounter(false));
+    return open(library, images, live, part, null);
+  }
+
+  /** Like {@code open}, with the disk's {@code layout} if it differs from the backing version's. */
+  public static MountedImage open(
+      Library library,
+      LiveImages images,
+      String live,
+      @Nullable String part,
+      @Nullable DiskDetails layout)
+      throws IOException {
+    return open(library, images, live, part, layout, null, mounter(false));
   }
 
   /** Like {@code open}, but mounts at a given directory, for all users who can access it. */
   public static MountedImage openAt(
       Path directory, Library library, LiveImages images, String live, @Nullable String part)
       throws IOException {
-    return open(library, images, live, part, directory, mounter(true));
+    return open(library, images, live, part, null, directory, mounter(true));
   }
 
   private static PartMounter mounter(boolean isPublic) throws IOException {
@@ -83,6 +94,7 @@ public final class MountedImage implements AutoCloseable {
       LiveImages images,
       String live,
       @Nullable String part,
+      @Nullable DiskDetails layout,
       @Nullable Path directory,
       PartMounter mounter)
       throws IOException {
@@ -92,20 +104,13 @@ public final class MountedImage implements AutoCloseable {
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     VersionDetails details = library.show(version);
-    DiskDetails disk = details.disks().get(base.disk());
+    DiskDetails disk = layout == null ? details.disks().get(base.disk()) : layout;
     List<Part> all = Part.of(disk, base.disk());
     PartUse use = new PartUse();
     WorkDirectory work = WorkDirectory.make();
     try {
-      Mount parts =
-          Mount.of(
-              work.parts(),
-              PartFile.folder(
-                  Stream.concat(all.stream(), Stream.of(Part.whole(disk))).toList(),
-                  HostUser.id(),
-                  each -> new PartDisk(images.open(live), each, use)),
-              new Mount.Options("live/" + live, false, mounter.needsOthers()),
-              (_, _) -> {});
+      List<Part> files = Stream.concat(all.stream(), Stream.of(Part.whole(disk))).toList();
+      Mount parts = PartFile.mount(work.parts(), images, live, files, use, mounter.needsOthers());
       MountedSystem system =
           new MountedSystem(
               work.parts(),

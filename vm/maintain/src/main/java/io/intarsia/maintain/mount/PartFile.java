@@ -2,11 +2,14 @@ package io.intarsia.maintain.mount;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.fuse.node.Attributes;
 import io.intarsia.fuse.node.Directory;
 import io.intarsia.fuse.node.FixedDirectory;
 import io.intarsia.fuse.node.Node;
+import io.intarsia.live.LiveImages;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +22,25 @@ record PartFile(Part part, long inode, long uid, Opening opening) implements Nod
     ByteSource open(Part part) throws IOException;
   }
 
-  /** The directory that has them all. */
-  static Node folder(List<Part> parts, long uid, Opening opening) {
+  /**
+   * Shows parts of a live image as files in a directory, to other users too if {@code isShared}.
+   */
+  static Mount mount(
+      Path directory,
+      LiveImages images,
+      String live,
+      List<Part> parts,
+      PartUse use,
+      boolean isShared)
+      throws IOException {
+    return Mount.of(
+        directory,
+        folder(parts, HostUser.id(), each -> new PartDisk(images.open(live), each, use)),
+        new Mount.Options("live/" + live, false, isShared),
+        (_, _) -> {});
+  }
+
+  private static Node folder(List<Part> parts, long uid, Opening opening) {
     Map<String, Node> files = new LinkedHashMap<>();
     for (Part part : parts) {
       files.put(part.fileName(), new PartFile(part, files.size() + 2L, uid, opening));

@@ -1,0 +1,95 @@
+package io.intarsia.interop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code edit --ssh-key} and {@code --password}. */
+@Tag("root")
+class LoginTest {
+  private static final String KEY =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f anna";
+
+  @TempDir static Path directory = Path.of("");
+  private static Cli cli = Cli.at(Path.of(""));
+  private static Path key = Path.of("");
+  private static Path host = Path.of("");
+
+  /** {@code /home} links to a directory that both the guest and the host have. */
+  @BeforeAll
+  static void create() throws IOException {
+    Kernel.required();
+    cli = Cli.create(directory.resolve("store"));
+    key = Files.writeString(directory.resolve("key.pub"), "\uFEFF" + KEY + " \r\n\r\n");
+    host = Files.createDirectories(directory.resolve("host/anna"));
+    Tool.script(
+        directory,
+        """
+        umask 022; mkdir tree; cd tree; mkdir -p etc root/.ssh .%1$s bert; ln -s %1$s/.. home
+        echo NAME=test > etc/os-release
+        printf '%%s\\n' root:x:0:0::/root:/bin/sh anna:x:1000:100::/home/anna:/bin/sh bert:x:1:1::/bert: > etc/passwd
+        printf '%%s\\n' 'root:!*:0:0:99999:7:::' 'anna:!:1::::::' > etc/shadow
+        chown 0:42 etc/shadow; chmod 640 etc/shadow; ln -s %1$s bert/.ssh
+        printf '# mine\\ncommand="exit 142" %2$s' > root/.ssh/authorized_keys
+        """
+            .formatted(host, KEY));
+    Images.ext(directory.resolve("disk.raw"), "-t ext4", directory.resolve("tree"), "8M");
+  }
+
+  private static String text(Object... words) {
+    return new String(cli.good(words), UTF_8);
+  }
+
+  private static void hasModeAndOwner(String image, String path, String expected) {
+    cli.good(
+        "edit",
+        image,
+        "--",
+        "sh",
+        "-c",
+        "stat -c '%a %u:%g' .$0 | grep -qx \"$1\"",
+        path,
+        expected);
+  }
+
+  @Test
+  void keysGoWhereSshdAcceptsThem() {
+    cli.good("checkin", directory.resolve("disk.raw"), "keys");
+    cli.good("edit", "keys", "--ssh-key", "anna:" + key, "--ssh-key", "root:" + key);
+    assertThat(text("cat", "keys:/root/.ssh/authorized_keys")).isEqualTo("# mine\n" + KEY + "\n");
+    assertThat(text("cat", "keys:" + host + "/.ssh/authorized_keys")).isEqualTo(KEY + "\n");
+    hasModeAndOwner("keys", host + "/.ssh", "700 1000:100");
+    hasModeAndOwner("keys", host + "/.ssh/authorized_keys", "600 1000:100");
+    assertThat(cli.json("edit", "keys", "--ssh-key", "anna:" + key).isNull()).isTrue();
+    cli.refused("is a link", "edit", "keys", "--ssh-key", "bert:" + key);
+    cli.refused("no user 'carl'", "edit", "keys", "--ssh-key", "carl:" + key);
+    cli.refused(
+        "public keys", "edit", "keys", "--ssh-key", "root:" + directory + "/tree/etc/shadow");
+    assertThat(cli.json("versions", "keys")).hasSize(2);
+    assertThat(host).isEmptyDirectory();
+  }
+
+  @Test
+  void aPasswordIsStoredOnlyAsItsHash() throws IOException {
+    Path file = Files.writeString(directory.resolve("password"), "\uFEFFopen: sesame\r\n");
+    cli.good("checkin", directory.resolve("disk.raw"), "password");
+    cli.good("edit", "password", "--password", "root:" + file);
+    String shadow = text("cat", "password:/etc/shadow");
+    assertThat(shadow).matches("root:\\$6\\$[^:]+:\\d{5}:0:99999:7:::\nanna:!:1::::::\n");
+    String hash = shadow.split(":", -1)[1];
+    assertThat(Tool.run("perl", "-e", "print crypt('open: sesame', shift)", hash).text().strip())
+        .isEqualTo(hash);
+    hasModeAndOwner("password", "/etc/shadow", "640 0:42");
+    assertThat(text("log")).contains("set the password of root").doesNotContain("sesame");
+    assertThat(cli.run("edit", "password", "--password", "root:sesame").err())
+        .contains("cannot read the password")
+        .doesNotContain("sesame");
+  }
+}

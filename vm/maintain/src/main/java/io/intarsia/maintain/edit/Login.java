@@ -1,0 +1,14 @@
+package io.intarsia.maintain.edit;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A way for a user to log in to a guest. */
+public sealed interface Login permits Password, SshKeys {
+
+  /** Adds it to a mounted system. */
+  void addTo(Path root) throws IOException;
+
+  /** Text for the version's message, without secrets. */
+  String description();
+}

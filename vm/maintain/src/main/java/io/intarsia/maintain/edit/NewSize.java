@@ -1,0 +1,22 @@
+package io.intarsia.maintain.edit;
+
+import io.intarsia.bytes.SizeText;
+import io.intarsia.library.error.LibraryException;
+
+/** The size to which a disk grows, or by which it grows if {@code isAdded}. */
+public record NewSize(long bytes, boolean isAdded) {
+  private static final long SECTOR_BYTES = 512;
+  private static final long MAX_BYTES = 1L << 60;
+
+  /** The new size of a disk, rounded up to whole sectors. */
+  long of(long diskBytes) throws LibraryException {
+    if (bytes > MAX_BYTES) {
+      throw new LibraryException(SizeText.of(bytes) + " is too large for a disk");
+    }
+    return Math.ceilDiv(isAdded ? diskBytes + bytes : bytes, SECTOR_BYTES) * SECTOR_BYTES;
+  }
+
+  String description() {
+    return "grow " + (isAdded ? "by " : "to ") + SizeText.of(bytes);
+  }
+}

@@ -1,0 +1,119 @@
+package io.intarsia.maintain.edit;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.intarsia.bytes.WrittenText;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.mount.InsidePath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Lines for a user's {@code ~/.ssh/authorized_keys}, one character per byte. */
+public record SshKeys(String user, List<String> lines) implements Login {
+  private static final Pattern KEY =
+      Pattern.compile("(?:^|\\s)(?:ssh|ecdsa|sk)-\\S+\\s+(AAAA[A-Za-z0-9+/]{40,}=*)(?:\\s|$)");
+
+  private static final int PERMISSIONS = 0777;
+  private static final int WRITABLE_BY_OTHERS = 0022;
+  private static final int WRITABLE_BY_ALL = 0002;
+
+  /** Reads OpenSSH public keys. Errors never quote the file, which may be a private key. */
+  public static SshKeys read(String user, Path file) throws IOException {
+    List<String> lines =
+        WrittenText.read(file)
+            .replace("\uFEFF", "")
+            .lines()
+            .map(String::strip)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .map(line -> new String(line.getBytes(UTF_8), ISO_8859_1))
+            .toList();
+    if (lines.isEmpty() || lines.stream().anyMatch(line -> key(line).isEmpty())) {
+      throw new LibraryException(
+          file + " must contain only OpenSSH public keys, like ~/.ssh/id_ed25519.pub");
+    }
+    return new SshKeys(user, lines);
+  }
+
+  /** The key in a line, without options and comment; empty if there is none. */
+  private static String key(String line) {
+    Matcher key = KEY.matcher(line);
+    return key.find() && !line.stripLeading().startsWith("#") ? key.group(1) : "";
+  }
+
+  @Override
+  public void addTo(Path root) throws IOException {
+    GuestUser account = GuestUser.find(root, user);
+    Path directory = home(root, account).resolve(".ssh");
+    if (Files.notExists(directory, NOFOLLOW_LINKS)) {
+      Files.createDirectory(directory);
+    }
+    if (!Files.isDirectory(directory, NOFOLLOW_LINKS)) {
+      throw new LibraryException(account.home() + "/.ssh in the image is a link or a file");
+    }
+    Path file = directory.resolve("authorized_keys");
+    if (Files.notExists(file, NOFOLLOW_LINKS)) {
+      Files.createFile(file);
+    }
+    // Through a link, the user could become the owner of any other file.
+    if (!Files.isRegularFile(file, NOFOLLOW_LINKS) || attribute(file, "nlink") > 1) {
+      throw new LibraryException(
+          account.home() + "/.ssh/authorized_keys in the image is a link or not a regular file");
+    }
+    List<String> all = GuestUser.lines(file);
+    // sshd uses the first line with a key, and cloud-init leaves lines that refuse root.
+    List<String> keys = lines.stream().map(SshKeys::key).toList();
+    all.removeIf(old -> keys.contains(key(old)) && !lines.contains(old));
+    lines.stream().filter(line -> !all.contains(line)).forEachOrdered(all::add);
+    GuestUser.write(file, all);
+    restrict(directory, account, 0700);
+    restrict(file, account, 0600);
+  }
+
+  private Path home(Path root, GuestUser account) throws IOException {
+    Path home = InsidePath.linkedDirectory(root, account.home());
+    if (home == null) {
+      throw new LibraryException(
+          "the home directory of '" + user + "', " + account.home() + ", is missing in the image");
+    }
+    int owner = attribute(home, "uid");
+    // Debian's sshd accepts a home that the user's own group can write to.
+    int unsafe = attribute(home, "gid") == account.gid() ? WRITABLE_BY_ALL : WRITABLE_BY_OTHERS;
+    if ((owner != 0 && owner != account.uid()) || (attribute(home, "mode") & unsafe) != 0) {
+      throw new LibraryException(
+          "sshd would ignore the keys of '"
+              + user
+              + "', because other users can write to "
+              + account.home()
+              + ": correct its owner and mode with a command in the same edit");
+    }
+    return home;
+  }
+
+  private static int attribute(Path path, String name) throws IOException {
+    return (Integer) Files.getAttribute(path, "unix:" + name, NOFOLLOW_LINKS);
+  }
+
+  /** Writes only what differs, so that a repeated edit changes nothing. */
+  private static void restrict(Path path, GuestUser owner, int mode) throws IOException {
+    for (var id : Map.of("uid", owner.uid(), "gid", owner.gid()).entrySet()) {
+      if (attribute(path, id.getKey()) != id.getValue()) {
+        Files.setAttribute(path, "unix:" + id.getKey(), id.getValue());
+      }
+    }
+    if ((attribute(path, "mode") & PERMISSIONS) != mode) {
+      Files.setAttribute(path, "unix:mode", mode);
+    }
+  }
+
+  @Override
+  public String description() {
+    return "add SSH keys for " + user;
+  }
+}

@@ -1,0 +1,194 @@
+package io.intarsia.maintain.mount;
+
+import io.intarsia.bytes.SizeText;
+import io.intarsia.fuse.kernel.Mount;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.view.StoredPlace;
+import io.intarsia.library.view.VersionDetails.DiskDetails;
+import io.intarsia.library.view.VersionDetails.FileSystemDetails;
+import io.intarsia.library.view.VersionDetails.PartitionDetails;
+import io.intarsia.live.LiveImages;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Grows the partition that lies last on a disk, and its file system, into the space behind it. */
+public final class DiskGrowth {
+  private static final long MAX_MBR_BYTES = 2L << 40;
+
+  /** Exit status 1 means that it has corrected something, as it would at boot. */
+  private static final HostTool E2FSCK = new HostTool("e2fsck", "e2fsprogs", 1);
+
+  private static final HostTool RESIZE2FS = new HostTool("resize2fs", "e2fsprogs", 0);
+  private static final HostTool NTFSRESIZE = new HostTool("ntfsresize", "ntfs-3g", 0);
+  private static final HostTool XFS_GROWFS = new HostTool("xfs_growfs", "xfsprogs", 0);
+  private static final HostTool BTRFS = new HostTool("btrfs", "btrfs-progs", 0);
+
+  private final DiskDetails disk;
+  private final long diskBytes;
+  private final PartitionDetails last;
+  private final long offsetBytes;
+  private final HostTool tool;
+
+  /**
+   * Plans the growth of a disk to {@code diskBytes}, which may be its present size.
+   *
+   * @throws LibraryException if this disk cannot be grown, or a program is missing
+   */
+  public DiskGrowth(DiskDetails disk, long diskBytes) throws IOException {
+    if (diskBytes < disk.virtualBytes()) {
+      throw new LibraryException(
+          "the disk already has "
+              + SizeText.of(disk.virtualBytes())
+              + " and cannot shrink; to add space, write the size with a plus, as in --grow +2G");
+    }
+    if (disk.scheme().equals("mbr") && diskBytes > MAX_MBR_BYTES) {
+      throw new LibraryException("a disk with an MBR partition table cannot grow beyond 2 TiB");
+    }
+    this.disk = disk;
+    this.diskBytes = diskBytes;
+    this.last =
+        disk.partitions().stream()
+            .filter(each -> each.kind() == StoredPlace.Kind.PARTITION)
+            .max(Comparator.comparingLong(DiskGrowth::offset))
+            .orElseThrow(() -> new LibraryException("the disk has no partition to grow"));
+    this.offsetBytes = offset(last);
+    this.tool = tool(last);
+    tool.require();
+    if (needsMount() && !HostUser.isRoot()) {
+      throw new LibraryException("only root can grow XFS and Btrfs, which must be mounted for it");
+    }
+  }
+
+  private static long offset(PartitionDetails partition) {
+    return Objects.requireNonNull(partition.offset());
+  }
+
+  private static HostTool tool(PartitionDetails partition) throws LibraryException {
+    FileSystemDetails fileSystem = partition.filesystem();
+    String type = fileSystem == null ? "no known file system" : fileSystem.type();
+    return switch (type) {
+      case "ext2", "ext3", "ext4" -> RESIZE2FS;
+      case "ntfs" -> NTFSRESIZE;
+      case "xfs" -> XFS_GROWFS;
+      case "btrfs" -> BTRFS;
+      default ->
+          throw new LibraryException(
+              "the last partition, "
+                  + partition.name()
+                  + ", contains "
+                  + type
+                  + ", but only ext2/3/4, XFS, Btrfs and NTFS can be grown: make a larger clone"
+                  + " with 'intarsia clone --size', and use the new space from inside the guest"
+                  + (type.startsWith("LVM") ? " with growpart, pvresize and lvextend -r" : ""));
+    };
+  }
+
+  private boolean needsMount() {
+    return tool.equals(XFS_GROWFS) || tool.equals(BTRFS);
+  }
+
+  public long diskBytes() {
+    return diskBytes;
+  }
+
+  /** Whether the disk has the size already, and its last partition reaches the end. */
+  public boolean isDone() {
+    return diskBytes == disk.virtualBytes()
+        && offsetBytes + last.length() >= diskBytes - LastPartition.SLACK_BYTES;
+  }
+
+  /** Changes an unmounted live image of the new size, and returns the new layout of its disk. */
+  public DiskDetails run(Library library, LiveImages images, String live, Consumer<String> notes)
+      throws IOException {
+    long[] lengthBytes = {diskBytes};
+    if (!disk.scheme().equals("none")) {
+      withFile(
+          images,
+          live,
+          Part.whole(layout(last)),
+          file -> lengthBytes[0] = LastPartition.extend(file, diskBytes, offsetBytes));
+    }
+    PartitionDetails grown = resized(lengthBytes[0]);
+    if (needsMount()) {
+      try (MountedImage mounted =
+          MountedImage.open(library, images, live, last.name(), layout(grown))) {
+        growMounted(mounted.root().toString());
+      }
+    } else {
+      Part part = new Part(grown, List.of(new Part.Piece(offsetBytes, grown.length())));
+      withFile(images, live, part, file -> growUnmounted(file.toString()));
+    }
+    if (!last.root() && disk.partitions().stream().anyMatch(PartitionDetails::root)) {
+      notes.accept(
+          "the new space went to the last partition, "
+              + last.name()
+              + ", which is not the root file system");
+    }
+    return layout(grown);
+  }
+
+  private void growMounted(String directory) throws IOException {
+    if (tool.equals(XFS_GROWFS)) {
+      tool.run("", "-d", directory);
+    } else {
+      tool.run("", "filesystem", "resize", "max", directory);
+    }
+  }
+
+  private void growUnmounted(String file) throws IOException {
+    if (tool.equals(RESIZE2FS)) {
+      E2FSCK.run("", "-f", "-p", file);
+      tool.run("", file);
+      E2FSCK.run("", "-f", "-n", file);
+    } else {
+      // Once to skip the prompt, and once to accept the check that an earlier resize scheduled.
+      tool.run("", "--force", "--force", "--no-progress-bar", file);
+    }
+  }
+
+  @FunctionalInterface
+  private interface FileWork {
+    void run(Path file) throws IOException;
+  }
+
+  private static void withFile(LiveImages images, String live, Part part, FileWork action)
+      throws IOException {
+    try (WorkDirectory work = WorkDirectory.make();
+        Mount _ = PartFile.mount(work.parts(), images, live, List.of(part), new PartUse(), false)) {
+      action.run(work.parts().resolve(part.fileName()));
+    }
+  }
+
+  private PartitionDetails resized(long lengthBytes) {
+    return new PartitionDetails(
+        last.name(),
+        last.kind(),
+        last.offset(),
+        lengthBytes,
+        last.type(),
+        last.uuid(),
+        last.label(),
+        last.segments(),
+        last.filesystem(),
+        last.root(),
+        last.problem(),
+        last.rootDirectory());
+  }
+
+  private DiskDetails layout(PartitionDetails newLast) {
+    return new DiskDetails(
+        disk.name(),
+        diskBytes,
+        disk.scheme(),
+        null,
+        disk.problems(),
+        disk.partitions().stream().map(each -> each.equals(last) ? newLast : each).toList(),
+        disk.sectorBytes(),
+        disk.target());
+  }
+}

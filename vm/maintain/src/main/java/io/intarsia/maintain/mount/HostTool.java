@@ -1,0 +1,54 @@
+package io.intarsia.maintain.mount;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A host program that may be missing, take input or run long. An interrupt kills it.
+ *
+ * @param maxStatus the highest exit status that means success
+ */
+public record HostTool(String name, String debianPackage, int maxStatus) {
+  private static final Duration TIMEOUT = Duration.ofDays(1);
+  private static final int SHOWN_LINES = 5;
+
+  /** Ordinary users do not have the sbin directories in their path. */
+  private static final String START = "PATH=$PATH:/usr/sbin:/sbin LC_ALL=C exec \"$0\" \"$@\"";
+
+  /** Throws {@link LibraryException} if it is not installed. */
+  public void require() throws LibraryException {
+    if (!HostProgram.exists(name)) {
+      throw new LibraryException(
+          "the program '" + name + "' is required: install the package " + debianPackage);
+    }
+  }
+
+  /** Returns the standard output; on failure, throws with the last lines that it printed. */
+  public String run(String input, String... arguments) throws IOException {
+    require();
+    List<String> words = new ArrayList<>(List.of("sh", "-c", START, name));
+    words.addAll(List.of(arguments));
+    HostProgram.Outcome outcome;
+    try {
+      outcome = HostProgram.await(new ProcessBuilder(words).start(), input, TIMEOUT);
+    } catch (TimeoutException e) {
+      throw new LibraryException(name + " did not finish", e);
+    }
+    if (outcome.status() > maxStatus) {
+      List<String> lines =
+          (outcome.output() + "\n" + outcome.errors())
+              .lines()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty())
+              .toList();
+      List<String> last = lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size());
+      throw new LibraryException(name + " failed: " + String.join(" ", last));
+    }
+    return outcome.output();
+  }
+}
