@@ -19,6 +19,7 @@
     <module>vm/live</module>
     <module>vm/nbd</module>
     <module>vm/backup</module>
+    <module>vm/boot</module>
     <module>vm/fuse</module>
     <module>vm/directory</module>
     <module>extras/pictures</module>
@@ -133,6 +134,7 @@
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nbd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-boot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-fuse</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-directory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-pictures</artifactId><version>${project.version}</version></dependency>

@@ -10,6 +10,7 @@
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-live</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-nbd</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-backup</artifactId></dependency>
+    <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-boot</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-fuse</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-directory</artifactId></dependency>
     <dependency><groupId>io.intarsia</groupId><artifactId>intarsia-command</artifactId></dependency>

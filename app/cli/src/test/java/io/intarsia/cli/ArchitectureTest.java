@@ -43,6 +43,7 @@ class ArchitectureTest {
     "live, bytes formats store catalog packages library",
     "nbd, bytes formats store catalog packages library live",
     "backup, bytes formats store catalog packages library live nbd",
+    "boot, bytes formats store catalog packages library live nbd backup",
     "fuse, bytes formats store catalog packages library live",
     "pictures, ''",
     "directory, bytes sqlite formats store catalog packages library live fuse",
@@ -53,7 +54,7 @@ class ArchitectureTest {
     "server, bytes formats store catalog packages library live pictures remote command",
     "cluster, bytes store sqlite",
     "cli, bytes formats store catalog packages library live nbd fuse directory pictures maintain"
-        + " text remote command server cluster backup",
+        + " text remote command server cluster backup boot",
   })
   void modulesKnowOnlyWhatLiesBelow(String module, String below) {
     String[] allowed = (module + " " + below).strip().split(" ");
@@ -152,6 +153,7 @@ class ArchitectureTest {
         "(io.intarsia.live..)",
         "(io.intarsia.nbd..)",
         "(io.intarsia.backup..)",
+        "(io.intarsia.boot..)",
         "(io.intarsia.fuse..)",
         "(io.intarsia.directory..)",
         "(io.intarsia.pictures..)",

@@ -265,6 +265,7 @@ class JsonDocumentsTest {
     run("edit", 1, "edit", "--all", "--part", "none", "--", "true");
     run("resize", 0, "resize", "vm", "1GiB");
     run("discard", 0, "discard", "vm");
+    run("test-boot", 1, "test-boot", "disk", "--output", home.resolve("boot").toString());
     RestoreCommandTest.addBackup(home, "web", 0);
     run("restore", 0, "restore", "web", "--copy=" + home, "--no-start", RestoreCommandTest.LIBVIRT);
   }

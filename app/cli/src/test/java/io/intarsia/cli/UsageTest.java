@@ -59,6 +59,7 @@ class UsageTest {
           "resize",
           "takeover",
           "nbd",
+          "test-boot",
           "restore",
           "serve",
           "node",

@@ -12,6 +12,9 @@ public final class ExitStatus {
   /** The scan was incomplete, and {@code --exit-code} did not apply. */
   public static final int SCAN_INCOMPLETE = 5;
 
+  /** A boot test got no signal from the guest. */
+  public static final int BOOT_UNKNOWN = 5;
+
   private ExitStatus() {}
 
   /** The status of a command that has stored a version, or none: 3 if the version is damaged. */

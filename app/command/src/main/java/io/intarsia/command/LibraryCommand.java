@@ -27,6 +27,8 @@ public abstract class LibraryCommand extends Command {
           "refresh",
           "backup",
           "clone",
+          "run",
+          "test-boot",
           "restore",
           "commit",
           "edit",

@@ -38,7 +38,7 @@ final class CommitSocket implements AutoCloseable {
   /** Begins the answer to a request that failed. */
   static final String FAILED = "failed: ";
 
-  private static final String NAME = "socket";
+  static final String NAME = "socket";
   private static final String SHORT_PLACE = "intarsia-live";
 
   /** The limit of a Unix socket address. */

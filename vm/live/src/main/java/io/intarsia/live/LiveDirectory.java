@@ -71,6 +71,11 @@ final class LiveDirectory {
     DirectoryOwner.give(Files.createFile(of(live).resolve(TEMPORARY)));
   }
 
+  void markPermanent(LiveRecord live) throws IOException {
+    Files.deleteIfExists(of(live).resolve(TEMPORARY));
+    DirectoryBlobs.syncDirectory(of(live));
+  }
+
   /** Whether this is a temporary live image whose process has died. */
   boolean isAbandoned(LiveRecord live) throws IOException {
     return Files.exists(of(live).resolve(TEMPORARY)) && !LiveLock.isTaken(of(live));

@@ -13,10 +13,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -129,11 +131,6 @@ public final class LiveImages implements LiveService {
   /** Like the other form, with a disk of {@code size} bytes unless that is null. */
   public TemporaryImage createTemporary(String name, ImageReference base, @Nullable Long size)
       throws IOException {
-    for (LiveRecord live : records().list()) {
-      if (directory.isAbandoned(live)) {
-        discard(live.name());
-      }
-    }
     int disks = library.show(base).disks().size();
     if (disks > 1) {
       throw new LibraryException(
@@ -142,11 +139,37 @@ public final class LiveImages implements LiveService {
               + disks
               + " disks; only images with a single disk can be changed in place");
     }
-    String unique = name + "-" + Long.toHexString(System.nanoTime());
-    create(unique, base, null, size);
-    TemporaryImage made = new TemporaryImage(this, unique, open(unique));
-    directory.markTemporary(records().find(unique));
+    return createTemporary(name, base, null, size);
+  }
+
+  /** Creates a temporary live image of one disk of a version; null selects its only disk. */
+  public TemporaryImage createTemporary(
+      String name, ImageReference base, @Nullable Integer disk, @Nullable Long size)
+      throws IOException {
+    for (LiveRecord live : records().list()) {
+      if (directory.isAbandoned(live)) {
+        discardTemporary(live.name());
+      }
+    }
+    String unique = name + "-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+    create(unique, base, disk, size);
+    LiveRecord live = records().find(unique);
+    TemporaryImage made = new TemporaryImage(this, directory, live, open(unique));
+    directory.markTemporary(live);
     return made;
+  }
+
+  /** Once a temporary live image is closed, any process may be discarding it. */
+  void discardTemporary(String name) throws IOException {
+    try {
+      discard(name);
+    } catch (LiveInUseException e) {
+      // Another process is discarding it, or a later one will.
+    } catch (IOException e) {
+      if (records().list().stream().anyMatch(live -> live.name().equals(name))) {
+        throw e;
+      }
+    }
   }
 
   /**

@@ -1,22 +1,38 @@
 package io.intarsia.live;
 
 import io.intarsia.bytes.WritableDisk;
+import io.intarsia.library.live.LiveRecord;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /** A live image that is discarded on close, along with its uncommitted writes. */
 public final class TemporaryImage implements AutoCloseable {
   private final LiveImages images;
-  private final String name;
+  private final LiveDirectory directory;
+  private final LiveRecord live;
   private final WritableDisk disk;
+  private boolean kept;
 
-  TemporaryImage(LiveImages images, String name, WritableDisk disk) {
+  TemporaryImage(LiveImages images, LiveDirectory directory, LiveRecord live, WritableDisk disk) {
     this.images = images;
-    this.name = name;
+    this.directory = directory;
+    this.live = live;
     this.disk = disk;
   }
 
   public String name() {
-    return name;
+    return live.name();
+  }
+
+  /** The usual place of its commit socket, which a killed process leaves behind. */
+  public Path socket() {
+    return directory.of(live).resolve(CommitSocket.NAME);
+  }
+
+  /** Turns it into an ordinary live image, which outlasts this process. */
+  public void keep() throws IOException {
+    directory.markPermanent(live);
+    kept = true;
   }
 
   @Override
@@ -24,7 +40,9 @@ public final class TemporaryImage implements AutoCloseable {
     boolean interrupted = Thread.interrupted(); // otherwise the image would be left behind
     try {
       disk.close();
-      images.discard(name);
+      if (!kept) {
+        images.discardTemporary(live.name());
+      }
     } finally {
       if (interrupted) {
         Thread.currentThread().interrupt();

@@ -39,6 +39,7 @@ public final class ProgramCommands {
           .with(LibraryCommands.ALL, "discard", "resize", "takeover")
           .with("backup", BackupCommand::new)
           .with("nbd", NbdCommand::new)
+          .with("test-boot", TestBootCommand::new)
           .with("restore", RestoreCommand::new)
           .with("serve", ServeCommand::new)
           .with("notify", NotifyCommand::new)

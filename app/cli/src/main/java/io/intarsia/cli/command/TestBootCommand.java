@@ -1,0 +1,90 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.boot.probe.BootResult;
+import io.intarsia.boot.probe.BootTest;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Durations;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Library;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+
+final class TestBootCommand extends VmCommand {
+  private final Argument<Integer> timeout =
+      option(
+          "--timeout",
+          "SECONDS",
+          Converters.number(1, "a number of seconds, at least 1"),
+          "How long to wait for a signal from the guest. Default: 600.");
+  private final Argument<Path> output =
+      option(
+          "--output",
+          "DIR",
+          Path.class,
+          "Where to write console.log and screen.png. Default:"
+              + " ~/.local/state/intarsia/test-boot/NAME@V.");
+
+  TestBootCommand(Intarsia program) {
+    super(
+        program,
+        "test-boot",
+        "Check that a version boots.",
+        "Boots a throw-away clone in QEMU, cut off from the network, and waits for a login prompt,"
+            + " systemd's default target or the guest agent. A VM backup boots with all its disks"
+            + " and its firmware. Needs neither root nor libvirt.",
+        "The exit status is 0 if the system came up, 1 if it failed, and 5 if it gave no signal.");
+    examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    Duration limit =
+        timeout.isAbsent() ? BootTest.DEFAULT_TIMEOUT : Duration.ofSeconds(timeout.get());
+    BootResult result = new BootTest(library, vmOptions(), limit, program::note).run(image.get());
+    print(result, BootEvidence.save(program, result, output.orNull()));
+    return switch (result.outcome()) {
+      case PASSED -> ExitStatus.DONE;
+      case FAILED -> ExitStatus.FAILED;
+      case UNKNOWN -> ExitStatus.BOOT_UNKNOWN;
+    };
+  }
+
+  private void print(BootResult result, BootEvidence files) throws IOException {
+    double seconds = result.duration().toMillis() / 1000.0;
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        json.object()
+            .put("image", result.image().name())
+            .put("version", Objects.requireNonNull(result.image().version()))
+            .put("result", result.outcome().text())
+            .put("reason", result.reason())
+            .putSeconds("seconds", seconds)
+            .put("consoleLog", files.consoleLog() == null ? null : files.consoleLog().toString())
+            .put("screenshot", files.screenshot() == null ? null : files.screenshot().toString())
+            .endObject();
+      }
+      return;
+    }
+    try (TextOutput text = report(result.outcome() == BootResult.Outcome.PASSED)) {
+      text.line(
+          "%s: %s after %s: %s"
+              .formatted(
+                  result.image(),
+                  result.outcome().text(),
+                  Durations.text(seconds),
+                  result.reason()));
+      if (files.consoleLog() != null) {
+        text.line("console log: " + files.consoleLog());
+      }
+      if (files.screenshot() != null) {
+        text.line("screenshot:  " + files.screenshot());
+      }
+    }
+  }
+}

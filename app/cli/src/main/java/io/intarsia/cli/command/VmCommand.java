@@ -1,0 +1,76 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.boot.qemu.VmOptions;
+import io.intarsia.cli.terminal.Signals;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Sizes;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import picocli.CommandLine.TypeConversionException;
+
+/** A command that boots a version in QEMU. */
+abstract class VmCommand extends LibraryCommand {
+  private static final long MIN_MEMORY_BYTES = 16 << 20;
+
+  protected final Argument<ImageReference> image = imageParameter();
+  private final Argument<Long> memory =
+      option("--memory", "SIZE", VmCommand::memory, "The VM's memory. Default: 2GiB.");
+  private final Argument<Integer> cpus =
+      option(
+          "--cpus",
+          "N",
+          Converters.number(1, "a number of CPUs, at least 1"),
+          "The number of virtual CPUs. Default: 2 with KVM, otherwise 1.");
+  private final Argument<Firmware> firmware =
+      option(
+          "--firmware",
+          "TYPE",
+          VmCommand::firmware,
+          "bios or uefi. Default: what the disk or the VM backup needs.");
+  private final Argument<Boolean> noKvm =
+      flag("--no-kvm", "Use emulation even if KVM is available.");
+
+  VmCommand(Intarsia program, String name, String... description) {
+    super(program, name, description);
+  }
+
+  private static long memory(String text) {
+    long bytes = Sizes.parseLong(text);
+    if (bytes < MIN_MEMORY_BYTES) {
+      throw new TypeConversionException("'" + text + "' is too small; add a unit, as in 4GiB");
+    }
+    return bytes;
+  }
+
+  private static Firmware firmware(String text) {
+    return switch (text) {
+      case "bios" -> Firmware.BIOS;
+      case "uefi" -> Firmware.UEFI;
+      default -> throw new TypeConversionException("expected bios or uefi, not '" + text + "'");
+    };
+  }
+
+  protected final VmOptions vmOptions() {
+    return new VmOptions(
+        memory.orElse(VmOptions.DEFAULT.memoryBytes()),
+        cpus.orNull(),
+        firmware.orNull(),
+        !noKvm.get());
+  }
+
+  @Override
+  protected final Library open() throws IOException {
+    if (program.server() != null) {
+      throw new LibraryException(
+          "a version on a server cannot be booted; copy it to a local store with 'intarsia pull'");
+    }
+    Signals.needTime();
+    return super.open();
+  }
+}

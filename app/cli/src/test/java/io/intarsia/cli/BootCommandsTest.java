@@ -1,0 +1,119 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Boots guests that consist of one boot sector. interop/boot/debian.sh boots real systems. */
+class BootCommandsTest {
+  /** Writes the string that follows it to the first serial port, then halts. */
+  private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";
+
+  @TempDir Path home;
+
+  @BeforeEach
+  void createStore() {
+    Run.good(home, "init");
+  }
+
+  private static byte[] printing(String text) {
+    ByteBuffer disk = ByteBuffer.allocate(1 << 20).put(HexFormat.of().parseHex(PRINT));
+    disk.put(("\r\n" + text).getBytes(StandardCharsets.US_ASCII));
+    return disk.putShort(510, (short) 0x55aa).array();
+  }
+
+  private void checkIn(String name, byte[] disk) throws IOException {
+    Run.good(home, "checkin", Files.write(home.resolve(name + ".raw"), disk).toString(), name);
+  }
+
+  private void backUp(String name, String definition, byte[]... contents) throws IOException {
+    List<StoredMachine.Disk> targets = new ArrayList<>();
+    List<GivenMachine.Disk> disks = new ArrayList<>();
+    for (byte[] content : contents) {
+      String target = "sd" + (char) ('a' + disks.size());
+      targets.add(new StoredMachine.Disk(target, "", false));
+      disks.add(new GivenMachine.Disk(new MemorySource(target, content), 512, null));
+    }
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library.checkIn(
+          new GivenMachine(disks, new StoredMachine(definition, "", targets, null).files(), null),
+          new CheckInRequest(
+              null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+          Progress.none());
+    }
+  }
+
+  @Test
+  void aLoginPromptPassesAndLeavesOnlyTheEvidence() throws IOException {
+    checkIn("good", printing("\033[1mWelcome\r\ntiny login: "));
+    JsonNode result = Run.json(home, "test-boot", "good");
+    assertThat(result.get("result").asString()).isEqualTo("passed");
+    assertThat(Path.of(result.get("consoleLog").asString())).content().contains("\nWelcome\n");
+    assertThat(ImageIO.read(Path.of(result.get("screenshot").asString()).toFile()).getWidth())
+        .isGreaterThanOrEqualTo(640);
+    assertThat(Run.json(home, "live")).isEmpty();
+  }
+
+  @Test
+  void aSilentGuestIsUnknown() throws IOException {
+    checkIn("silent", printing("Last login: never"));
+    Run run = Run.at(home, "test-boot", "silent", "--timeout", "1");
+    assertThat(run.status()).as(run.err()).isEqualTo(5);
+    assertThat(run.text()).contains("silent@1: unknown");
+  }
+
+  @Test
+  void aDiskWithoutABootLoaderFails() throws IOException {
+    byte[] withoutSignature = printing("tiny login: ");
+    withoutSignature[510] = 0;
+    byte[] withoutCode = new byte[1 << 20];
+    ByteBuffer.wrap(withoutCode).putShort(510, (short) 0x55aa);
+    for (byte[] disk : List.of(withoutSignature, withoutCode)) {
+      checkIn("bad", disk);
+      Run run = Run.at(home, "test-boot", "bad");
+      assertThat(run.status()).as(run.err()).isEqualTo(1);
+      assertThat(run.text()).contains("failed", "no bootable device");
+    }
+  }
+
+  @Test
+  void aBackupBootsFromTheDiskThatItsDefinitionNames() throws IOException {
+    String definition =
+        """
+        <domain><os><type arch='x86_64' machine='pc-i440fx-7.2'>hvm</type></os><devices>
+        <disk><target dev='sda' bus='ide'/></disk><disk><target dev='sdb' bus='sata'/></disk>
+        <disk><target dev='sdc' bus='scsi'/><boot order='1'/></disk></devices></domain>
+        """;
+    byte[] other = printing("You are in emergency mode.");
+    backUp("web", definition, other, other, printing("web login: "));
+    assertThat(Run.good(home, "test-boot", "web").text()).contains("web@1: passed");
+    assertThat(Run.json(home, "live")).isEmpty();
+  }
+
+  @Test
+  void aBackupOfAnotherArchitectureIsUnknown() throws IOException {
+    backUp("arm", "<domain><os><type arch='aarch64'/></os></domain>", printing("arm login: "));
+    assertThat(Run.at(home, "test-boot", "arm").status()).isEqualTo(5);
+  }
+}

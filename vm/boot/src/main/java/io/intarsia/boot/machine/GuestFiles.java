@@ -1,0 +1,54 @@
+package io.intarsia.boot.machine;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.reference.PathReference;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** What the root file system of a version shows about its software. */
+public record GuestFiles(Library library, ImageReference image) {
+  /** False if the file system is encrypted, unknown or not indexed. */
+  public boolean areReadable() throws IOException {
+    return hasAny("/");
+  }
+
+  public boolean hasCloudInit() throws IOException {
+    return hasAny("/etc/cloud/cloud.cfg")
+        && hasAny("/usr/bin/cloud-init", "/usr/local/bin/cloud-init")
+        && !hasAny("/etc/cloud/cloud-init.disabled");
+  }
+
+  /** The file came with systemd 252, as did the credential {@code tmpfiles.extra}. */
+  public boolean acceptsCredentials() throws IOException {
+    return hasAny("/usr/lib/tmpfiles.d/provision.conf");
+  }
+
+  public boolean hasSshServer() throws IOException {
+    return hasAny("/usr/sbin/sshd", "/usr/bin/sshd");
+  }
+
+  boolean isWindows() throws IOException {
+    return hasAny("/Windows/System32/ntoskrnl.exe");
+  }
+
+  boolean isArm() throws IOException {
+    return hasAny("/lib/ld-linux-aarch64.so.1", "/lib/ld-musl-aarch64.so.1")
+        && !hasAny("/lib64/ld-linux-x86-64.so.2", "/lib/ld-musl-x86_64.so.1");
+  }
+
+  private boolean hasAny(String... paths) throws IOException {
+    for (String path : List.of(paths)) {
+      try {
+        byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
+        library.ls(new PathReference(image, null, bytes), false, _ -> {});
+        return true;
+      } catch (LibraryException e) {
+        // The file is missing, or the version has no readable root file system.
+      }
+    }
+    return false;
+  }
+}

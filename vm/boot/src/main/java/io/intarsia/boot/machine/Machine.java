@@ -1,0 +1,50 @@
+package io.intarsia.boot.machine;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.library.reference.ImageReference;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The hardware for a version. Versions are untrusted, so every value is from a fixed set or has
+ * been validated, and none is a path.
+ *
+ * @param image with its version number
+ * @param q35 whether the chipset is Q35 rather than i440FX
+ * @param disks in the order of the version's disks
+ * @param bootDisk an index into {@code disks}
+ * @param virtioNetwork whether the guest is expected to have a virtio network driver
+ * @param mac of the first network card; empty for QEMU's default
+ * @param backup null unless the version is a VM backup
+ */
+public record Machine(
+    ImageReference image,
+    Firmware firmware,
+    boolean q35,
+    List<Disk> disks,
+    int bootDisk,
+    boolean virtioNetwork,
+    String mac,
+    @Nullable StoredMachine backup) {
+
+  public enum Firmware {
+    BIOS,
+    UEFI,
+    SECURE_UEFI
+  }
+
+  public enum Bus {
+    VIRTIO,
+    SCSI,
+    SATA,
+    IDE
+  }
+
+  /**
+   * A disk.
+   *
+   * @param serial empty for none
+   * @param sectorBytes 512 or 4096
+   */
+  public record Disk(Bus bus, String serial, int sectorBytes) {}
+}

@@ -1,0 +1,157 @@
+package io.intarsia.boot.machine;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.boot.machine.Machine.Bus;
+import io.intarsia.boot.machine.Machine.Disk;
+import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.Library;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
+import io.intarsia.library.view.VersionDetails.DiskDetails;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the hardware for a version: from a backup's definition, otherwise from the disk. */
+public final class Machines {
+  /** Each disk may need a PCI slot. */
+  private static final int MAX_DISKS = 20;
+
+  private static final int BOOT_CODE_BYTES = 440;
+  private static final Set<String> EFI_SYSTEM =
+      Set.of("c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "0xef");
+  private static final Set<String> BIOS_BOOT = Set.of("21686148-6449-6e6f-744e-656564454649");
+
+  private Machines() {}
+
+  /**
+   * Describes the machine for a version.
+   *
+   * @param firmware null to detect it
+   * @throws UnsupportedGuestException if the version cannot boot from its disks on an x86 PC
+   */
+  public static Machine of(Library library, ImageReference image, @Nullable Firmware firmware)
+      throws IOException {
+    VersionDetails version = library.show(image);
+    ImageReference exact =
+        new ImageReference(version.summary().image(), version.summary().version());
+    if (version.disks().isEmpty() || version.disks().size() > MAX_DISKS) {
+      throw new UnsupportedGuestException(
+          "%s has %d disks; 1 to %d are supported"
+              .formatted(exact, version.disks().size(), MAX_DISKS));
+    }
+    StoredMachine backup = StoredMachine.of(library, version);
+    if (backup != null) {
+      return ofBackup(exact, version, backup, firmware);
+    }
+    GuestFiles files = new GuestFiles(library, exact);
+    if (files.isArm()) {
+      throw new UnsupportedGuestException(exact + " is an ARM system; only x86 is supported");
+    }
+    boolean virtio = !files.isWindows();
+    List<Disk> disks =
+        version.disks().stream()
+            .map(disk -> new Disk(virtio ? Bus.VIRTIO : Bus.SATA, "", sectorBytes(disk)))
+            .toList();
+    if (firmware == null) {
+      DiskDetails first = version.disks().getFirst();
+      // Many cloud images support both. BIOS starts faster and needs no further package.
+      boolean bios =
+          !has(first, EFI_SYSTEM) || (has(first, BIOS_BOOT) && hasBootCode(library, exact, 0));
+      firmware = bios ? Firmware.BIOS : Firmware.UEFI;
+    }
+    return new Machine(exact, firmware, true, disks, 0, virtio, "", null);
+  }
+
+  /** Whether a disk's first sector has any code for a BIOS to run. */
+  public static boolean hasBootCode(Library library, ImageReference image, int disk)
+      throws IOException {
+    try (ByteSource source = library.openDisk(image, disk)) {
+      byte[] code = new byte[(int) Math.min(BOOT_CODE_BYTES, source.size())];
+      source.read(0, code, 0, code.length);
+      return !Arrays.equals(code, new byte[code.length]);
+    }
+  }
+
+  private static boolean has(DiskDetails disk, Set<String> types) {
+    return disk.partitions().stream().anyMatch(partition -> types.contains(partition.type()));
+  }
+
+  private static int sectorBytes(DiskDetails disk) {
+    return disk.sectorBytes() == 4096 ? 4096 : 512;
+  }
+
+  private static Machine ofBackup(
+      ImageReference image,
+      VersionDetails version,
+      StoredMachine backup,
+      @Nullable Firmware firmware)
+      throws IOException {
+    Xml domain = Xml.parse(backup.definition());
+    if (!Set.of("", "x86_64", "i686").contains(domain.get("os/type", "arch"))) {
+      throw new UnsupportedGuestException(image + " is not an x86 VM; only x86 is supported");
+    }
+    if (domain.first("os/kernel") != null) {
+      throw new UnsupportedGuestException(
+          image + " boots a kernel from its host, which is not part of the backup");
+    }
+    Firmware chosen = firmware == null ? firmware(domain) : firmware;
+    boolean q35 =
+        domain.get("os/type", "machine").contains("q35") || chosen == Firmware.SECURE_UEFI;
+    List<Disk> disks = new ArrayList<>();
+    int bootDisk = 0;
+    int bootOrder = Integer.MAX_VALUE;
+    for (int i = 0; i < backup.disks().size(); i++) {
+      Xml disk = disk(domain, backup.disks().get(i).target());
+      String order = valid(disk.get("boot", "order"), "[0-9]{1,6}");
+      if (!order.isEmpty() && Integer.parseInt(order) < bootOrder) {
+        bootOrder = Integer.parseInt(order);
+        bootDisk = i;
+      }
+      boolean large = disk.get("blockio", "logical_block_size").equals("4096");
+      disks.add(
+          new Disk(
+              bus(disk.get("target", "bus"), q35),
+              valid(disk.text("serial"), "[A-Za-z0-9_.+-]{1,36}"),
+              large ? 4096 : sectorBytes(version.disks().get(i))));
+    }
+    String card = domain.get("devices/interface/model", "type");
+    String mac =
+        valid(domain.get("devices/interface/mac", "address"), "(\\p{XDigit}{2}:){5}\\p{XDigit}{2}");
+    boolean virtio = card.isEmpty() || card.startsWith("virtio");
+    return new Machine(image, chosen, q35, disks, bootDisk, virtio, mac, backup);
+  }
+
+  private static Firmware firmware(Xml domain) {
+    boolean secure = domain.get("os/loader", "secure").equals("yes");
+    boolean uefi =
+        domain.get("os", "firmware").equals("efi")
+            || domain.get("os/loader", "type").equals("pflash");
+    return !uefi ? Firmware.BIOS : secure ? Firmware.SECURE_UEFI : Firmware.UEFI;
+  }
+
+  private static Xml disk(Xml domain, String target) {
+    return domain.all("devices/disk").stream()
+        .filter(disk -> disk.get("target", "dev").equals(target))
+        .findFirst()
+        .orElseGet(() -> Xml.create("disk"));
+  }
+
+  private static Bus bus(String name, boolean q35) {
+    return switch (name) {
+      case "virtio", "" -> Bus.VIRTIO;
+      case "scsi" -> Bus.SCSI;
+      case "ide" -> q35 ? Bus.SATA : Bus.IDE;
+      default -> Bus.SATA;
+    };
+  }
+
+  private static String valid(String text, String pattern) {
+    return text.matches(pattern) ? text : "";
+  }
+}

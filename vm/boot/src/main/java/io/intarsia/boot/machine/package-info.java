@@ -1,0 +1,5 @@
+/** Derives the virtual hardware that a stored version needs. */
+@NullMarked
+package io.intarsia.boot.machine;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,96 @@
+package io.intarsia.boot.probe;
+
+import io.intarsia.backup.libvirt.Json;
+import io.intarsia.boot.qemu.JsonChannel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+
+/**
+ * Asks the guest agent for the system's state until closed. The agent can answer early in the boot
+ * and in emergency mode, so its answer alone proves little.
+ */
+final class AgentWatch implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  enum State {
+    SILENT,
+    STARTING,
+    RUNNING,
+    EMERGENCY,
+    /** The agent answers, but may not run commands, or the guest has no systemd. */
+    OPAQUE
+  }
+
+  private final JsonChannel agent;
+  private final Thread thread;
+  private volatile State state = State.SILENT;
+
+  AgentWatch(JsonChannel agent) {
+    this.agent = agent;
+    this.thread = Thread.ofPlatform().daemon().name("guest-agent").unstarted(this::watch);
+    thread.start();
+  }
+
+  State state() {
+    return state;
+  }
+
+  private void watch() {
+    try {
+      for (long round = 1; ; round++) {
+        String id = Long.toString(round);
+        if (agent.call("guest-sync", "\"id\":" + id, PATIENCE, r -> r.text("return").equals(id))
+            != null) {
+          state = ask();
+        }
+        Thread.sleep(PAUSE.multipliedBy(2));
+      }
+    } catch (IOException | InterruptedException e) {
+      // The test is over.
+    }
+  }
+
+  private State ask() throws IOException, InterruptedException {
+    Json started =
+        agent.call(
+            "guest-exec",
+            "\"path\":\"systemctl\",\"arg\":[\"is-system-running\"],\"capture-output\":true",
+            PATIENCE);
+    if (started == null) {
+      return State.STARTING;
+    }
+    String pid = started.text("return/pid");
+    while (pid.matches("[0-9]{1,10}")) {
+      Thread.sleep(PAUSE);
+      Json status = agent.call("guest-exec-status", "\"pid\":" + pid, PATIENCE);
+      if (status == null) {
+        return State.STARTING;
+      } else if (!status.text("return/exited").equals("false")) {
+        return parse(status.text("return/out-data"));
+      }
+    }
+    return State.OPAQUE;
+  }
+
+  private static State parse(String base64) {
+    try {
+      return switch (new String(Base64.getDecoder().decode(base64), StandardCharsets.UTF_8)
+          .strip()) {
+        case "running", "degraded" -> State.RUNNING;
+        case "maintenance" -> State.EMERGENCY;
+        case "initializing", "starting", "stopping" -> State.STARTING;
+        default -> State.OPAQUE;
+      };
+    } catch (IllegalArgumentException e) {
+      return State.OPAQUE;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,127 @@
+package io.intarsia.boot.probe;
+
+import io.intarsia.boot.machine.GuestFiles;
+import io.intarsia.boot.machine.Machine;
+import io.intarsia.boot.machine.Machines;
+import io.intarsia.boot.machine.UnsupportedGuestException;
+import io.intarsia.boot.probe.BootResult.Outcome;
+import io.intarsia.boot.qemu.Clones;
+import io.intarsia.boot.qemu.ConsoleLog;
+import io.intarsia.boot.qemu.Launch;
+import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.boot.qemu.Scratch;
+import io.intarsia.boot.qemu.VmOptions;
+import io.intarsia.library.Library;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Boots throw-away clones of versions, cut off from the network, and reports whether they come up.
+ * Several tests may run at once, each on a platform thread.
+ *
+ * @param library a local store or a cluster, not a server
+ * @param notes receives warnings
+ */
+public record BootTest(
+    Library library, VmOptions options, Duration timeout, Consumer<String> notes) {
+  public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
+
+  /** A test with the default options and timeout. */
+  public BootTest(Library library, Consumer<String> notes) {
+    this(library, VmOptions.DEFAULT, DEFAULT_TIMEOUT, notes);
+  }
+
+  /**
+   * Tests a version. An interrupt stops the VM and discards the clones.
+   *
+   * @throws IOException if this host could not run the test, for example without QEMU; that says
+   *     nothing about the version
+   */
+  public BootResult run(ImageReference image) throws IOException {
+    Machine machine;
+    try {
+      machine = Machines.of(library, image, options.firmware());
+    } catch (UnsupportedGuestException e) {
+      VersionSummary version = library.show(image).summary();
+      ImageReference exact = new ImageReference(version.image(), version.version());
+      return notStarted(exact, Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+    }
+    if (machine.firmware() == Machine.Firmware.BIOS && !hasBootCode(machine)) {
+      // A BIOS would run the zeros, and hang without a message.
+      return notStarted(machine.image(), Outcome.FAILED, "no bootable device: no boot loader");
+    }
+    Qemu.requireInstalled(machine);
+    // A backup is already set up, and must not be initialized as a new instance.
+    boolean seed =
+        machine.backup() == null && new GuestFiles(library, machine.image()).hasCloudInit();
+    try (Scratch scratch = Scratch.create();
+        Clones clones = Clones.serve(library, machine, "test-boot", scratch)) {
+      if (seed) {
+        scratch.writeSeed(new byte[0], "#cloud-config\nssh_genkeytypes: [ed25519]\n");
+      }
+      return boot(new Launch(machine, options, false, List.of(), seed, false), scratch, clones);
+    }
+  }
+
+  private boolean hasBootCode(Machine machine) throws IOException {
+    for (int disk = 0; disk < machine.disks().size(); disk++) {
+      if (Machines.hasBootCode(library, machine.image(), disk)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static BootResult notStarted(ImageReference image, Outcome outcome, String reason) {
+    return new BootResult(image, outcome, reason, Duration.ZERO, "", null);
+  }
+
+  private BootResult boot(Launch launch, Scratch scratch, Clones clones) throws IOException {
+    try (Qemu qemu = Qemu.start(launch, scratch, notes);
+        AgentWatch agent = new AgentWatch(qemu.connectAgent())) {
+      long start = System.nanoTime();
+      Verdict verdict = await(qemu, agent, clones, start);
+      Duration duration = since(start);
+      byte[] screenshot = Screenshot.take(qemu, scratch);
+      return new BootResult(
+          launch.machine().image(),
+          verdict.outcome(),
+          verdict.reason(),
+          duration,
+          qemu.console().log().text(),
+          screenshot);
+    }
+  }
+
+  private Verdict await(Qemu qemu, AgentWatch watch, Clones clones, long start) throws IOException {
+    ConsoleLog log = qemu.console().log();
+    AgentWatch.State agent = watch.state();
+    long agentSince = start;
+    while (true) {
+      String runState = qemu.pollState();
+      if (watch.state() != agent) {
+        agent = watch.state();
+        agentSince = System.nanoTime();
+      }
+      String success = log.success();
+      String problem = clones.problem();
+      Verdict verdict =
+          Verdict.of(problem == null ? log.failure() : problem, success, agent, since(agentSince));
+      if (verdict != null) {
+        return verdict;
+      } else if (!runState.equals("running")) {
+        return Verdict.stopped(runState);
+      } else if (since(start).compareTo(timeout) >= 0) {
+        return Verdict.timedOut(agent, timeout);
+      }
+    }
+  }
+
+  private static Duration since(long nanos) {
+    return Duration.ofNanos(System.nanoTime() - nanos);
+  }
+}

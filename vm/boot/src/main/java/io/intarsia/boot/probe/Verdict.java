@@ -1,0 +1,50 @@
+package io.intarsia.boot.probe;
+
+import io.intarsia.boot.probe.AgentWatch.State;
+import io.intarsia.boot.probe.BootResult.Outcome;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Weighs the signals of a guest. Any sign of failure outweighs all signs of success. */
+record Verdict(Outcome outcome, String reason) {
+  /** systemd waits 90 seconds for a missing disk before it enters emergency mode. */
+  static final Duration SETTLING = Duration.ofSeconds(100);
+
+  /**
+   * Returns null while the boot is undecided.
+   *
+   * @param failure what the console or a disk shows
+   * @param success what the console shows
+   * @param agentFor how long the agent has been in its state
+   */
+  static @Nullable Verdict of(
+      @Nullable String failure, @Nullable String success, State agent, Duration agentFor) {
+    if (failure != null) {
+      return new Verdict(Outcome.FAILED, failure);
+    } else if (agent == State.EMERGENCY) {
+      return new Verdict(Outcome.FAILED, "emergency mode");
+    } else if (success != null) {
+      return new Verdict(Outcome.PASSED, success);
+    } else if (agent == State.RUNNING) {
+      return new Verdict(Outcome.PASSED, "the guest agent reports a running system");
+    } else if (agent == State.OPAQUE && agentFor.compareTo(SETTLING) >= 0) {
+      return new Verdict(Outcome.PASSED, "the guest agent answers");
+    }
+    return null;
+  }
+
+  static Verdict timedOut(State agent, Duration timeout) {
+    String what =
+        agent == State.SILENT
+            ? "no signal from the guest agent or the serial console"
+            : "the guest agent answers, but the boot was not seen to finish";
+    return new Verdict(Outcome.UNKNOWN, what + " within " + timeout.toSeconds() + " s");
+  }
+
+  /** For a VM that QEMU no longer runs. */
+  static Verdict stopped(String runState) {
+    return runState.equals("shutdown")
+        ? new Verdict(Outcome.FAILED, "the guest powered off before it came up")
+        : new Verdict(Outcome.UNKNOWN, "QEMU stopped the VM (" + runState + ")");
+  }
+}

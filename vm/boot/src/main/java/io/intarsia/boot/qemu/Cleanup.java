@@ -1,0 +1,35 @@
+package io.intarsia.boot.qemu;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Closes resources in reverse order, all of them, even in an interrupted thread. */
+final class Cleanup implements AutoCloseable {
+  private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+
+  <T extends AutoCloseable> T add(T resource) {
+    resources.push(resource);
+    return resource;
+  }
+
+  @Override
+  public void close() throws IOException {
+    boolean interrupted = false;
+    Exception first = null;
+    while (!resources.isEmpty()) {
+      interrupted |= Thread.interrupted();
+      try {
+        resources.pop().close();
+      } catch (Exception e) {
+        first = first == null ? e : first;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (first != null) {
+      throw first instanceof IOException known ? known : new IOException(first);
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.intarsia.boot.qemu;
+
+import io.intarsia.backup.libvirt.Json;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A client for QEMU's monitor or the guest agent, which is untrusted. One caller at a time. */
+public final class JsonChannel {
+  private static final int MAX_LINE_BYTES = 64 << 10;
+  private static final Json END = new Json("end", Json.EMPTY.elements(), Json.EMPTY.members());
+
+  private final BlockingQueue<Json> replies = new ArrayBlockingQueue<>(16);
+  private final OutputStream out;
+
+  JsonChannel(InputStream in, OutputStream out) {
+    this.out = out;
+    Thread.ofPlatform().daemon().name("qemu-replies").start(() -> read(in));
+  }
+
+  /** Sends a command. Returns an object with {@code return} or {@code error}, or null if late. */
+  public @Nullable Json call(String command, String arguments, Duration timeout)
+      throws IOException {
+    return call(command, arguments, timeout, _ -> true);
+  }
+
+  /** Like the other call, but skips replies that are not the expected one. */
+  public @Nullable Json call(
+      String command, String arguments, Duration timeout, Predicate<Json> expected)
+      throws IOException {
+    String request = "{\"execute\":\"" + command + "\",\"arguments\":{" + arguments + "}}\n";
+    out.write(request.getBytes(StandardCharsets.UTF_8));
+    out.flush();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try {
+      while (deadline - System.nanoTime() > 0) {
+        Json reply = replies.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        if (END.equals(reply)) {
+          throw new EOFException("QEMU has exited");
+        } else if (reply != null && expected.test(reply)) {
+          return reply;
+        }
+      }
+      return null;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private void read(InputStream source) {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    try (InputStream in = new BufferedInputStream(source)) {
+      for (int next = in.read(); next >= 0; next = in.read()) {
+        if (next == '\n') {
+          receive(line.toString(StandardCharsets.UTF_8));
+          line.reset();
+        } else if (line.size() < MAX_LINE_BYTES) {
+          line.write(next);
+        }
+      }
+    } catch (IOException e) {
+      // The VM has ended.
+    }
+    enqueue(END);
+  }
+
+  private void receive(String line) {
+    try {
+      Json message = Json.parse(line);
+      if (message.members().containsKey("return") || message.members().containsKey("error")) {
+        enqueue(message);
+      }
+    } catch (IOException e) {
+      // A guest can write anything to the agent's port.
+    }
+  }
+
+  private void enqueue(Json reply) {
+    while (!replies.offer(reply)) {
+      replies.poll();
+    }
+  }
+}

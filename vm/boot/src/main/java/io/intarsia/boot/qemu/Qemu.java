@@ -1,0 +1,129 @@
+package io.intarsia.boot.qemu;
+
+import io.intarsia.backup.libvirt.Json;
+import io.intarsia.boot.machine.Machine;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A running QEMU. The kernel kills it when the thread that started it ends, so that thread must
+ * also be the one to use and close it, and must not be a virtual thread.
+ */
+public final class Qemu implements AutoCloseable {
+  private static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final String ERRORS = "qemu.log";
+
+  private final Cleanup cleanup = new Cleanup();
+  private final Scratch scratch;
+  private final Process process;
+  private final JsonChannel monitor;
+  private @Nullable Console console;
+
+  private Qemu(Scratch scratch, Process process) {
+    this.scratch = scratch;
+    this.process = process;
+    this.monitor = new JsonChannel(process.getInputStream(), process.getOutputStream());
+  }
+
+  /** Throws unless QEMU and the firmware for a machine are installed. */
+  public static void requireInstalled(Machine machine) throws IOException {
+    Scratch.require(QemuCommand.PROGRAM, "qemu-system-x86");
+    Scratch.require("setpriv", "util-linux");
+    if (machine.firmware() != Machine.Firmware.BIOS) {
+      Ovmf.find(machine);
+    }
+  }
+
+  /** Boots the {@link Clones} that are served in the scratch directory. */
+  public static Qemu start(Launch launch, Scratch scratch, Consumer<String> notes)
+      throws IOException {
+    Machine machine = launch.machine();
+    if (machine.firmware() != Machine.Firmware.BIOS) {
+      scratch.write(QemuCommand.VARIABLES, Ovmf.find(machine).variables(machine, notes));
+    }
+    List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL"));
+    words.addAll(QemuCommand.of(launch));
+    Process process =
+        scratch.program(words).redirectError(scratch.resolve(ERRORS).toFile()).start();
+    Qemu qemu = new Qemu(scratch, process);
+    try {
+      qemu.execute("qmp_capabilities", "");
+      SocketChannel serial = qemu.connect(QemuCommand.SERIAL);
+      qemu.console = new Console(Channels.newInputStream(serial), Channels.newOutputStream(serial));
+      qemu.execute("cont", "");
+      return qemu;
+    } catch (IOException | RuntimeException e) {
+      qemu.close();
+      throw e;
+    }
+  }
+
+  private SocketChannel connect(String name) throws IOException {
+    return cleanup.add(SocketChannel.open(UnixDomainSocketAddress.of(scratch.resolve(name))));
+  }
+
+  public Console console() {
+    return Objects.requireNonNull(console);
+  }
+
+  /** Connects to the port of the guest agent, which may never answer. */
+  public JsonChannel connectAgent() throws IOException {
+    SocketChannel agent = connect(QemuCommand.AGENT);
+    return new JsonChannel(Channels.newInputStream(agent), Channels.newOutputStream(agent));
+  }
+
+  /** Runs a QMP command; {@code arguments} are the members of a JSON object. */
+  public Json execute(String command, String arguments) throws IOException {
+    Json reply;
+    try {
+      reply = monitor.call(command, arguments, MONITOR_TIMEOUT);
+    } catch (InterruptedIOException e) {
+      throw e;
+    } catch (IOException e) {
+      byte[] errors = Files.readAllBytes(scratch.resolve(ERRORS));
+      List<String> lines = new String(errors, StandardCharsets.UTF_8).strip().lines().toList();
+      throw new LibraryException(
+          "QEMU has exited" + (lines.isEmpty() ? "" : ": " + lines.getLast()), e);
+    }
+    if (reply == null) {
+      throw new LibraryException("QEMU does not respond");
+    } else if (reply.members().containsKey("error")) {
+      throw new LibraryException("QEMU refused " + command + ": " + reply.text("error/desc"));
+    }
+    return reply.at("return");
+  }
+
+  /** Waits a moment, then returns QEMU's run state, such as {@code running} or {@code shutdown}. */
+  public String pollState() throws IOException {
+    try {
+      Thread.sleep(POLL);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+    return execute("query-status", "").text("status");
+  }
+
+  /** Stops the VM like a power cut. Writes that the guest has completed are flushed. */
+  @Override
+  public void close() throws IOException {
+    process.toHandle().destroy();
+    process.onExit().completeOnTimeout(process, 30, TimeUnit.SECONDS).join();
+    process.destroyForcibly().onExit().join();
+    cleanup.close();
+  }
+}

@@ -1,0 +1,109 @@
+package io.intarsia.boot.qemu;
+
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.host.HostProgram;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A private directory for the sockets and keys of one VM. It is deleted even if this process is
+ * killed: a guard in its own session reads paths from a pipe, and deletes them when the pipe ends.
+ */
+public final class Scratch implements AutoCloseable {
+  /** Leaves room for the names below it in a socket's address, which has 107 bytes. */
+  private static final int MAX_PARENT_BYTES = 50;
+
+  private final Path directory;
+  private final Process guard;
+
+  private Scratch(Path directory, Process guard) {
+    this.directory = directory;
+    this.guard = guard;
+  }
+
+  public static Scratch create() throws IOException {
+    require("setsid", "util-linux");
+    require("xargs", "findutils");
+    Process guard =
+        new ProcessBuilder("setsid", "xargs", "-0", "rm", "-rf", "--")
+            .redirectOutput(Redirect.DISCARD)
+            .redirectError(Redirect.DISCARD)
+            .start();
+    try {
+      Scratch scratch = new Scratch(Files.createTempDirectory(parent(), "intarsia-vm-"), guard);
+      scratch.deleteIfKilled(scratch.directory);
+      return scratch;
+    } catch (IOException e) {
+      guard.destroyForcibly();
+      throw e;
+    }
+  }
+
+  /** Throws unless a program is installed. */
+  public static void require(String program, String packages) throws LibraryException {
+    if (!HostProgram.exists(program)) {
+      throw new LibraryException(program + " is not installed; install the package " + packages);
+    }
+  }
+
+  private static Path parent() {
+    for (String variable : List.of("XDG_RUNTIME_DIR", "TMPDIR")) {
+      String value = Objects.requireNonNullElse(System.getenv(variable), "");
+      if (value.startsWith("/")
+          && value.getBytes(StandardCharsets.UTF_8).length <= MAX_PARENT_BYTES
+          && Files.isWritable(Path.of(value))) {
+        return Path.of(value);
+      }
+    }
+    return Path.of("/tmp");
+  }
+
+  void deleteIfKilled(Path path) throws IOException {
+    guard.getOutputStream().write((path.toAbsolutePath() + "\0").getBytes(StandardCharsets.UTF_8));
+    guard.getOutputStream().flush();
+  }
+
+  public Path resolve(String name) {
+    return directory.resolve(name);
+  }
+
+  /** Prepares a program to run in this directory, so that its options need no quoted paths. */
+  public ProcessBuilder program(List<String> words) {
+    return new ProcessBuilder(words).directory(directory.toFile());
+  }
+
+  public void write(String name, String text) throws IOException {
+    write(name, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public void write(String name, byte[] bytes) throws IOException {
+    Path file = resolve(name);
+    Files.createDirectories(Objects.requireNonNull(file.getParent()));
+    Files.write(file, bytes);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+  }
+
+  /** Writes a NoCloud seed for a new instance. User data overrides vendor data. */
+  public void writeSeed(byte[] userData, String vendorData) throws IOException {
+    write(Launch.SEED + "/meta-data", "instance-id: " + directory.getFileName() + "\n");
+    write(Launch.SEED + "/user-data", userData);
+    write(Launch.SEED + "/vendor-data", vendorData);
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      HostProgram.run(List.of("rm", "-rf", "--", directory.toString()));
+    } finally {
+      // Its other paths may by now belong to another process.
+      guard.toHandle().destroyForcibly();
+      guard.onExit().join();
+    }
+  }
+}

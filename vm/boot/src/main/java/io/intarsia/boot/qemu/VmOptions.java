@@ -1,0 +1,21 @@
+package io.intarsia.boot.qemu;
+
+import io.intarsia.boot.machine.Machine.Firmware;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user's choices for a VM.
+ *
+ * @param cpus null for two with KVM, and one with emulation
+ * @param firmware null to detect it
+ * @param allowKvm false to force emulation
+ */
+public record VmOptions(
+    long memoryBytes, @Nullable Integer cpus, @Nullable Firmware firmware, boolean allowKvm) {
+  public static final VmOptions DEFAULT = new VmOptions(2L << 30, null, null, true);
+
+  /** Whether the VM will try KVM on this host. */
+  public boolean usesKvm() {
+    return allowKvm && Kvm.works();
+  }
+}
