@@ -240,6 +240,8 @@
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
               <MALLOC_MMAP_THRESHOLD_>67108864</MALLOC_MMAP_THRESHOLD_>
+              <!-- Tests must never use the store that this host is configured with. -->
+              <INTARSIA_HOST_CONFIG>/dev/null</INTARSIA_HOST_CONFIG>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Run by intarsia-backup.service, with the variables from /etc/default/intarsia-backup.
 set -euf
-: "${INTARSIA_STORE:?must be set in /etc/default/intarsia-backup}"
+[ -n "${INTARSIA_STORE:-}" ] || INTARSIA_STORE=$(intarsia where --host)
+export INTARSIA_STORE="${INTARSIA_STORE:-/var/lib/intarsia}"
 
 # xargs splits the options at blanks and honors quotes, but expands and executes nothing.
 options=${INTARSIA_BACKUP_OPTIONS:-}

@@ -28,6 +28,6 @@
 </tbody>
 </table>
 @template.pager(part = vms)
-<p class="muted">Times are in UTC. A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
+<p class="muted">A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
 @endif
 `)

@@ -27,7 +27,7 @@
 <h2>Log</h2>
 <ol class="log">
 @for(JobLine line : lines)
-<li><time>${line.time().toString().substring(11, 19)}</time> ${line.text()}</li>
+<li><time>${line.time().toString().substring(11, 19)} UTC</time> ${line.text()}</li>
 @endfor
 </ol>
 @endif

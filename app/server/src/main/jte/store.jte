@@ -2,7 +2,6 @@
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.MaintenanceTask
 @import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.ImageUse
 @import io.intarsia.server.page.ShownJob
 @import io.intarsia.server.page.StoreState
 @import java.util.List
@@ -43,6 +42,9 @@
 @template.weeks(growth = store.growth())
 <h2>Largest images</h2>
 @template.bars(bars = store.largest(), label = "Space used by each image")
+@if(store.space().estimated())
+<p class="muted">The store has changed since it was last measured. Run <code>intarsia stats</code> to update these figures.</p>
+@endif
 <h2>Maintenance</h2>
 <table class="cards">
 <thead><tr><th>Task</th><th>Last run</th><th><span class="hidden">Actions</span></th></tr></thead>

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -238,6 +239,41 @@ class CommandsTest {
   }
 
   @Test
+  void compareListsNewTimestampsOnlyOnRequest(@TempDir Path own) throws Exception {
+    String image = own.resolve("disk").toString();
+    Run.good(home, "checkout", "disk@1", image);
+    Run.good(own, "checkin", image, "a");
+    run("debugfs", "-w", "-R", "sif /etc/gone mtime 20010203", image);
+    Run.good(own, "checkin", image, "a");
+
+    assertThat(Run.good(own, "compare", "a@1", "a@2").text())
+        .startsWith("0 added, 0 removed, 0 modified, 1 with only a new timestamp");
+    assertThat(Run.good(own, "compare", "a@1", "a@2", "--all").text()).startsWith("~ /etc/gone");
+  }
+
+  @Test
+  void firstGuessesWorkOrAreExplained(@TempDir Path own) {
+    assertThat(Run.good(home, "ls", "-l", "disk@1").text())
+        .isEqualTo(Run.good(home, "ls", "disk@1:/").text())
+        .contains(" UTC  /etc");
+    assertThat(Run.good(home, "extract", "disk:/etc/os-release", own + "/my.conf").err())
+        .contains("my.conf/os-release", "intarsia cat");
+    Map<String, String> typing =
+        Map.of(
+            "HOME", home.toString(),
+            "INTARSIA_COMPLETE_SECONDS", "600",
+            "INTARSIA_COMPLETE", "intarsia cat disk:/etc/os-r");
+    assertThat(Run.in(typing, false, "completion", "bash").text())
+        .isEqualTo("words\ndisk:/etc/os-release\n");
+
+    Run.good(own, "checkin", own + "/my.conf/os-release", "old");
+    Run.good(own, "clone", "old", "vm1");
+    assertThat(Run.at(own, "remove", "vm1").err()).contains("live/vm1", "discard vm1");
+    Run.good(own, "rename", "old", "new");
+    assertThat(Run.good(own, "log").text()).contains("TIME (UTC)", "from old to new");
+  }
+
+  @Test
   void searchFindsByNameAndContent() throws Exception {
     JsonNode hits = Run.json(home, "search", "os-rel*", "--default-only");
     assertThat(hits).hasSize(1);
@@ -252,7 +288,8 @@ class CommandsTest {
         .matches(hit -> hit.get("version").asInt() == 1);
     String minute = hits.get(0).get("mtime").asString().substring(0, 16).replace('T', ' ');
     assertThat(Run.good(home, "search", "os-rel*", "--changed", minute).text())
-        .contains("  " + minute + "  ");
+        .contains("  " + minute + " UTC  ")
+        .isEqualTo(Run.good(home, "search", "os-rel*", "--changed", minute + " UTC").text());
   }
 
   @Test

@@ -59,6 +59,7 @@ class CompletionTest {
           versions web@                  | words
           checkin f x --derived-from d   | words db
           ls w                           | words web:/
+          ls web:/none/                  | words
           compare web d                  | words db
           "commit "                      | words vm1
           commit ./                      | files

@@ -195,7 +195,7 @@ class HistoryTest {
     checkIn(5, "web", "--derived-from", "disk@1");
     checkIn(6, "web");
     checkIn(7, "mail", "--derived-from", "disk@1");
-    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll(" +20\\S* \\S*", ""))
+    assertThat(Run.good(home, "provenance", "web@1").text().replaceAll(" +20\\S* \\S* UTC", ""))
         .isEqualTo("disk@1\n└ web@1  <\n  web@2\n└ mail@1\ndisk@2\ndisk@3\n");
   }
 }

@@ -65,6 +65,7 @@ class IncompleteDownloadTest {
                 + "\\n2048,9M\\n' | sfdisk -q disk;"
                 + " mke2fs -q -F -t ext4 -d tree -E offset=1048576 disk 9M");
     Path disk = home.resolve("disk");
+    Run.good(home, "init");
     assertThat(Run.good(home, "checkin", disk.toString(), "whole").err()).isEmpty();
     try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
       file.setLength(4 << 20);

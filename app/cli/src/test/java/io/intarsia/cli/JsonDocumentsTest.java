@@ -212,6 +212,9 @@ class JsonDocumentsTest {
     run("config", 0, "config");
     run("config", 0, "config", "gc.auto", "1%");
     run("stats", 0, "stats");
+    run("stats NAME", 0, "stats", "other");
+    run("where", 0, "where");
+    run("where", 0, "where", "--host");
     run("remove", 0, "remove", "other@2");
     run("list --removed", 0, "list", "--removed");
     run("versions --removed", 0, "versions", "other", "--removed");

@@ -44,6 +44,7 @@ import io.intarsia.library.search.FileConditions;
 import io.intarsia.library.search.PackageCondition;
 import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.SearchQuery;
+import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.SentVersion;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
@@ -580,6 +581,15 @@ class OperationRightsTest {
         "Library.indexText(long,Progress)",
         user -> user.library.indexText(1 << 20, SILENT));
     of(ADMINISTRATOR, "Library.stats()", user -> user.library.stats());
+    of(
+        ADMINISTRATOR,
+        "SpaceService.measure(Progress)",
+        user -> SpaceService.of(user.library).measure(SILENT));
+    of(
+        ADMINISTRATOR,
+        Barrier.SILENCE,
+        "SpaceService.estimate()",
+        user -> SpaceService.of(user.library).estimate());
     of(ADMINISTRATOR, "Library.gc(boolean,Progress)", user -> user.library.gc(true, SILENT));
     of(
         ADMINISTRATOR,
@@ -995,6 +1005,7 @@ class OperationRightsTest {
             Accounts.class,
             Transfer.class,
             Contents.class,
+            SpaceService.class,
             BackupRecords.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())

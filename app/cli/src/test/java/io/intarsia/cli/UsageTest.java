@@ -90,6 +90,7 @@ class UsageTest {
           "key",
           "picture",
           "demo",
+          "where",
           "completion",
           "help");
 
@@ -288,7 +289,6 @@ class UsageTest {
         "checkin f name --free-space some",
         "show a@0",
         "show a@x",
-        "ls a",
         "ls a:etc",
         "cat a@1",
         "compare a b:/etc",

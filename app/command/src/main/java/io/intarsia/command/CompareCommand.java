@@ -41,6 +41,9 @@ final class CompareCommand extends LibraryCommand {
   private final Argument<Boolean> stat =
       flag("--stat", "Show the number of lines added and removed in each text file.");
 
+  private final Argument<Boolean> all =
+      flag("--all", "Also list files that differ only in their timestamps, as --json always does.");
+
   /** A whole version, or a file or directory in one. */
   private record Side(ImageReference image, @Nullable PathReference path) {}
 
@@ -156,7 +159,7 @@ final class CompareCommand extends LibraryCommand {
       }
     } else {
       try (TextOutput text = text()) {
-        ComparisonReport.text(text, comparison);
+        ComparisonReport.text(text, comparison, all.get());
       }
     }
   }

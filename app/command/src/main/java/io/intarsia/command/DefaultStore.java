@@ -1,36 +1,116 @@
 package io.intarsia.command;
 
+import io.intarsia.bytes.WrittenText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** The default store location, in the user's home directory. */
-final class DefaultStore {
+/**
+ * The store that commands use without {@code --store}.
+ *
+ * @param source the variable or configuration file that names it; null for {@code ~/.intarsia}
+ */
+record DefaultStore(Path location, @Nullable String source) {
+  private static final String VARIABLE = "INTARSIA_STORE";
+  private static final String HOST_FILE_VARIABLE = "INTARSIA_HOST_CONFIG";
   private static final String NAME = ".intarsia";
+  private static final String FILE = "intarsia/config.toml";
   private static final int HOME_FIELD = 5;
 
-  private DefaultStore() {}
+  /** Under sudo, the invoking user's file and store are used unless root has its own. */
+  static DefaultStore of(Map<String, String> environment) throws IOException {
+    String variable = environment.getOrDefault(VARIABLE, "");
+    if (!variable.isEmpty()) {
+      return new DefaultStore(Path.of(variable), "$" + VARIABLE);
+    }
+    Path home = Path.of(environment.getOrDefault("HOME", "/"));
+    String xdg = environment.getOrDefault("XDG_CONFIG_HOME", "");
+    DefaultStore found = read(xdg.startsWith("/") ? Path.of(xdg, FILE) : fileIn(home), home);
+    Path caller = homeOf(environment.get("SUDO_USER"));
+    if (found == null && caller != null) {
+      found = read(fileIn(caller), caller);
+    }
+    if (found != null) {
+      return found;
+    }
+    for (Path each : caller == null ? List.of(home) : List.of(home, caller)) {
+      if (Files.exists(each.resolve(NAME))) {
+        return inHome(each);
+      }
+    }
+    found = ofHost(environment);
+    return found == null ? inHome(home) : found;
+  }
 
-  /** Under sudo, the invoking user's store is used unless root has its own. */
-  static Path of(Map<String, String> environment) {
-    Path own = Path.of(environment.getOrDefault("HOME", "/"), NAME);
-    String caller = environment.get("SUDO_USER");
-    if (caller == null || Files.exists(own)) {
-      return own;
+  static DefaultStore inHome(Path home) {
+    return new DefaultStore(home.resolve(NAME), null);
+  }
+
+  /** The store that the host's configuration file names, if any. */
+  static @Nullable DefaultStore ofHost(Map<String, String> environment) throws IOException {
+    // The process's variable also keeps tests that pass their own environment from the real file.
+    String file = System.getenv().getOrDefault(HOST_FILE_VARIABLE, "/etc/" + FILE);
+    return read(Path.of(environment.getOrDefault(HOST_FILE_VARIABLE, file)), null);
+  }
+
+  private static Path fileIn(Path home) {
+    return home.resolve(".config").resolve(FILE);
+  }
+
+  /**
+   * Reads the file's only setting. Every command does so, and a full TOML parser would noticeably
+   * delay its start.
+   */
+  private static @Nullable DefaultStore read(Path file, @Nullable Path home) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return null;
+    }
+    if (!Files.isReadable(file)) {
+      throw new IOException(file + ": permission denied; make it readable, or use --store");
+    }
+    Pattern setting = Pattern.compile("store\\s*=\\s*(?:\"([^\"\\\\]*)\"|'([^']*)')\\s*(?:#.*)?");
+    DefaultStore found = null;
+    int number = 0;
+    for (String line : WrittenText.read(file).lines().map(String::strip).toList()) {
+      String where = file + ", line " + ++number + ": ";
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      Matcher matcher = setting.matcher(line);
+      if (!matcher.matches() || found != null) {
+        throw new IOException(where + "expected a single setting, such as store = \"/srv/images\"");
+      }
+      String value = matcher.group(matcher.group(1) == null ? 2 : 1);
+      if (home != null && value.startsWith("~/")) {
+        value = home + value.substring(1);
+      } else if (!value.startsWith("/") && !value.matches("(?i)[a-z]+:/.*")) {
+        throw new IOException(where + "the store must be an absolute path or a server's address");
+      }
+      found = new DefaultStore(Path.of(value), file.toString());
+    }
+    return found;
+  }
+
+  private static @Nullable Path homeOf(@Nullable String user) {
+    if (user == null) {
+      return null;
     }
     try {
       for (String line : Files.readAllLines(Path.of("/etc/passwd"), StandardCharsets.ISO_8859_1)) {
         String[] fields = line.split(":", -1);
-        if (fields[0].equals(caller) && fields.length > HOME_FIELD) {
-          Path others = Path.of(fields[HOME_FIELD], NAME);
-          return Files.exists(others) ? others : own;
+        if (fields[0].equals(user) && fields.length > HOME_FIELD) {
+          return Path.of(fields[HOME_FIELD]);
         }
       }
     } catch (IOException e) {
-      return own; // the "no store" error will show this path
+      // root's own files are used
     }
-    return own;
+    return null;
   }
 }

@@ -5,15 +5,19 @@ import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.reference.PathReference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.TypeConversionException;
 
 final class ExtractCommand extends LibraryCommand {
@@ -83,10 +87,29 @@ final class ExtractCommand extends LibraryCommand {
     }
     Path directory = HostFiles.path(directory());
     ExtractResult result = new ExtractResult(List.of(), 0, List.of(), 0);
+    boolean isNew = !Files.exists(directory);
     for (PathReference each : expanded) {
       result = result.and(library.extract(each, directory, program.progress()));
     }
+    if (isNew && expanded.size() == 1 && directory().matches(".*[^/]\\.\\w+")) {
+      explainDirectory(directory);
+    }
     return result;
+  }
+
+  /** A destination with an extension was probably meant as the name of the file. */
+  private void explainDirectory(Path directory) throws IOException {
+    if (Files.isDirectory(directory) && Files.isReadable(directory)) {
+      try (Stream<Path> entries = Files.list(directory)) {
+        List<Path> files = entries.limit(2).toList();
+        if (files.size() == 1 && Files.isRegularFile(files.getFirst(), LinkOption.NOFOLLOW_LINKS)) {
+          program.hint(
+              "extracted to "
+                  + MessageLine.printable(files.getFirst().toString())
+                  + "; to save a file under another name, use 'intarsia cat NAME:/path > FILE'");
+        }
+      }
+    }
   }
 
   @Override

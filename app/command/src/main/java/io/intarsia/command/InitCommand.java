@@ -7,7 +7,10 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreOptions;
+import io.intarsia.store.crypt.StoreKeys;
+import io.intarsia.store.error.StoreExistsException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +67,16 @@ final class InitCommand extends LibraryCommand {
   @Override
   protected Library open() throws IOException {
     if (encrypt.get()) {
+      StoreLocation place = program.place();
+      if (place.exists() && !StoreKeys.exist(place)) {
+        throw new StoreExistsException(
+            place.name()
+                + " already contains a store, which cannot be encrypted in place: create another"
+                + " with 'intarsia --store NEW --key-file KEY init --encrypt', and copy the images"
+                + " with 'intarsia push --all NEW --from-key-file KEY'");
+      }
       Libraries.Encrypted created =
-          Libraries.createEncrypted(program.place(), options(), program.keys().newSecret());
+          Libraries.createEncrypted(place, options(), program.keys().newSecret());
       recoveryKey = created.recoveryKey();
       return created.library();
     }

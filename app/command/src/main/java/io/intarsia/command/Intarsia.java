@@ -23,6 +23,7 @@ import io.intarsia.store.Store;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.KeyException;
+import io.intarsia.store.error.NoSuchStoreException;
 import io.intarsia.store.error.StoreExistsException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -43,15 +44,13 @@ public final class Intarsia extends Command {
   /** Bytes; measured in docs/internals/decisions. */
   static final int DEFAULT_CHUNK_SIZE = 64 << 10;
 
-  private static final String STORE_VARIABLE = "INTARSIA_STORE";
-
   private final Argument<Path> store =
       option(
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
                   "The store to use: a directory, a server's URL or socket, or a cluster file."
-                      + " Default: $INTARSIA_STORE if set, otherwise ~/.intarsia.")
+                      + " Default: $INTARSIA_STORE, a configured store or ~/.intarsia; see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Path> keyFile =
@@ -84,6 +83,7 @@ public final class Intarsia extends Command {
   private final @Nullable ServerContext given;
   private @Nullable CommandLine line;
   private @Nullable Messages messages;
+  private @Nullable DefaultStore chosen;
 
   /** Supports stores in directories, but not clusters. */
   public Intarsia(Streams streams) {
@@ -266,14 +266,27 @@ public final class Intarsia extends Command {
   }
 
   private Path named() {
-    Path said = store.orNull();
-    if (said != null) {
-      return said;
+    return chosen().location();
+  }
+
+  /** The store, and what selects it. */
+  synchronized DefaultStore chosen() {
+    if (chosen == null) {
+      Path said = store.orNull();
+      try {
+        if (said != null) {
+          chosen = new DefaultStore(said, "--store");
+        } else if (given != null) {
+          // never opened: a server's commands must not depend on configuration files
+          chosen = DefaultStore.inHome(Path.of("/"));
+        } else {
+          chosen = DefaultStore.of(streams.environment());
+        }
+      } catch (IOException e) {
+        throw wrongUsage(String.valueOf(e.getMessage()));
+      }
     }
-    String variable = streams.environment().get(STORE_VARIABLE);
-    return variable != null && !variable.isEmpty()
-        ? Path.of(variable)
-        : DefaultStore.of(streams.environment());
+    return chosen;
   }
 
   /** The server's address, or null for a store that is accessed directly. */
@@ -304,7 +317,11 @@ public final class Intarsia extends Command {
     if (!keyFile.isAbsent() && place.exists() && !StoreKeys.exist(place)) {
       throw new KeyException(place.directory() + " is not encrypted; omit --key-file");
     }
-    return Libraries.open(place, keys(), Principal.ofProcess());
+    try {
+      return Libraries.open(place, keys(), Principal.ofProcess());
+    } catch (NoSuchStoreException e) {
+      throw new NoSuchStoreException(place.name(), store.isAbsent() ? null : storeDirectory());
+    }
   }
 
   StoreLocation place() throws IOException {
@@ -351,9 +368,7 @@ public final class Intarsia extends Command {
    * commands: any other store that is missing may be on a file system that is not mounted.
    */
   public Library openOrCreateDefault() throws IOException {
-    return streams.environment().getOrDefault(STORE_VARIABLE, "").isEmpty()
-        ? openOrCreate(null)
-        : open();
+    return chosen().source() == null ? openOrCreate(null) : open();
   }
 
   /**
@@ -377,7 +392,9 @@ public final class Intarsia extends Command {
         CheckIn.requireImage(first);
       }
       try {
-        return Libraries.create(directory, DEFAULT_CHUNK_SIZE);
+        Library created = Libraries.create(directory, DEFAULT_CHUNK_SIZE);
+        hint("created a store in " + directory);
+        return created;
       } catch (StoreExistsException e) {
         return open(); // a concurrent check-in created it, or the header is lost
       }

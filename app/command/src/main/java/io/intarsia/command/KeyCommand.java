@@ -117,7 +117,8 @@ final class KeyCommand extends LibraryCommand {
       List<String[]> rows = new ArrayList<>();
       for (KeyInfo key : keys) {
         String mark = key.isOpening() ? "(current)" : "";
-        rows.add(new String[] {"" + key.id(), "" + key.kind(), Times.text(key.created()), mark});
+        rows.add(
+            new String[] {"" + key.id(), "" + key.kind(), Times.withZone(key.created()), mark});
       }
       try (TextOutput text = text()) {
         text.table(rows, "llll");

@@ -12,8 +12,12 @@ import io.intarsia.command.terminal.VersionNumbers;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
+import io.intarsia.library.space.ImageSpace;
+import io.intarsia.library.space.SpaceReport;
+import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -34,7 +38,11 @@ final class ListCommand extends LibraryCommand {
         program,
         "list",
         "List the images in the library.",
-        "Versions that 'verify' or 'repair' found to be" + " damaged are marked.");
+        "SIZE is the size of the default version's disks. EXCLUSIVE and SHARED are the space"
+            + " that the image takes in the store; see 'intarsia help stats'. Only administrators"
+            + " see them. In a large store that has changed since the last 'stats', they are"
+            + " estimates, marked with ~.",
+        "Versions that 'verify' or 'repair' found to be damaged are marked.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }
 
@@ -77,16 +85,23 @@ final class ListCommand extends LibraryCommand {
       return listRemoved(library);
     }
     List<ImageSummary> images = library.list().stream().filter(this::matchesLabels).toList();
+    SpaceReport report = images.isEmpty() ? SpaceReport.NONE : space(library);
+    Map<String, ImageSpace> spaces = new HashMap<>();
+    report.images().forEach(entry -> spaces.put(entry.image(), entry.space()));
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
         for (ImageSummary image : images) {
+          ImageSpace space = spaces.get(image.name());
           json.object()
               .put("image", image.name())
               .put("owner", image.owner())
               .put("versions", image.versions())
               .put("defaultVersion", image.defaultVersion())
               .put("virtualBytes", image.virtualBytes())
+              .putOptional("exclusiveBytes", space == null ? null : space.exclusiveBytes())
+              .putOptional("sharedBytes", space == null ? null : space.sharedBytes())
+              .put("spaceEstimated", report.estimated())
               .put("created", image.created())
               .put("locked", image.locked())
               .array("damagedVersions");
@@ -100,23 +115,50 @@ final class ListCommand extends LibraryCommand {
       return ExitStatus.DONE;
     }
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"IMAGE", "VERSIONS", "DEFAULT", "SIZE", "CREATED", "OWNER", ""});
+    rows.add(
+        new String[] {
+          "IMAGE",
+          "VERSIONS",
+          "DEFAULT",
+          "SIZE",
+          "EXCLUSIVE",
+          "SHARED",
+          "CREATED (UTC)",
+          "OWNER",
+          ""
+        });
+    String mark = report.estimated() ? "~" : "";
     for (ImageSummary image : images) {
+      ImageSpace space = spaces.get(image.name());
       rows.add(
           new String[] {
             image.name(),
             Integer.toString(image.versions()),
             Integer.toString(image.defaultVersion()),
             Sizes.text(image.virtualBytes()),
+            space == null ? "-" : mark + Sizes.text(space.exclusiveBytes()),
+            space == null ? "-" : mark + Sizes.text(space.sharedBytes()),
             Times.text(image.created()),
             image.owner(),
             remark(image)
           });
     }
     try (TextOutput text = text()) {
-      text.table(rows, "lrrrlll");
+      text.table(rows, "lrrrrrlll");
+    }
+    if (report.estimated() && program.streams().errIsTerminal()) {
+      program.hint("run 'intarsia stats' to measure the space that each image takes");
     }
     return ExitStatus.DONE;
+  }
+
+  /** The list must also work if the index is damaged, or the server is of an older release. */
+  private static SpaceReport space(Library library) {
+    try {
+      return SpaceService.of(library).estimate();
+    } catch (IOException e) {
+      return SpaceReport.NONE;
+    }
   }
 
   /** An image's lock and damage status, followed by its labels and description. */

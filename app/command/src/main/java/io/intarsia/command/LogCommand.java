@@ -74,7 +74,7 @@ final class LogCommand extends LibraryCommand {
       return ExitStatus.DONE;
     }
     List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"TIME", "USER", "ACTION", "IMAGE", "DETAIL"});
+    rows.add(new String[] {"TIME (UTC)", "USER", "ACTION", "IMAGE", "DETAIL"});
     for (LogEntry entry : entries) {
       rows.add(
           new String[] {

@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.FileReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
@@ -11,10 +12,19 @@ import java.io.IOException;
 
 final class LsCommand extends LibraryCommand {
   private final Argument<Boolean> recursive = flag("-R", "List subdirectories recursively.");
-  private final Argument<PathReference> path = pathParameter();
+  private final Argument<PathReference> path =
+      parameter(
+          "NAME[@V]:[PART:]/path",
+          text ->
+              Converters.imagePath(
+                  text.matches("[^:/]+:?") ? text.replaceFirst(":?$", ":/") : text),
+          "A path in a version, or just NAME[@V] for its root directory. PART is a partition as"
+              + " listed by 'show'; the default is the root file system.");
 
   LsCommand(Intarsia program) {
     super(program, "ls", "List files in a version.");
+    flag("-l", "Ignored: the long format is always used.");
+    flag("-a", "Ignored: hidden files are always listed.");
     examples(
         "intarsia ls debian:/etc",
         "intarsia ls -R debian@1:/usr/bin",

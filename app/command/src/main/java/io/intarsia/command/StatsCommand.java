@@ -1,23 +1,102 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.LibraryStats;
+import io.intarsia.library.space.ImageSpace;
+import io.intarsia.library.space.SpaceReport;
+import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 final class StatsCommand extends LibraryCommand {
-  private static final int WIDTH = 8;
+  private static final int WIDTH = 9;
+
+  private final Argument<String> name =
+      optionalParameter("NAME", Converters::name, "Show only this image.");
 
   StatsCommand(Intarsia program) {
-    super(program, "stats", "Show the size of the store and what it contains.");
-    examples("intarsia stats", "intarsia --json stats");
+    super(
+        program,
+        "stats",
+        "Show the size of the store and what takes the space.",
+        "An image's exclusive bytes are data that no other image uses: removing the image and"
+            + " running 'gc' frees about that much. Data that several images use is divided among"
+            + " them as their shared bytes. Together with '(other)', which is metadata and data"
+            + " that awaits 'gc', these add up to the size of the store.",
+        "The saving is relative to storing every version as a sparse file.");
+    examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
 
   @Override
   protected int run(Library library) throws IOException {
+    String image = name.orNull();
+    return image == null ? showStore(library) : showImage(library, image);
+  }
+
+  private int showImage(Library library, String image) throws IOException {
+    List<VersionSummary> versions = library.versions(image);
+    ImageSpace space = SpaceService.of(library).measure(program.progress()).of(image);
+    if (space == null) {
+      throw new LibraryException("image '" + image + "' has no versions");
+    }
+    long virtualBytes = versions.stream().mapToLong(VersionSummary::virtualBytes).sum();
+    long dataBytes = versions.stream().mapToLong(VersionSummary::dataBytes).sum();
+    long savedBytes = Math.max(0, dataBytes - space.totalBytes());
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        put(json.object(), image, space)
+            .put("versions", versions.size())
+            .put("virtualBytes", virtualBytes)
+            .put("dataBytes", dataBytes)
+            .put("savedBytes", savedBytes)
+            .endObject();
+      }
+    } else {
+      try (TextOutput text = text()) {
+        text.pair(WIDTH, "image", image);
+        text.pair(WIDTH, "versions", Integer.toString(versions.size()));
+        text.pair(WIDTH, "disks", Sizes.text(virtualBytes));
+        text.pair(WIDTH, "data", Sizes.text(dataBytes));
+        text.pair(WIDTH, "exclusive", Sizes.text(space.exclusiveBytes()));
+        text.pair(WIDTH, "shared", Sizes.text(space.sharedBytes()));
+        text.pair(WIDTH, "saved", saving(savedBytes, dataBytes));
+      }
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static JsonOutput put(JsonOutput json, String image, ImageSpace space) {
+    return json.put("image", image)
+        .put("exclusiveBytes", space.exclusiveBytes())
+        .put("sharedBytes", space.sharedBytes());
+  }
+
+  private static String saving(long savedBytes, long dataBytes) {
+    int percent = (int) (100.0 * savedBytes / Math.max(1, dataBytes));
+    return Sizes.text(savedBytes) + " (" + percent + "% of the data)";
+  }
+
+  private int showStore(Library library) throws IOException {
+    SpaceReport space = SpaceReport.NONE;
+    IOException failure = null;
+    try {
+      space = SpaceService.of(library).measure(program.progress());
+    } catch (IOException e) {
+      failure = e; // the totals may still be available, as from a server of an older release
+    }
     LibraryStats stats = library.stats();
+    if (failure != null) {
+      program.note("cannot measure the space of each image: " + failure.getMessage());
+    }
+    long otherBytes = space.otherBytes(stats.storedBytes());
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.object()
@@ -29,7 +108,13 @@ final class StatsCommand extends LibraryCommand {
             .put("chunkBytes", stats.chunkBytes())
             .put("storedBytes", stats.storedBytes())
             .put("indexBytes", stats.indexBytes())
-            .endObject();
+            .put("savedBytes", stats.savedBytes())
+            .put("otherBytes", otherBytes)
+            .array("byImage");
+        for (SpaceReport.Entry entry : space.images()) {
+          put(json.object(), entry.image(), entry.space()).endObject();
+        }
+        json.endArray().endObject();
       }
     } else {
       try (TextOutput text = text()) {
@@ -43,8 +128,29 @@ final class StatsCommand extends LibraryCommand {
             stats.chunks() + ", " + Sizes.text(stats.chunkBytes()) + " uncompressed");
         text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
         text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
+        text.pair(WIDTH, "saved", saving(stats.savedBytes(), stats.dataBytes()));
+        if (!space.images().isEmpty()) {
+          text.line();
+          text.table(rows(space, otherBytes), "lrrr");
+        }
       }
     }
     return ExitStatus.DONE;
+  }
+
+  private static List<String[]> rows(SpaceReport report, long otherBytes) {
+    List<String[]> rows = new ArrayList<>();
+    rows.add(new String[] {"IMAGE", "EXCLUSIVE", "SHARED", "TOTAL"});
+    for (SpaceReport.Entry entry : report.images()) {
+      rows.add(
+          new String[] {
+            entry.image(),
+            Sizes.text(entry.space().exclusiveBytes()),
+            Sizes.text(entry.space().sharedBytes()),
+            Sizes.text(entry.space().totalBytes())
+          });
+    }
+    rows.add(new String[] {"(other)", "", "", Sizes.text(otherBytes)});
+    return rows;
   }
 }

@@ -174,7 +174,9 @@ final class TokenCommand extends LibraryCommand {
     }
     List<String[]> rows = new ArrayList<>();
     rows.add(
-        new String[] {"ID", "USER", "PERMISSIONS", "IMAGES", "EXPIRES", "LAST USED", "PURPOSE"});
+        new String[] {
+          "ID", "USER", "PERMISSIONS", "IMAGES", "EXPIRES (UTC)", "LAST USED (UTC)", "PURPOSE"
+        });
     for (AccessToken token : tokens) {
       rows.add(
           new String[] {

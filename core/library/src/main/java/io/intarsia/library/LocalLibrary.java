@@ -103,6 +103,8 @@ import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.similarity.CompareContents;
 import io.intarsia.library.similarity.SharedBytes;
 import io.intarsia.library.software.VersionSoftware;
+import io.intarsia.library.space.SpaceService;
+import io.intarsia.library.space.StoredSpace;
 import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
@@ -141,7 +143,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
-final class LocalLibrary implements Library {
+final class LocalLibrary implements Library, SpaceService.Provider {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
@@ -308,6 +310,11 @@ final class LocalLibrary implements Library {
   @Override
   public BackupRecords backups() {
     return new StoredBackups(workspaces);
+  }
+
+  @Override
+  public SpaceService space() {
+    return new StoredSpace(workspaces);
   }
 
   @Override

@@ -16,7 +16,8 @@ public enum CommandGroup {
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),
   SHARE("Servers and users", "push pull login logout serve notify node nodes user token access"),
   STORE(
-      "Maintain the store", "init config stats gc verify repair heal rebuild reindex optimize key"),
+      "Maintain the store",
+      "init where config stats gc verify repair heal rebuild reindex optimize key"),
   OTHER("Other commands", "demo picture completion help");
 
   private final String heading;

@@ -130,6 +130,9 @@ final class Completion {
     if (label.startsWith("LIVE")) {
       return known.liveImages().stream().map(name -> name + suffix).toList();
     }
+    if (typed.contains(":/") && (label.contains("/path") || command.name().equals("extract"))) {
+      return known.paths(typed.substring(0, typed.lastIndexOf('/') + 1));
+    }
     if (label.equals("EXPORT") && typed.startsWith("live/")) {
       return known.liveImages().stream().map(name -> "live/" + name).toList();
     }

@@ -5,14 +5,18 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Streams;
+import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.reference.NameBytes;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,6 +52,24 @@ final class KnownNames {
         library.versions(typed.substring(0, at)).stream()
             .map(version -> version.image() + "@" + version.version())
             .toList());
+  }
+
+  /**
+   * Returns the entries of a directory such as {@code web:/etc/}; subdirectories end in a slash.
+   */
+  List<String> paths(String directory) {
+    return lookUp(library -> {
+      List<String> paths = new ArrayList<>();
+      library.ls(
+          PathReference.parse(NameBytes.encode(directory)),
+          false,
+          file -> {
+            String path = new String(file.path(), StandardCharsets.UTF_8);
+            String name = path.substring(path.lastIndexOf('/') + 1);
+            paths.add(directory + name + (file.type() == FileType.DIRECTORY ? "/" : ""));
+          });
+      return paths.stream().skip(1).toList(); // the directory itself comes first
+    });
   }
 
   List<String> liveImages() {

@@ -172,7 +172,7 @@ final class NotifyCommand extends LibraryCommand {
     if (state.time() == null) {
       return "nothing sent yet";
     }
-    String time = Times.text(state.time());
+    String time = Times.withZone(state.time());
     return state.error() == null ? "last message " + time : "failed " + time + ": " + state.error();
   }
 }

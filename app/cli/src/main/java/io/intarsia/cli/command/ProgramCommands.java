@@ -2,6 +2,7 @@ package io.intarsia.cli.command;
 
 import io.intarsia.command.Commands;
 import io.intarsia.command.LibraryCommands;
+import io.intarsia.command.WhereCommand;
 import io.intarsia.library.reference.NearestName;
 
 /**
@@ -77,6 +78,7 @@ public final class ProgramCommands {
               "key",
               "picture",
               "demo")
+          .with("where", WhereCommand::new)
           .with("completion", CompletionCommand::new)
           .with("help", HelpCommand::new);
 

@@ -24,7 +24,9 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
   public void text(TextOutput text) throws IOException {
     List<String[]> rows = new ArrayList<>();
     rows.add(
-        new String[] {"VM", "HOST", "STATE", "LAST GOOD", "TIME", "CONSISTENCY", "LAST ERROR"});
+        new String[] {
+          "VM", "HOST", "STATE", "LAST GOOD", "TIME (UTC)", "CONSISTENCY", "LAST ERROR"
+        });
     for (BackupStatus vm : vms) {
       GoodBackup good = vm.lastGood();
       BackupError error = vm.lastError();
@@ -36,7 +38,7 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
             good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version(),
             good == null ? "-" : Times.text(good.time()),
             MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")),
-            error == null ? "-" : Times.text(error.time()) + "  " + MessageLine.of(error.text())
+            error == null ? "-" : Times.withZone(error.time()) + "  " + MessageLine.of(error.text())
           });
     }
     text.table(rows, "lllllll");

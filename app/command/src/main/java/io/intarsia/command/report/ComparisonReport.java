@@ -43,14 +43,20 @@ public final class ComparisonReport {
     json.endArray();
   }
 
-  public static void text(TextOutput text, Comparison comparison) throws IOException {
+  /** Unless {@code all} is set, files that differ only in their timestamps are just counted. */
+  public static void text(TextOutput text, Comparison comparison, boolean all) throws IOException {
+    List<Modified> modified =
+        comparison.modified().stream()
+            .filter(each -> all || !each.changed().equals(List.of("mtime")))
+            .toList();
+    int omitted = comparison.modified().size() - modified.size();
     for (byte[] path : comparison.removed()) {
       text.print("- ").name(path).line();
     }
     for (byte[] path : comparison.added()) {
       text.print("+ ").name(path).line();
     }
-    for (Modified each : comparison.modified()) {
+    for (Modified each : modified) {
       text.print("~ ").name(each.path()).line("  (" + String.join(", ", each.changed()) + ")");
     }
     text.line(
@@ -58,7 +64,10 @@ public final class ComparisonReport {
             + " added, "
             + comparison.removed().size()
             + " removed, "
-            + comparison.modified().size()
-            + " modified");
+            + modified.size()
+            + " modified"
+            + (omitted == 0
+                ? ""
+                : ", " + omitted + " with only a new timestamp (listed by --all)"));
   }
 }

@@ -30,7 +30,7 @@ public final class FileTime {
 
   /** Formats the time for display. Out-of-range times appear as {@code @SECONDS}, as in date(1). */
   static String text(ListedFile file) {
-    String text = isInRange(file) ? Times.text(standard(file)) : "@" + file.mtimeSeconds();
-    return text + " ".repeat(Math.max(0, Times.WIDTH - text.length()));
+    String text = isInRange(file) ? Times.withZone(standard(file)) : "@" + file.mtimeSeconds();
+    return text + " ".repeat(Math.max(0, Times.ZONED_WIDTH - text.length()));
   }
 }

@@ -84,7 +84,7 @@ public final class ProvenanceReport {
         line.beginsBranch ? "  ".repeat(line.depth - 1) + "└ " : "  ".repeat(line.depth);
     return new String[] {
       indent + node.image() + (node.isVisible() ? "@" + node.version() : ""),
-      node.isVisible() ? Times.text(node.created()) : "",
+      node.isVisible() ? Times.withZone(node.created()) : "",
       ((node.removed() ? "(removed)" : "") + (node.asked() ? "  <" : "")).strip()
     };
   }

@@ -163,7 +163,7 @@ public final class ShowReport {
           Counts.text(summary.lost(), "chunk is", "chunks are")
               + " lost; run 'intarsia verify' to list the affected files");
     }
-    text.pair(WIDTH, "created", Times.text(summary.created()) + " UTC");
+    text.pair(WIDTH, "created", Times.withZone(summary.created()));
     if (summary.derivedFrom() != null) {
       text.pair(WIDTH, "derived from", summary.derivedFrom());
     }

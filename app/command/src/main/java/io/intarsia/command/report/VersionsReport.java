@@ -28,7 +28,7 @@ public final class VersionsReport {
     List<String[]> rows = new ArrayList<>();
     rows.add(
         new String[] {
-          "VERSION", "CREATED", "SIZE", "DATA", "NEW", "STORED", "DERIVED FROM", "MESSAGE"
+          "VERSION", "CREATED (UTC)", "SIZE", "DATA", "NEW", "STORED", "DERIVED FROM", "MESSAGE"
         });
     for (VersionSummary version : versions) {
       rows.add(
@@ -51,7 +51,14 @@ public final class VersionsReport {
     List<String[]> rows = new ArrayList<>();
     rows.add(
         new String[] {
-          "VERSION", "REMOVED", "CREATED", "BY", "SIZE", "DATA", "DERIVED FROM", "MESSAGE"
+          "VERSION",
+          "REMOVED (UTC)",
+          "CREATED (UTC)",
+          "BY",
+          "SIZE",
+          "DATA",
+          "DERIVED FROM",
+          "MESSAGE"
         });
     for (VersionSummary version : versions) {
       rows.add(

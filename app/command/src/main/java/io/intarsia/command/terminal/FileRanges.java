@@ -38,12 +38,13 @@ public final class FileRanges {
 
   private static Range times(String text) {
     try {
-      if (text.indexOf('T') > 0) {
+      String plain = text.replaceFirst(" UTC$", ""); // as ls and search print it
+      if (plain.indexOf('T') > 0) {
         long second = Instant.parse(text).getEpochSecond();
         return new Range(second, second);
       }
-      if (text.length() == Times.WIDTH) {
-        long minute = Instant.parse(text.replace(' ', 'T') + ":00Z").getEpochSecond();
+      if (plain.length() == Times.WIDTH) {
+        long minute = Instant.parse(plain.replace(' ', 'T') + ":00Z").getEpochSecond();
         return new Range(minute, minute + LAST_SECOND);
       }
       LocalDate day = LocalDate.parse(text);

@@ -8,8 +8,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Times {
   public static final int WIDTH = "2026-12-20 19:26".length();
+  public static final int ZONED_WIDTH = "2026-12-20 19:26 UTC".length();
 
   private Times() {}
+
+  /** For a time that is not under a column heading that names the zone. */
+  public static String withZone(Instant time) {
+    return withZone(time.toString());
+  }
+
+  public static String withZone(@Nullable String standard) {
+    String text = text(standard);
+    return text.equals("-") ? text : text + " UTC";
+  }
 
   /** A time in the years 0 to 9999. */
   public static String text(Instant time) {

@@ -9,6 +9,7 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveService;
@@ -64,7 +65,10 @@ public final class RemoteLibrary implements InvocationHandler {
         Proxy.newProxyInstance(
             RemoteLibrary.class.getClassLoader(),
             new Class<?>[] {
-              Library.class, LiveService.Provider.class, AccountService.Provider.class
+              Library.class,
+              LiveService.Provider.class,
+              AccountService.Provider.class,
+              SpaceService.Provider.class
             },
             this);
   }
@@ -88,7 +92,7 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == AccountService.Provider.class) {
       return service(AccountService.class);
     }
-    if (Set.of(Transfer.class, Contents.class, BackupRecords.class)
+    if (Set.of(Transfer.class, Contents.class, BackupRecords.class, SpaceService.class)
         .contains(method.getReturnType())) {
       return service(method.getReturnType());
     }

@@ -18,6 +18,7 @@ import io.intarsia.library.search.PackageQuery;
 import io.intarsia.library.search.PackageVisitor;
 import io.intarsia.library.search.SearchQuery;
 import io.intarsia.library.search.SearchVisitor;
+import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.MirroredImage;
 import io.intarsia.library.transfer.SentVersion;
 import io.intarsia.library.transfer.Transfer;
@@ -38,8 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The complete list of calls that a server accepts. Each entry exposes a method of {@link Library},
- * {@link LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords} or {@link
- * AccountService}. The method's types determine how parameters and results are transferred.
+ * {@link LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords}, {@link
+ * SpaceService} or {@link AccountService}. The method's types determine how parameters and results
+ * are transferred.
  */
 public final class Operations {
   private static final List<Operation> ALL =
@@ -147,6 +149,8 @@ public final class Operations {
           backups("backup-store-id", "storeId"),
           backups("backup-report", "report", BackupAttempt.class),
           backups("backup-forget", "forget", String.class),
+          Operation.of(SpaceService.class, "space-estimate", "estimate"),
+          Operation.of(SpaceService.class, "space-measure", "measure", Progress.class),
           accounts("users", "accounts"),
           accounts("user-add", "addAccount", Account.class, String.class),
           accounts("user-change", "changeAccount", Account.class),

@@ -29,14 +29,16 @@ public final class Shown {
 
   /** Formats an RFC 3339 time to the minute, in UTC. */
   public static String time(String time) {
-    return time.length() < 16 ? time : time.substring(0, 10) + " " + time.substring(11, 16);
+    return time.length() < 16
+        ? time
+        : time.substring(0, 10) + " " + time.substring(11, 16) + " UTC";
   }
 
   /** Formats seconds since the epoch. Images may contain any value. */
   public static String time(long seconds) {
     try {
       String text = MINUTE.format(Instant.ofEpochSecond(seconds));
-      return text.length() == 16 ? text : "@" + seconds;
+      return text.length() == 16 ? text + " UTC" : "@" + seconds;
     } catch (DateTimeException e) {
       return "@" + seconds;
     }

@@ -44,7 +44,7 @@ public record ShownJob(Job job, Duration took) {
 
   /** When it was requested, in UTC. */
   public String begun() {
-    return job.created().toString().substring(0, 16).replace('T', ' ');
+    return Shown.time(job.created().toString());
   }
 
   /** The image that it works on, or null. */

@@ -7,22 +7,20 @@ import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.overview.Overview;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.space.SpaceReport;
+import io.intarsia.library.space.SpaceService;
 import io.intarsia.server.attention.Growth;
 import io.intarsia.server.attention.Room;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The view model of the store page.
  *
  * @param room the space on the store's disk; null in a cluster
- * @param images the largest images, in descending order
  * @param damaged versions with lost data
  * @param damagedPacks includes packs whose damage affects no version
  */
@@ -30,7 +28,7 @@ public record StoreState(
     LibraryStats stats,
     @Nullable Room room,
     Growth growth,
-    List<ImageUse> images,
+    SpaceReport space,
     List<ImageReference> damaged,
     int damagedPacks) {
   private static final int LARGEST = 12;
@@ -39,19 +37,11 @@ public record StoreState(
     LibraryStats stats = library.stats();
     Overview overview = Libraries.overview(library);
     StoreUse use = Objects.requireNonNull(overview.use());
-    Map<Long, List<StoreUse.Added>> byImage =
-        use.versions().stream().collect(Collectors.groupingBy(StoreUse.Added::imageId));
-    List<ImageUse> largest =
-        overview.images().values().stream()
-            .map(image -> ImageUse.of(image.name(), byImage.getOrDefault(image.id(), List.of())))
-            .sorted(Comparator.comparingLong(ImageUse::storedBytes).reversed())
-            .limit(LARGEST)
-            .toList();
     return new StoreState(
         stats,
         Room.of(use, now),
         Growth.of(use.versions(), now),
-        largest,
+        SpaceService.of(library).estimate(),
         overview.damaged(),
         use.damagedPacks());
   }
@@ -79,18 +69,19 @@ public record StoreState(
 
   /** Bars for the largest images. */
   public List<Bar> largest() {
-    long most = images.isEmpty() ? 0 : images.getFirst().storedBytes();
-    return images.stream()
-        .map(image ->
+    long most = space.images().isEmpty() ? 0 : space.images().getFirst().space().totalBytes();
+    return space.images().stream()
+        .limit(LARGEST)
+        .map(entry ->
             new Bar(
-                image.name(),
-                Address.of("images", image.name()),
-                image.storedBytes(),
+                entry.image(),
+                Address.of("images", entry.image()),
+                entry.space().totalBytes(),
                 most,
-                SizeText.of(image.storedBytes())
-                    + " for "
-                    + SizeText.of(image.virtualBytes())
-                    + (image.versions() == 1 ? "" : " in " + image.versions() + " versions")))
+                SizeText.of(entry.space().exclusiveBytes())
+                    + " exclusive, "
+                    + SizeText.of(entry.space().sharedBytes())
+                    + " shared"))
         .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.server.remote;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
+import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
 import io.intarsia.live.LiveService;
@@ -131,6 +132,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       call.run(library.contents(), library);
     } else if (service == BackupRecords.class) {
       call.run(library.backups(), library);
+    } else if (service == SpaceService.class) {
+      call.run(SpaceService.of(library), library);
     } else if (service == AccountService.class) {
       try (AccountService accounts = Accounts.of(library)) {
         call.run(accounts, library);

@@ -39,6 +39,9 @@ public final class ChangeLog {
   /** Live images by id, discarded ones as well. */
   private final Map<Long, CatalogChange.LiveCreated> live = new HashMap<>();
 
+  /** The names of the images as of the record being read, by id. */
+  private final Map<Long, String> names = new HashMap<>();
+
   private final List<LogEntry> entries = new ArrayList<>();
 
   private ChangeLog(Workspace workspace, Catalog catalog, @Nullable Image only) throws IOException {
@@ -78,6 +81,11 @@ public final class ChangeLog {
       last = time == null ? last : time;
       if (!last.isBefore(since)) {
         add(number, entry, time);
+      }
+      if (entry.change() instanceof CatalogChange.VersionAdded added) {
+        names.putIfAbsent(added.id().imageId(), added.imageName());
+      } else if (entry.change() instanceof CatalogChange.ImageRenamed renamed) {
+        names.put(renamed.imageId(), renamed.newName());
       }
     }
   }
@@ -156,8 +164,11 @@ public final class ChangeLog {
       case CatalogChange.VersionAdded added -> of("checkin", added.id(), added.message());
       case CatalogChange.VersionReplaced replaced -> of("reindex", replaced.id(), null);
       case CatalogChange.VersionRemoved removed -> of("remove", removed.id(), null);
-      case CatalogChange.ImageRenamed renamed ->
-          of("rename", renamed.imageId(), "to " + renamed.newName());
+      case CatalogChange.ImageRenamed renamed -> {
+        String old = names.get(renamed.imageId());
+        String from = old == null ? "" : "from " + old + " ";
+        yield of("rename", renamed.imageId(), from + "to " + renamed.newName());
+      }
       case CatalogChange.DefaultSet set ->
           of("default", set.imageId(), set.number() == null ? "the newest" : "@" + set.number());
       case CatalogChange.ImageLocked locked ->

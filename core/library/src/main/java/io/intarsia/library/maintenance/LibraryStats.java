@@ -18,4 +18,9 @@ public record LibraryStats(
     long chunks,
     long chunkBytes,
     long storedBytes,
-    long indexBytes) {}
+    long indexBytes) {
+  /** The space saved compared with storing every version as a sparse file. */
+  public long savedBytes() {
+    return Math.max(0, dataBytes - storedBytes);
+  }
+}

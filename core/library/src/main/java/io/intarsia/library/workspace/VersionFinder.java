@@ -2,6 +2,7 @@ package io.intarsia.library.workspace;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.LiveEntry;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
@@ -50,6 +51,15 @@ public final class VersionFinder {
 
   private static NoSuchVersionException missing(ImageRights rights, Catalog catalog, String name)
       throws IOException {
+    for (LiveEntry live : catalog.liveImages()) {
+      if (live.name().equals(name) && rights.mayUse(live)) {
+        return new NoSuchVersionException(
+            ("there is no image '%1$s', only a live image: export it with 'intarsia nbd live/%1$s',"
+                    + " store it as a version with 'intarsia commit %1$s', or delete it with"
+                    + " 'intarsia discard %1$s'")
+                .formatted(name));
+      }
+    }
     String meant = NearestName.question(name, names(rights, catalog));
     return new NoSuchVersionException(
         "there is no image '"

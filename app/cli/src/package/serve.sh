@@ -1,0 +1,21 @@
+#!/bin/sh
+# Run by intarsia.service, with the variables from /etc/default/intarsia and the options of 'intarsia serve'.
+set -eu
+if [ -z "${INTARSIA_STORE:-}" ]; then
+  INTARSIA_STORE=$(intarsia where --host)
+  case $INTARSIA_STORE in
+  /*) ;;
+  *) INTARSIA_STORE=/var/lib/intarsia ;; # none, or a server: usually this one
+  esac
+fi
+export INTARSIA_STORE
+
+# Only this store is created. Any other missing store may be on an unmounted disk.
+if [ "$INTARSIA_STORE" = /var/lib/intarsia ]; then
+  [ -e /var/lib/intarsia/store ] || intarsia init
+elif [ -d "$INTARSIA_STORE" ] && [ ! -x "$INTARSIA_STORE" ]; then
+  echo "intarsia: the service cannot access $INTARSIA_STORE: run 'systemctl edit intarsia'," \
+    "and set User= to the store's owner and ReadWritePaths=$INTARSIA_STORE" >&2
+  exit 1
+fi
+exec intarsia serve "$@"

@@ -1,0 +1,110 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which store the commands and the packaged services use. */
+class DefaultStoreTest {
+  @TempDir Path home;
+  private final Map<String, String> environment = new HashMap<>();
+
+  @BeforeEach
+  void isolate() {
+    environment.put("HOME", home.toString());
+    environment.put("INTARSIA_HOST_CONFIG", home.resolve("host.toml").toString());
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.createDirectories(home.resolve(file).getParent());
+    Files.writeString(home.resolve(file), text);
+  }
+
+  private Run run(String... args) {
+    return Run.in(environment, false, args);
+  }
+
+  @Test
+  void eachSourceOverridesThePreviousOne() throws IOException {
+    assertThat(run("where").text()).isEqualTo(home + "/.intarsia\n");
+    assertThat(run("where", "--host").text()).isEmpty();
+    write("host.toml", "\uFEFF# Shared\r\n\r\nstore = \"/srv/a #1\"  # comment \r\n");
+    assertThat(run("where").text()).isEqualTo("/srv/a #1\n");
+    Files.createDirectory(home.resolve(".intarsia"));
+    assertThat(run("where").text()).isEqualTo(home + "/.intarsia\n");
+    write(".config/intarsia/config.toml", "store='~/mine'");
+    assertThat(run("where").text()).isEqualTo(home + "/mine\n");
+    write("xdg/intarsia/config.toml", "store = 'https://images.example.org'");
+    environment.put("XDG_CONFIG_HOME", home + "/xdg");
+    assertThat(run("where").text()).isEqualTo("https://images.example.org\n");
+    environment.put("INTARSIA_STORE", "/variable");
+    assertThat(run("where").text()).isEqualTo("/variable\n");
+    assertThat(run("where", "--store", "/option").text()).isEqualTo("/option\n");
+    assertThat(run("where", "--host").text()).isEqualTo("/srv/a #1\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stor = '/a'", "store = /a", "store = 'a'", "store='/a'\nstore='/b'"})
+  void aMistakeNeverSelectsAnotherStore(String text) throws IOException {
+    write("host.toml", text);
+
+    Run run = run("init");
+
+    assertThat(run.status()).isNotZero();
+    assertThat(run.err()).contains("host.toml, line ");
+    assertThat(home.resolve(".intarsia")).doesNotExist();
+  }
+
+  @Test
+  void checkinSaysWhereItCreatesTheStoreAndBackupCreatesNone() throws IOException {
+    Path store = home.resolve("mnt/store");
+    write("host.toml", "store = '" + store + "'");
+    String disk = Files.write(home.resolve("disk"), new byte[4096]).toString();
+
+    assertThat(run("backup", "--all", "--connect", "test:///default").err())
+        .contains("no store in " + store);
+    assertThat(run("checkin", disk, "disk").err()).contains("created a store in " + store);
+    assertThat(run("checkin", disk, "disk").err()).doesNotContain("created");
+    assertThat(run("push", "disk", home + "/a b").err())
+        .contains("'intarsia --store \"" + home + "/a b\" init'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup.sh, '',   '',      /var/lib/intarsia",
+    "backup.sh, '',   /host,   /host",
+    "backup.sh, '',   unix:/s, unix:/s",
+    "backup.sh, /own, /host,   /own",
+    "serve.sh,  '',   '',      /var/lib/intarsia",
+    "serve.sh,  '',   /host,   /host",
+    "serve.sh,  '',   unix:/s, /var/lib/intarsia",
+    "serve.sh,  /own, /host,   /own"
+  })
+  void theServicesFollowTheHostUnlessTheyNameAStore(
+      String script, String own, String host, String used) throws Exception {
+    write(
+        "intarsia",
+        "#!/bin/sh\ncase $1 in where) echo \"$HOST\";; backup|serve) echo \"$INTARSIA_STORE\";; esac");
+    assertThat(home.resolve("intarsia").toFile().setExecutable(true)).isTrue();
+    ProcessBuilder shell = new ProcessBuilder("sh", "src/package/" + script);
+    shell.environment().clear();
+    shell
+        .environment()
+        .putAll(Map.of("PATH", home + ":/usr/bin:/bin", "HOST", host, "INTARSIA_STORE", own));
+
+    byte[] out = shell.redirectErrorStream(true).start().getInputStream().readAllBytes();
+
+    assertThat(new String(out, StandardCharsets.UTF_8)).isEqualTo(used + "\n");
+  }
+}

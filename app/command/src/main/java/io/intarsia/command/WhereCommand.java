@@ -1,0 +1,57 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.reference.LocalPath;
+import io.intarsia.remote.client.ServerAddress;
+import java.io.IOException;
+
+/** {@code intarsia where}: prints the location of the store without opening it. */
+public final class WhereCommand extends Command {
+  private final Argument<Boolean> host =
+      flag(
+          "--host",
+          "Print the store that /etc/intarsia/config.toml names, or nothing if it names none.");
+
+  private final Intarsia program;
+
+  public WhereCommand(Intarsia program) {
+    super(
+        "where",
+        "Print the location of the store that commands use.",
+        "The first of these applies: --store, $INTARSIA_STORE, ~/.config/intarsia/config.toml, an"
+            + " existing ~/.intarsia, /etc/intarsia/config.toml, a new ~/.intarsia. A"
+            + " configuration file contains one line, such as: store = \"/srv/images\"");
+    examples("intarsia where", "intarsia where --host");
+    this.program = program;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    DefaultStore store =
+        host.get() ? DefaultStore.ofHost(program.streams().environment()) : program.chosen();
+    String location = store == null ? null : text(store);
+    if (program.json()) {
+      try (JsonOutput json = program.jsonOutput()) {
+        json.object()
+            .put("store", location)
+            .put("source", store == null ? null : store.source())
+            .endObject();
+      }
+    } else if (location != null) {
+      try (TextOutput text = new TextOutput(program.streams().out(), false)) {
+        text.line(location);
+      }
+    }
+    return ExitStatus.DONE;
+  }
+
+  private static String text(DefaultStore store) throws LibraryException {
+    ServerAddress server = ServerAddress.parse(store.location().toString());
+    return server == null
+        ? LocalPath.ofStore(store.location()).toAbsolutePath().normalize().toString()
+        : server.toString();
+  }
+}

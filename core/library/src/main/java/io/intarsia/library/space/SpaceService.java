@@ -1,0 +1,26 @@
+package io.intarsia.library.space;
+
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+
+/**
+ * Reports the space that each image takes. Only users who may see all images get figures, because
+ * the figures of one image reveal whether another holds the same data.
+ */
+public interface SpaceService {
+  /** Implemented by local and remote libraries. */
+  interface Provider {
+    SpaceService space();
+  }
+
+  /** The service of a {@code Library}, a type that this package must not depend on. */
+  static SpaceService of(AutoCloseable library) {
+    return ((Provider) library).space();
+  }
+
+  /** Returns quickly: only a small store is measured, and a large one is estimated. */
+  SpaceReport estimate() throws IOException;
+
+  /** Measures the store unless it is unchanged, which reads the metadata of all versions. */
+  SpaceReport measure(Progress progress) throws IOException;
+}

@@ -1,0 +1,181 @@
+package io.intarsia.library.space;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Root;
+import io.intarsia.catalog.Version;
+import io.intarsia.library.progress.Position;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.library.workspace.Workspaces;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreLocation;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.frame.TwinCrc;
+import io.intarsia.store.index.IndexView;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Measures a store that this process accesses directly, and caches the result in it. */
+public final class StoredSpace implements SpaceService {
+  /** A store with an index of up to this size is measured in a fraction of a second. */
+  private static final long SMALL_INDEX_BYTES = 1 << 20;
+
+  /** What a pack's table of contents takes for a chunk or object: its fingerprint and length. */
+  private static final int TOC_ENTRY_BYTES = Fingerprint.LENGTH + Integer.BYTES;
+
+  private final Workspaces workspaces;
+  private final long smallIndexBytes;
+
+  public StoredSpace(Workspaces workspaces) {
+    this(workspaces, SMALL_INDEX_BYTES);
+  }
+
+  StoredSpace(Workspaces workspaces, long smallIndexBytes) {
+    this.workspaces = workspaces;
+    this.smallIndexBytes = smallIndexBytes;
+  }
+
+  @Override
+  public SpaceReport estimate() throws IOException {
+    if (!workspaces.rights().seesAll() || workspaces.rights().principal().isLimited()) {
+      return SpaceReport.NONE;
+    }
+    return workspaces.call(workspace -> {
+      StoreLocation location = workspace.location();
+      List<Root> roots = workspace.read(Catalog::roots);
+      Measurement known = cached(workspace);
+      if ((known == null || known.roots() != checksum(roots))
+          && location.host() == null
+          && location.storedBytes("index/") <= smallIndexBytes) {
+        known = measure(workspace, roots, Progress.none());
+      }
+      return known == null ? new SpaceReport(List.of(), true) : report(workspace, roots, known);
+    });
+  }
+
+  @Override
+  public SpaceReport measure(Progress progress) throws IOException {
+    workspaces.rights().requireAdministrator();
+    return workspaces.call(workspace -> {
+      List<Root> roots = workspace.read(Catalog::roots);
+      Measurement known = cached(workspace);
+      if (known == null
+          || known.roots() != checksum(roots)
+          || known.dataBytes() != Sizes.of(workspace.location()).total()) {
+        known = measure(workspace, roots, progress);
+      }
+      return report(workspace, roots, known);
+    });
+  }
+
+  /** Does not open the store, which would read the index. */
+  private static @Nullable Measurement cached(Workspace workspace) throws IOException {
+    return Measurement.read(workspace.keys().blobs(workspace.location().blobs()));
+  }
+
+  private static long checksum(List<Root> roots) {
+    ByteBuffer all =
+        ByteBuffer.allocate(roots.size() * (2 * Long.BYTES + Fingerprint.LENGTH))
+            .order(ByteOrder.LITTLE_ENDIAN);
+    for (Root root : roots) {
+      all.putLong(root.id().imageId()).putLong(root.id().number()).put(root.manifest());
+    }
+    return TwinCrc.of(all.array(), 0, all.capacity());
+  }
+
+  private record Sizes(long packs, long parity, long index) {
+    static Sizes of(StoreLocation location) throws IOException {
+      return new Sizes(
+          location.storedBytes("packs/"),
+          location.storedBytes("heal/"),
+          location.storedBytes("index/"));
+    }
+
+    long total() {
+      return packs + parity + index;
+    }
+  }
+
+  private static Measurement measure(Workspace workspace, List<Root> roots, Progress progress)
+      throws IOException {
+    Store store = workspace.store();
+    IndexView view = store.parts().index().refresh();
+    Sizes sizes = Sizes.of(workspace.location());
+    Map<Long, Integer> numbers = new HashMap<>();
+    roots.forEach(root -> numbers.putIfAbsent(root.id().imageId(), numbers.size() + 1));
+    SpaceWalk walk =
+        new SpaceWalk(
+            view,
+            store.reader(),
+            numbers.size(),
+            1 + (double) sizes.parity / Math.max(1, sizes.packs),
+            TOC_ENTRY_BYTES + (double) sizes.index / Math.max(1, SpaceWalk.entries(view)));
+    double[] costs = new double[numbers.size() + 1];
+    long[] newest = new long[numbers.size() + 1];
+    try (Position position = new Position(progress, "measuring images")) {
+      long steps = 0;
+      for (Root root : roots) {
+        int image = Objects.requireNonNull(numbers.get(root.id().imageId()));
+        walk.mark(Fingerprint.read(root.manifest(), 0), image);
+        position.reached(sizes.packs / 2 / roots.size() * ++steps, sizes.packs);
+      }
+      for (Root root : roots) {
+        int image = Objects.requireNonNull(numbers.get(root.id().imageId()));
+        costs[image] += walk.cost(Fingerprint.read(root.manifest(), 0));
+        newest[image] = Math.max(newest[image], root.id().number());
+        position.reached(sizes.packs / 2 / roots.size() * ++steps, sizes.packs);
+      }
+    }
+    Map<Long, Measurement.Row> rows = new HashMap<>();
+    numbers.forEach((id, image) -> {
+      double exclusive = walk.exclusive(image);
+      // costs have the precision of a float, so a smaller difference is a rounding error
+      double shared = costs[image] - exclusive < exclusive * 1e-6 ? 0 : costs[image] - exclusive;
+      ImageSpace space = new ImageSpace(Math.round(exclusive), Math.round(shared));
+      rows.put(id, new Measurement.Row(newest[image], space));
+    });
+    Measurement measured = new Measurement(checksum(roots), sizes.total(), rows);
+    if (workspace.isWritable() && store.damages().isEmpty()) {
+      measured.save(store.parts().blobs());
+    }
+    return measured;
+  }
+
+  /** What later check-ins have stored counts as exclusive until the next measurement. */
+  private static SpaceReport report(Workspace workspace, List<Root> roots, Measurement known)
+      throws IOException {
+    return workspace.read(catalog -> {
+      List<SpaceReport.Entry> entries = new ArrayList<>();
+      for (Image image : catalog.images()) {
+        if (image.versionCount() > 0 && !ImageRights.isOfService(image.name())) {
+          Measurement.Row row =
+              known.images().getOrDefault(image.id(), new Measurement.Row(0, new ImageSpace(0, 0)));
+          long exclusive = row.space().exclusiveBytes() + added(catalog, image, row);
+          entries.add(
+              new SpaceReport.Entry(
+                  image.name(), new ImageSpace(exclusive, row.space().sharedBytes())));
+        }
+      }
+      return new SpaceReport(entries, known.roots() != checksum(roots));
+    });
+  }
+
+  private static long added(Catalog catalog, Image image, Measurement.Row row) throws IOException {
+    long bytes = 0;
+    if (Objects.requireNonNullElse(image.newestVersion(), 0L) > row.newestVersion()) {
+      for (Version version : catalog.versions(image.id(), false)) {
+        bytes += version.id().number() > row.newestVersion() ? version.sizes().storedBytes() : 0;
+      }
+    }
+    return bytes;
+  }
+}
