@@ -11,6 +11,7 @@ public final class Main {
   public static void main(String[] args) {
     Interruption.install();
     LargerHeap.allow(args);
+    SoftHeapLimit.startFor(args);
     int status = run(args, Streams.ofProcess());
     if (!Interruption.isUnderWay()) {
       // The command has closed all its resources. System.exit would initialize logging first, which

@@ -34,7 +34,7 @@ public final class DiskSession {
 
   /** A smaller cache for short tasks, which need the rest of the heap for their own work. */
   private static final FrameCache TASK_FRAMES =
-      new FrameCache(Runtime.getRuntime().maxMemory() / 8);
+      new FrameCache(Runtime.getRuntime().maxMemory() / 16);
 
   private static final AtomicInteger SESSIONS = new AtomicInteger();
 
