@@ -21,11 +21,13 @@ import java.util.List;
 import java.util.Set;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Boots guests that consist of one boot sector. interop/boot/debian.sh boots real systems. */
+@Tag("daemon")
 class BootCommandsTest {
   /** Writes the string that follows it to the first serial port, then halts. */
   private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";
@@ -108,6 +110,33 @@ class BootCommandsTest {
     byte[] other = printing("You are in emergency mode.");
     backUp("web", definition, other, other, printing("web login: "));
     assertThat(Run.good(home, "test-boot", "web").text()).contains("web@1: passed");
+    assertThat(Run.json(home, "live")).isEmpty();
+  }
+
+  @Test
+  void aBackupIsIsolatedAndCannotInjectOptions() throws IOException {
+    String definition =
+        """
+        <domain><os><type machine='q35,kernel=/evil'/><loader type='pflash'>/evil</loader>
+        <nvram>/evil</nvram></os><devices><emulator>/evil</emulator>
+        <disk><source file='/evil'/><target dev='sda' bus='evil'/><serial>a,file=/evil</serial></disk>
+        <interface><mac address='52:54:00:00:00:01,romfile=/evil'/><model type='evil'/></interface>
+        </devices></domain>
+        """;
+    backUp("web", definition, printing(""));
+    assertThat(Run.good(home, "run", "web", "--dry-run", "--port", "8080:80").text())
+        .contains("if=pflash", "restrict=on", "hostfwd=tcp:127.0.0.1:8080-:80")
+        .doesNotContain("evil");
+    assertThat(Run.good(home, "run", "web", "--dry-run", "--network").text())
+        .doesNotContain("restrict");
+  }
+
+  @Test
+  void aCommandIsRefusedIfNoLoginIsPossible() throws IOException {
+    checkIn("tiny", printing("tiny login: "));
+    Run run = Run.at(home, "run", "tiny", "--", "true");
+    assertThat(run.status()).isEqualTo(1);
+    assertThat(run.err()).contains("cannot log in to tiny@1");
     assertThat(Run.json(home, "live")).isEmpty();
   }
 

@@ -50,6 +50,7 @@ class UsageTest {
           "sbom",
           "scan",
           "inventory",
+          "run",
           "clone",
           "live",
           "commit",
@@ -96,7 +97,17 @@ class UsageTest {
 
   private static final List<String> WITHOUT_JSON =
       List.of(
-          "cat", "sbom", "mount", "umount", "put", "login", "logout", "demo", "completion", "help");
+          "cat",
+          "sbom",
+          "run",
+          "mount",
+          "umount",
+          "put",
+          "login",
+          "logout",
+          "demo",
+          "completion",
+          "help");
 
   @TempDir Path home;
 

@@ -111,6 +111,14 @@ public abstract class Command implements Callable<Integer> {
     return new Argument<>(add(builder), List.of());
   }
 
+  /** Declares a list of all remaining parameters, which may be empty. */
+  protected final Argument<List<String>> optionalParameters(String label, String... description) {
+    PositionalParamSpec.Builder builder = nextParameter("0..*", label, description);
+    return new Argument<>(
+        add(builder.index(parameters - 1 + "..*").type(List.class).auxiliaryTypes(String.class)),
+        List.of());
+  }
+
   /** Declares a list of all remaining parameters; at least one is required. */
   protected final Argument<List<String>> furtherParameters(String label, String... description) {
     PositionalParamSpec.Builder builder = nextParameter("1..*", label, description);

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 
 /** The headings under which the help lists commands. Each command is in exactly one group. */
 public enum CommandGroup {
-  COMMON("Common commands", "checkin checkout list versions show ls cat remove"),
+  COMMON("Common commands", "checkin checkout list run versions show ls cat remove"),
   INSIDE("Inspect images", "extract mount umount compare search digest similarity"),
   SOFTWARE("Software in images", "packages scan sbom inventory"),
   RUN("Run VMs", "deploy cache nbd clone live commit resize discard takeover"),

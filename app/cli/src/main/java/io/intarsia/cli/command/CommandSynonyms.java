@@ -11,6 +11,7 @@ final class CommandSynonyms {
   static {
     put("checkin", "add", "commit", "create", "import", "load", "put", "store");
     put("checkout", "clone", "dd", "export", "get", "restore", "save");
+    put("run", "boot", "exec", "launch", "shell", "ssh", "start");
     put("list", "images");
     put("versions", "reflog", "snapshots", "tags");
     put("show", "info", "inspect");

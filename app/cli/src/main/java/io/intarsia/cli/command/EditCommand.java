@@ -71,6 +71,7 @@ final class EditCommand extends LibraryCommand {
   private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version. Default: the command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all = flag("--all", "Edit all images.");
   private final Argument<ImageReference> derivedFrom =
       option(
@@ -214,6 +215,7 @@ final class EditCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
     List<String> command = words.get().subList(commandStart(), words.get().size());
     EditRequest request =
         new EditRequest(
@@ -223,12 +225,12 @@ final class EditCommand extends LibraryCommand {
             inside.get(),
             part.orNull(),
             message.orNull(),
-            keepDefault.get(),
+            gate.pinsDefault(),
             program.json());
     try (LiveImages images = new LiveImages(library)) {
-      EditImage edit = new EditImage(library, images, program::note);
+      EditImage edit = new EditImage(library, images, program::note, gate::admit);
       if (isOfMany()) {
-        return runMany(new EditMany(library, edit), request);
+        return gate.status(runMany(new EditMany(library, edit), request));
       }
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
       if (result == null
@@ -236,7 +238,7 @@ final class EditCommand extends LibraryCommand {
         program.note("nothing changed; no version was created");
       }
       print(result);
-      return ExitStatus.of(result);
+      return gate.status(ExitStatus.of(result));
     }
   }
 

@@ -32,6 +32,7 @@ public final class ProgramCommands {
           .with(LibraryCommands.ALL, "compare", "similarity", "search", "packages", "sbom")
           .with("scan", ScanCommand::new)
           .with(LibraryCommands.ALL, "inventory")
+          .with("run", RunCommand::new)
           .with("clone", CloneFileCommand::new)
           .with(LibraryCommands.ALL, "live")
           .with("commit", CommitFileCommand::new)

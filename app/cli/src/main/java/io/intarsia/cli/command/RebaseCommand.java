@@ -60,6 +60,7 @@ final class RebaseCommand extends LibraryCommand {
   private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
+  private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
 
   RebaseCommand(Intarsia program) {
     super(
@@ -110,33 +111,39 @@ final class RebaseCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
+    BootGate gate = new BootGate(program, library, testBoot.get(), keepDefault.get());
     RebaseRequest request =
         new RebaseRequest(
             resolution(),
             command.orNull(),
             message.orNull(),
-            keepDefault.get(),
+            gate.pinsDefault(),
             dryRun.get(),
             online.get(),
             allowRemovals.get(),
             Path.of(program.streams().environment().getOrDefault("TMPDIR", "/var/tmp")));
     DefaultVersion said = new DefaultVersion(library);
     try (LiveImages images = new LiveImages(library)) {
-      return derivedFrom.isAbsent()
-          ? runOne(new Rebase(library, images), request, said)
-          : runAll(new DerivedImages(library, images), request, said);
+      return gate.status(
+          derivedFrom.isAbsent()
+              ? runOne(new Rebase(library, images), request, said, gate)
+              : runAll(new DerivedImages(library, images), request, said, gate));
     }
   }
 
-  private void tellDefault(DefaultVersion said, @Nullable RebaseResult result) {
+  private void settleDefault(DefaultVersion said, BootGate gate, @Nullable RebaseResult result)
+      throws IOException {
     CheckInResult version = result == null ? null : result.version();
     if (version != null) {
       version.notes().forEach(program::note);
-      said.after(version).forEach(program::note);
+      if (gate.admit(version)) {
+        said.after(version).forEach(program::note);
+      }
     }
   }
 
-  private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion said) throws IOException {
+  private int runOne(Rebase rebase, RebaseRequest request, DefaultVersion said, BootGate gate)
+      throws IOException {
     said.beforeWorkOn(image.get()).forEach(program::note);
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
     if (program.json()) {
@@ -148,7 +155,7 @@ final class RebaseCommand extends LibraryCommand {
         RebaseReport.text(text, result);
       }
     }
-    tellDefault(said, result);
+    settleDefault(said, gate, result);
     return status(result);
   }
 
@@ -165,7 +172,8 @@ final class RebaseCommand extends LibraryCommand {
     return !dryRun.get() && !result.hasOpenConflicts();
   }
 
-  private int runAll(DerivedImages derived, RebaseRequest request, DefaultVersion said)
+  private int runAll(
+      DerivedImages derived, RebaseRequest request, DefaultVersion said, BootGate gate)
       throws IOException {
     int[] worst = {ExitStatus.DONE};
     try (JsonOutput json = json();
@@ -187,7 +195,7 @@ final class RebaseCommand extends LibraryCommand {
             } else if (!program.isQuiet() || !isDispensable(result)) {
               RebaseReport.text(text, result);
             }
-            tellDefault(said, result);
+            settleDefault(said, gate, result);
           });
       if (program.json()) {
         json.endArray();

@@ -5,23 +5,15 @@ import io.intarsia.boot.probe.BootTest;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Objects;
 
 final class TestBootCommand extends VmCommand {
-  private final Argument<Integer> timeout =
-      option(
-          "--timeout",
-          "SECONDS",
-          Converters.number(1, "a number of seconds, at least 1"),
-          "How long to wait for a signal from the guest. Default: 600.");
   private final Argument<Path> output =
       option(
           "--output",
@@ -44,9 +36,8 @@ final class TestBootCommand extends VmCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    Duration limit =
-        timeout.isAbsent() ? BootTest.DEFAULT_TIMEOUT : Duration.ofSeconds(timeout.get());
-    BootResult result = new BootTest(library, vmOptions(), limit, program::note).run(image.get());
+    BootResult result =
+        new BootTest(library, vmOptions(), timeout(), program::note).run(image.get());
     print(result, BootEvidence.save(program, result, output.orNull()));
     return switch (result.outcome()) {
       case PASSED -> ExitStatus.DONE;

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.boot.machine.Machine.Firmware;
+import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.Intarsia;
@@ -12,6 +13,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 
 /** A command that boots a version in QEMU. */
@@ -19,6 +21,12 @@ abstract class VmCommand extends LibraryCommand {
   private static final long MIN_MEMORY_BYTES = 16 << 20;
 
   protected final Argument<ImageReference> image = imageParameter();
+  private final Argument<Integer> timeout =
+      option(
+          "--timeout",
+          "SECONDS",
+          Converters.number(1, "a number of seconds, at least 1"),
+          "How long to wait for the guest to come up. Default: 600.");
   private final Argument<Long> memory =
       option("--memory", "SIZE", VmCommand::memory, "The VM's memory. Default: 2GiB.");
   private final Argument<Integer> cpus =
@@ -54,6 +62,10 @@ abstract class VmCommand extends LibraryCommand {
       case "uefi" -> Firmware.UEFI;
       default -> throw new TypeConversionException("expected bios or uefi, not '" + text + "'");
     };
+  }
+
+  protected final Duration timeout() {
+    return timeout.isAbsent() ? BootTest.DEFAULT_TIMEOUT : Duration.ofSeconds(timeout.get());
   }
 
   protected final VmOptions vmOptions() {

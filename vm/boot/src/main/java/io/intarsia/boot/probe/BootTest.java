@@ -61,7 +61,7 @@ public record BootTest(
     try (Scratch scratch = Scratch.create();
         Clones clones = Clones.serve(library, machine, "test-boot", scratch)) {
       if (seed) {
-        scratch.writeSeed(new byte[0], "#cloud-config\nssh_genkeytypes: [ed25519]\n");
+        scratch.writeSeed(null, "#cloud-config\nssh_genkeytypes: [ed25519]\n");
       }
       return boot(new Launch(machine, options, false, List.of(), seed, false), scratch, clones);
     }

@@ -39,10 +39,14 @@ public final class Qemu implements AutoCloseable {
     this.monitor = new JsonChannel(process.getInputStream(), process.getOutputStream());
   }
 
-  /** Throws unless QEMU and the firmware for a machine are installed. */
-  public static void requireInstalled(Machine machine) throws IOException {
+  public static void requireInstalled() throws IOException {
     Scratch.require(QemuCommand.PROGRAM, "qemu-system-x86");
     Scratch.require("setpriv", "util-linux");
+  }
+
+  /** Throws unless QEMU and the firmware for a machine are installed. */
+  public static void requireInstalled(Machine machine) throws IOException {
+    requireInstalled();
     if (machine.firmware() != Machine.Firmware.BIOS) {
       Ovmf.find(machine);
     }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A private directory for the sockets and keys of one VM. It is deleted even if this process is
@@ -90,9 +91,9 @@ public final class Scratch implements AutoCloseable {
   }
 
   /** Writes a NoCloud seed for a new instance. User data overrides vendor data. */
-  public void writeSeed(byte[] userData, String vendorData) throws IOException {
+  public void writeSeed(byte @Nullable [] userData, String vendorData) throws IOException {
     write(Launch.SEED + "/meta-data", "instance-id: " + directory.getFileName() + "\n");
-    write(Launch.SEED + "/user-data", userData);
+    write(Launch.SEED + "/user-data", userData == null ? new byte[0] : userData);
     write(Launch.SEED + "/vendor-data", vendorData);
   }
 

@@ -21,11 +21,20 @@ public final class EditImage {
   private final Library library;
   private final LiveImages images;
   private final Consumer<String> notes;
+  private final Gate gate;
 
-  public EditImage(Library library, LiveImages images, Consumer<String> notes) {
+  /** Examines each new version, and may make it the default. */
+  @FunctionalInterface
+  public interface Gate {
+    /** Returns false if it has rejected the version, and told the user. */
+    boolean admit(CheckInResult made) throws IOException;
+  }
+
+  public EditImage(Library library, LiveImages images, Consumer<String> notes, Gate gate) {
     this.library = library;
     this.images = images;
     this.notes = notes;
+    this.gate = gate;
   }
 
   /**
@@ -57,7 +66,9 @@ public final class EditImage {
               progress);
       if (made != null) {
         made.notes().forEach(notes);
-        said.after(made).forEach(notes);
+        if (gate.admit(made)) {
+          said.after(made).forEach(notes);
+        }
       }
       return made;
     }

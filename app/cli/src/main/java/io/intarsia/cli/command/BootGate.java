@@ -1,0 +1,87 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.boot.probe.BootResult;
+import io.intarsia.boot.probe.BootTest;
+import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * Implements {@code --test-boot}. New versions are committed with the old default pinned, so an
+ * untested version is never the default, even if the command is killed.
+ */
+final class BootGate {
+  static final String OPTION = "--test-boot";
+  static final String HELP =
+      "Make the new version the default only if it passes 'intarsia test-boot'. Otherwise the"
+          + " version is kept for inspection, and the exit status is 1.";
+
+  private final Intarsia program;
+  private final Library library;
+  private final boolean enabled;
+  private final boolean keepDefault;
+  private int status = ExitStatus.DONE;
+
+  BootGate(Intarsia program, Library library, boolean enabled, boolean keepDefault)
+      throws IOException {
+    this.program = program;
+    this.library = library;
+    this.enabled = enabled;
+    this.keepDefault = keepDefault;
+    if (enabled) {
+      Qemu.requireInstalled();
+    }
+  }
+
+  /** Whether the commit must leave the default version as it is. */
+  boolean pinsDefault() {
+    return enabled || keepDefault;
+  }
+
+  /** Tests a new version if that was requested. Returns false if it was tested and did not pass. */
+  boolean admit(CheckInResult made) throws IOException {
+    if (!enabled) {
+      return true;
+    }
+    ImageReference version = new ImageReference(made.image(), made.version());
+    program.hint("testing whether " + version + " boots");
+    BootResult result;
+    try {
+      result = new BootTest(library, program::note).run(version);
+    } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      return reject(version, "could not run: " + e.getMessage());
+    }
+    Path log = BootEvidence.save(program, result, null).consoleLog();
+    if (result.outcome() != BootResult.Outcome.PASSED) {
+      String what = result.outcome() == BootResult.Outcome.FAILED ? "failed" : "was inconclusive";
+      return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
+    }
+    program.hint(version + " boots: " + result.reason());
+    if (!keepDefault) {
+      library.setDefault(made.image(), made.version());
+      if (library.versions(made.image()).getLast().version() == made.version()) {
+        library.unsetDefault(made.image());
+      }
+    }
+    return true;
+  }
+
+  private boolean reject(ImageReference version, String why) {
+    program.note(version + " was not made the default, because its boot test " + why);
+    status = ExitStatus.FAILED;
+    return false;
+  }
+
+  /** Combines the command's own exit status with the results of the tests. */
+  int status(int own) {
+    return Math.max(own, status);
+  }
+}

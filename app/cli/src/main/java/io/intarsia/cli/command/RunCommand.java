@@ -1,0 +1,170 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.boot.login.Run;
+import io.intarsia.boot.login.RunRequest;
+import io.intarsia.boot.qemu.Launch.Forward;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.TypeConversionException;
+
+final class RunCommand extends VmCommand {
+  private static final int MAX_FILE_BYTES = 16 << 20;
+  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+
+  private final Argument<List<String>> command =
+      optionalParameters(
+          "COMMAND...",
+          "A command to run instead of a shell. A single argument is a shell command line.");
+  private final Argument<Boolean> remove = flag("--rm", "Discard the clone afterwards.");
+  private final Argument<List<Forward>> ports =
+      options(
+          described(
+                  "--port",
+                  "HOST:GUEST",
+                  "Forward a TCP port on 127.0.0.1 to the guest. Can be repeated.")
+              .auxiliaryTypes(Forward.class)
+              .converters(RunCommand::forward));
+  private final Argument<Boolean> network =
+      flag("--network", "Let the guest open connections. The default, except for VM backups.");
+  private final Argument<Boolean> noNetwork =
+      flag("--no-network", "Do not let the guest open connections. --port still works.");
+  private final Argument<Path> sshKey =
+      option(
+          "--ssh-key",
+          "FILE",
+          Path.class,
+          "Also let the public keys in FILE log in as root, during this run only.");
+  private final Argument<Path> userData =
+      option(
+          "--user-data", "FILE", Path.class, "Pass FILE to cloud-init, and wait until it is done.");
+  private final Argument<Boolean> console =
+      flag("--console", "Show the serial console instead of logging in.");
+  private final Argument<Boolean> dryRun =
+      flag("--dry-run", "Print the QEMU command instead of running it.");
+
+  RunCommand(Intarsia program) {
+    super(
+        program,
+        "run",
+        "Boot a clone of a version and open a shell in it.",
+        "Starts QEMU and logs in as root over SSH, even if the image has no password. This needs"
+            + " an SSH server in the image, and cloud-init or systemd 252; otherwise you get the"
+            + " serial console. On the host, it needs neither root nor libvirt.",
+        "The VM is shut down when the shell or the command ends, and its exit status is returned."
+            + " The version is never changed. The clone is kept as a live image for 'commit'.");
+    withoutJson();
+    synopsis("NAME[@V] [-- COMMAND...]");
+    examples(
+        "intarsia run debian",
+        "intarsia run debian --rm -- 'uname -r'",
+        "intarsia run web@3 --memory 4GiB --port 8080:80");
+  }
+
+  private static Forward forward(String text) {
+    if (text.matches("[0-9]{1,5}:[0-9]{1,5}")) {
+      int[] ends = Arrays.stream(text.split(":", -1)).mapToInt(Integer::parseInt).toArray();
+      if (Arrays.stream(ends).allMatch(port -> port >= 1 && port <= 65535)) {
+        return new Forward(ends[0], ends[1]);
+      }
+    }
+    throw new TypeConversionException("expected two ports, such as 8080:80, not '" + text + "'");
+  }
+
+  @Override
+  protected void check() {
+    program.refuseJson("run passes on the guest's output");
+    List<String> given = program.line().getParseResult().originalArgs();
+    int end = given.indexOf("--");
+    if (command.get().size() > (end < 0 ? 0 : given.size() - end - 1)) {
+      throw program.wrongUsage("put '--' before the command, as in 'run debian -- uname -r'");
+    }
+    if (network.get() && noNetwork.get()) {
+      throw program.wrongUsage("specify only one of: --network, --no-network");
+    }
+    if (console.get() && !command.get().isEmpty()) {
+      throw program.wrongUsage("--console cannot be used with a command");
+    }
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    Run run = new Run(library, request(), program::hint, program::note);
+    if (dryRun.get()) {
+      try (TextOutput text = text()) {
+        text.line(quoted(run.qemuCommand()));
+      }
+      return ExitStatus.DONE;
+    }
+    try {
+      return run.start();
+    } finally {
+      for (String name : run.kept()) {
+        program.hint(
+            "kept the clone: save it with 'intarsia commit %s', or delete it with 'intarsia discard %s'"
+                .formatted(name, name));
+      }
+    }
+  }
+
+  private RunRequest request() throws IOException {
+    List<String> words = command.get();
+    return new RunRequest(
+        image.get(),
+        vmOptions(),
+        words.isEmpty() ? null : words.size() == 1 ? words.getFirst() : quoted(words),
+        console.get(),
+        (network.get() || noNetwork.get()) ? network.get() : null,
+        ports.get(),
+        sshKey.isAbsent() ? List.of() : publicKeys(sshKey.get()),
+        userData.isAbsent() ? null : read(userData.get()),
+        timeout(),
+        !remove.get());
+  }
+
+  private static String quoted(List<String> words) {
+    return words.stream()
+        .map(
+            word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
+  }
+
+  private static List<String> publicKeys(Path file) throws IOException {
+    List<String> keys = new ArrayList<>();
+    new String(read(file), StandardCharsets.UTF_8)
+        .lines()
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        .forEach(keys::add);
+    if (keys.isEmpty()
+        || !keys.stream().allMatch(key -> key.matches("(.* )?(ssh|ecdsa|sk)-\\S+\\s+AAAA.*"))) {
+      throw new LibraryException(
+          file + " is not an OpenSSH public key; specify a file such as ~/.ssh/id_ed25519.pub");
+    }
+    return keys;
+  }
+
+  /** Drops a byte order mark, behind which cloud-init would not recognize its format. */
+  private static byte[] read(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+      if (bytes.length > MAX_FILE_BYTES) {
+        throw new LibraryException(file + " is larger than 16 MiB");
+      }
+      boolean marked = Arrays.equals(Arrays.copyOf(bytes, 3), BYTE_ORDER_MARK);
+      return marked ? Arrays.copyOfRange(bytes, 3, bytes.length) : bytes;
+    }
+  }
+}

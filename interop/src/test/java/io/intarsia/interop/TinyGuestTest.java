@@ -1,0 +1,100 @@
+package io.intarsia.interop;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A killed {@code run} leaves nothing behind, and only an edit that boots becomes the default. */
+class TinyGuestTest {
+  /** A boot sector that writes the string after it to the first serial port, then halts. */
+  private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";
+
+  @TempDir Path directory;
+
+  /** ext4 leaves its first KiB to a boot sector. */
+  private Path disk(String output) throws IOException {
+    Path root = Files.createDirectories(directory.resolve("root"));
+    Path disk = Images.ext(directory.resolve(output.length() + ".raw"), "-t ext4", root, "8M");
+    try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
+      file.write(HexFormat.of().parseHex(PRINT));
+      file.write(("\r\n" + output).getBytes(US_ASCII));
+      file.seek(510);
+      file.writeShort(0x55aa);
+    }
+    return disk;
+  }
+
+  private static void await(String what, Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + Duration.ofMinutes(5).toNanos();
+    while (!condition.call()) {
+      assertThat(deadline - System.nanoTime()).as(what).isPositive();
+      Thread.sleep(50);
+    }
+  }
+
+  @Test
+  @Tag("kill")
+  void aKilledRunLeavesNoProcessSocketOrClone() throws Exception {
+    Cli cli = Cli.create(directory.resolve("store"));
+    cli.good("checkin", disk("tiny login: "), "tiny");
+    Cli.Running run = cli.start("run", "tiny", "--rm");
+    Path workingDirectory;
+    Path scratch;
+    try {
+      await(
+          "the console appears",
+          () -> !run.process().isAlive() || Files.readString(run.out()).contains("tiny login: "));
+      assertThat(run.err()).content().contains("cannot log in to tiny@1", "serial console");
+      ProcessHandle qemu =
+          run.process()
+              .descendants()
+              .filter(each -> each.info().command().orElse("").contains("qemu-system"))
+              .findAny()
+              .orElseThrow();
+      workingDirectory = Path.of("/proc/" + qemu.pid() + "/cwd");
+      scratch = workingDirectory.toRealPath();
+      assertThat(scratch.resolve("disks.sock")).exists();
+    } finally {
+      run.process().toHandle().destroyForcibly();
+    }
+    Cli.end(run);
+    await("QEMU ends", () -> !Files.exists(workingDirectory));
+    await("the sockets are deleted", () -> !Files.exists(scratch));
+    cli.good("test-boot", "tiny", "--output", directory.resolve("evidence"));
+    assertThat(cli.json("live")).isEmpty();
+  }
+
+  @Test
+  @Tag("root")
+  void onlyAnEditThatBootsBecomesTheDefault() throws Exception {
+    Kernel.required();
+    Cli cli = Cli.create(directory.resolve("store"));
+    cli.good("checkin", disk("Kernel panic - not syncing"), "tiny");
+    cli.good("checkin", disk("tiny login: "), "tiny");
+
+    Cli.Outcome bad = edit(cli, "tiny@1");
+    assertThat(bad.status()).as(bad.err()).isEqualTo(1);
+    assertThat(bad.err()).contains("tiny@3 was not made the default", "kernel panic");
+    assertThat(cli.json("list").get(0).get("defaultVersion").asInt()).isEqualTo(2);
+
+    Cli.Outcome good = edit(cli, "tiny");
+    assertThat(good.status()).as(good.err()).isZero();
+    assertThat(cli.json("list").get(0).get("defaultVersion").asInt()).isEqualTo(4);
+  }
+
+  private Cli.Outcome edit(Cli cli, String version) {
+    List<String> environment = List.of("env", "XDG_STATE_HOME=" + directory);
+    return Cli.end(cli.start(environment, "edit", version, "--test-boot", "--", "touch", "new"));
+  }
+}

@@ -1,0 +1,132 @@
+package io.intarsia.boot.login;
+
+import io.intarsia.boot.qemu.Clones;
+import io.intarsia.boot.qemu.Launch;
+import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.boot.qemu.QemuCommand;
+import io.intarsia.boot.qemu.Scratch;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Boots a clone of a version, and connects this process's standard streams to it. */
+public final class Run {
+  private static final int LOG_LINES = 10;
+
+  private final Library library;
+  private final RunRequest request;
+  private final Plan plan;
+  private final Consumer<String> hints;
+  private final Consumer<String> notes;
+  private List<String> kept = List.of();
+
+  /** {@code hints} receives progress messages, and {@code notes} warnings. */
+  public Run(Library library, RunRequest request, Consumer<String> hints, Consumer<String> notes)
+      throws IOException {
+    this.library = library;
+    this.request = request;
+    this.plan = Plan.of(library, request);
+    this.hints = hints;
+    this.notes = notes;
+  }
+
+  public List<String> qemuCommand() throws IOException {
+    return QemuCommand.of(plan.launch());
+  }
+
+  /** The live images that remain, even if {@link #start} has thrown. */
+  public List<String> kept() {
+    return kept;
+  }
+
+  /** Runs the VM until the session ends. Returns the exit status of the command or shell. */
+  public int start() throws IOException {
+    Launch launch = plan.launch();
+    String obstacle = plan.obstacle();
+    if (obstacle != null && (request.command() != null || !request.publicKeys().isEmpty())) {
+      throw new LibraryException(cannotLogIn(obstacle));
+    }
+    Qemu.requireInstalled(launch.machine());
+    if (obstacle == null) {
+      Scratch.require("ssh", "openssh-client");
+      Scratch.require("ssh-keygen", "openssh-client");
+    }
+    try (Scratch scratch = Scratch.create();
+        Clones clones = Clones.serve(library, launch.machine(), "run", scratch)) {
+      if (obstacle == null) {
+        Access.prepare(launch, request, scratch);
+      } else if (launch.seed()) {
+        scratch.writeSeed(request.userData(), "");
+      }
+      try (Qemu qemu = Qemu.start(launch, scratch, notes)) {
+        hints.accept(
+            "booting "
+                + launch.machine().image()
+                + (launch.options().usesKvm() ? "" : " with emulation, which is slower than KVM")
+                + (launch.outbound() ? "" : ", cut off from the network"));
+        return enter(qemu, scratch, clones);
+      } finally {
+        String problem = clones.problem();
+        if (problem != null) {
+          notes.accept("the guest got an I/O error: " + problem);
+        }
+      }
+    }
+  }
+
+  private int enter(Qemu qemu, Scratch scratch, Clones clones) throws IOException {
+    Session session = new Session(qemu);
+    String obstacle = plan.obstacle();
+    Ssh ssh = null;
+    if (obstacle == null && !request.console()) {
+      Ssh candidate = Ssh.of(qemu, scratch);
+      obstacle = session.awaitLogin(candidate, request.timeout());
+      ssh = obstacle == null ? candidate : null;
+    }
+    if (obstacle != null && request.command() != null) {
+      List<String> log = qemu.console().log().text().lines().filter(s -> !s.isBlank()).toList();
+      log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
+          .forEach(line -> notes.accept("console: " + line));
+      throw new LibraryException(cannotLogIn(obstacle));
+    }
+    if (request.keep()) {
+      kept = clones.keep();
+    }
+    int status = ssh == null ? useConsole(qemu, obstacle) : useSsh(ssh);
+    if (request.keep()) {
+      hints.accept("shutting down; Ctrl-C cuts the power");
+      if (!session.shutDown(ssh)) {
+        notes.accept("the guest did not shut down; its disk is as after a power cut");
+      }
+    }
+    return status;
+  }
+
+  private int useSsh(Ssh ssh) throws IOException {
+    if (request.userData() != null) {
+      hints.accept("waiting for cloud-init to finish");
+      if (ssh.runQuietly("cloud-init status --wait") == 1) {
+        notes.accept("cloud-init has failed; see /var/log/cloud-init-output.log in the guest");
+      }
+    }
+    return ssh.attach(request.command());
+  }
+
+  private int useConsole(Qemu qemu, @Nullable String obstacle) throws IOException {
+    if (obstacle != null && !request.console()) {
+      notes.accept(cannotLogIn(obstacle));
+    }
+    notes.accept(
+        "this is the serial console; press Ctrl-] to stop the VM. Logging in here needs a"
+            + " password, which 'intarsia edit' can set");
+    SerialTerminal.attach(qemu);
+    return 0;
+  }
+
+  private String cannotLogIn(String obstacle) {
+    return "cannot log in to " + plan.launch().machine().image() + ": " + obstacle;
+  }
+}

@@ -1,0 +1,31 @@
+package io.intarsia.boot.login;
+
+import io.intarsia.boot.qemu.Launch.Forward;
+import io.intarsia.boot.qemu.VmOptions;
+import io.intarsia.library.reference.ImageReference;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The options of a run.
+ *
+ * @param command a shell command line; null for an interactive session
+ * @param console whether to attach the serial console instead of logging in
+ * @param outbound whether the guest may open connections; null for yes, unless it is a VM backup
+ * @param publicKeys further lines for root's authorized keys
+ * @param userData for cloud-init; null for none
+ * @param timeout how long to wait for the login
+ * @param keep whether the clone outlasts the run
+ */
+public record RunRequest(
+    ImageReference image,
+    VmOptions options,
+    @Nullable String command,
+    boolean console,
+    @Nullable Boolean outbound,
+    List<Forward> forwards,
+    List<String> publicKeys,
+    byte @Nullable [] userData,
+    Duration timeout,
+    boolean keep) {}

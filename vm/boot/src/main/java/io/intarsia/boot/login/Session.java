@@ -1,0 +1,83 @@
+package io.intarsia.boot.login;
+
+import io.intarsia.boot.qemu.Qemu;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The two ends of a login: waiting for the guest to come up, and shutting it down. */
+record Session(Qemu qemu) {
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
+
+  /** How long sshd may lag behind the login prompt, or keep refusing, in a slow guest. */
+  private static final Duration GRACE = Duration.ofMinutes(3);
+
+  private static final int MAX_CONNECT_SECONDS = 30;
+
+  /** Returns null once a login has worked, or else the reason why none does. */
+  @Nullable String awaitLogin(Ssh ssh, Duration timeout) throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    String refusal = null;
+    // QEMU accepts connections long before the guest does, so early attempts must be short.
+    int connectSeconds = 2;
+    Process attempt = ssh.startQuietly(Access.TIDY, connectSeconds);
+    try {
+      while (System.nanoTime() - deadline < 0) {
+        boolean running = qemu.pollState().equals("running");
+        String failure = qemu.console().log().failure();
+        if (!attempt.isAlive()) {
+          if (attempt.exitValue() == 0) {
+            return null;
+          }
+          refusal = refusal == null ? ssh.refusal() : refusal;
+          connectSeconds = Math.min(connectSeconds + 1, MAX_CONNECT_SECONDS);
+          attempt = ssh.startQuietly(Access.TIDY, connectSeconds);
+        }
+        if (failure != null || !running) {
+          return "it did not boot (" + Objects.requireNonNullElse(failure, "it stopped") + ")";
+        }
+        long soon = System.nanoTime() + GRACE.toNanos();
+        if ((refusal != null || qemu.console().log().success() != null) && soon - deadline < 0) {
+          deadline = soon;
+        }
+      }
+    } finally {
+      attempt.destroyForcibly();
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    return qemu.console().log().success() == null
+        ? "it did not come up within " + timeout.toSeconds() + " s (see --timeout)"
+        : "it is up, but its SSH server does not answer; it may be disabled, or not use DHCP";
+  }
+
+  /** Returns whether the guest has powered off in time. Without ssh, presses the power button. */
+  boolean shutDown(@Nullable Ssh ssh) throws IOException {
+    long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+    // A reboot during the session has brought the drop-in back.
+    Process command =
+        ssh == null
+            ? null
+            : ssh.startQuietly(Access.TIDY + "; sync; poweroff", MAX_CONNECT_SECONDS);
+    boolean pressed = false;
+    try {
+      while (System.nanoTime() - deadline < 0) {
+        String state = qemu.pollState();
+        if (!state.equals("running")) {
+          return state.equals("shutdown");
+        }
+        if (!pressed && (command == null || !command.isAlive())) {
+          qemu.execute("system_powerdown", "");
+          pressed = true;
+        }
+      }
+      return false;
+    } finally {
+      if (command != null) {
+        command.destroyForcibly();
+      }
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.intarsia.boot.login;
+
+import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.boot.qemu.Scratch;
+import io.intarsia.library.error.LibraryException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Runs ssh with the keys of {@link Access}. The user's configuration and agent are not used. */
+record Ssh(Scratch scratch, int port) {
+  private static final int CONNECT_SECONDS = 120;
+  private static final String ERRORS = "ssh.log";
+  private static final Pattern FORWARD =
+      Pattern.compile("HOST_FORWARD]\\s+\\d+\\s+127\\.0\\.0\\.1\\s+(\\d+)\\s+\\S+\\s+22\\s");
+
+  /** QEMU has chosen the port. Any port that the user forwards to sshd is as good. */
+  static Ssh of(Qemu qemu, Scratch scratch) throws IOException {
+    Matcher forward =
+        FORWARD.matcher(
+            qemu.execute("human-monitor-command", "\"command-line\":\"info usernet\"").text());
+    if (!forward.find()) {
+      throw new LibraryException("QEMU does not report the port that it forwards to the guest");
+    }
+    return new Ssh(scratch, Integer.parseInt(forward.group(1)));
+  }
+
+  /** Starts a command that has no input and whose output is not shown. */
+  Process startQuietly(String command, int connectSeconds) throws IOException {
+    return program(command, connectSeconds)
+        .redirectInput(new File("/dev/null"))
+        .redirectOutput(Redirect.DISCARD)
+        .redirectError(scratch.resolve(ERRORS).toFile())
+        .start();
+  }
+
+  /** Why the last quiet command was turned away by a running sshd; otherwise null. */
+  @Nullable String refusal() throws IOException {
+    String errors = new String(Files.readAllBytes(scratch.resolve(ERRORS)), StandardCharsets.UTF_8);
+    if (errors.contains("Host key verification failed")
+        || errors.contains("no matching host key")) {
+      return "its SSH server did not load the temporary configuration";
+    }
+    return errors.contains("Permission denied") ? "its SSH server does not let root log in" : null;
+  }
+
+  /** Runs a command, or else a shell, on this process's standard streams. Returns its status. */
+  int attach(@Nullable String command) throws IOException {
+    return await(program(command, CONNECT_SECONDS).inheritIO().start());
+  }
+
+  /** Runs a command without input or visible output. Returns its status. */
+  int runQuietly(String command) throws IOException {
+    return await(startQuietly(command, CONNECT_SECONDS));
+  }
+
+  private static int await(Process ssh) throws IOException {
+    try {
+      return ssh.waitFor();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    } finally {
+      ssh.destroy();
+    }
+  }
+
+  private ProcessBuilder program(@Nullable String command, int connectSeconds) {
+    List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "TERM", "ssh"));
+    words.addAll(List.of("-F", "none", "-e", "none", "-p", Integer.toString(port)));
+    for (String option :
+        List.of(
+            "IdentityFile=" + Access.CLIENT_KEY,
+            "IdentitiesOnly=yes",
+            "IdentityAgent=none",
+            "UserKnownHostsFile=" + Access.KNOWN_HOSTS,
+            "GlobalKnownHostsFile=/dev/null",
+            "HostKeyAlias=" + Access.HOST_ALIAS,
+            "StrictHostKeyChecking=yes",
+            "UpdateHostKeys=no",
+            // The default takes seconds in an emulated guest, and nothing leaves this host.
+            "KexAlgorithms=curve25519-sha256,ecdh-sha2-nistp256",
+            "BatchMode=yes",
+            "LogLevel=ERROR",
+            "ConnectTimeout=" + connectSeconds)) {
+      words.addAll(List.of("-o", option));
+    }
+    words.addAll(List.of("--", "root@127.0.0.1"));
+    if (command != null) {
+      words.add(command);
+    }
+    return scratch.program(words);
+  }
+}
