@@ -8,6 +8,7 @@ import io.intarsia.boot.qemu.Scratch;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -116,13 +117,14 @@ public final class Run {
   }
 
   private int useConsole(Qemu qemu, @Nullable String obstacle) throws IOException {
+    List<String> lines = new ArrayList<>();
     if (obstacle != null && !request.console()) {
-      notes.accept(cannotLogIn(obstacle));
+      lines.add(cannotLogIn(obstacle));
     }
-    notes.accept(
-        "this is the serial console; press Ctrl-] to stop the VM. Logging in here needs a"
-            + " password, which 'intarsia edit' can set");
-    SerialTerminal.attach(qemu);
+    lines.add("this is the serial console; press Ctrl-] to stop the VM");
+    lines.add("to log in here, you need a password; 'intarsia edit --password' sets one");
+    lines.forEach(notes);
+    SerialTerminal.attach(qemu, "intarsia: " + String.join("\nintarsia: ", lines));
     return 0;
   }
 

@@ -20,40 +20,71 @@ final class SerialTerminal {
 
   private static final int BACKLOG_CHARS = 4000;
 
-  private SerialTerminal() {}
+  private final Console console;
+  private final OutputStream screen = new FileOutputStream(FileDescriptor.out);
+  private final String explanation;
+  private volatile boolean typed;
+  private int shownChars;
+  private boolean explainedAtPrompt;
 
-  /** Returns when the guest has stopped, the user presses Ctrl-], or the input ends. */
-  static void attach(Qemu qemu) throws IOException {
-    Console console = qemu.console();
-    OutputStream screen = new FileOutputStream(FileDescriptor.out);
-    String backlog = console.log().text();
-    screen.write(
-        backlog
-            .substring(Math.max(0, backlog.length() - BACKLOG_CHARS))
-            .getBytes(StandardCharsets.UTF_8));
-    console.copyTo(screen);
+  private SerialTerminal(Console console, String explanation) {
+    this.console = console;
+    this.explanation = explanation;
+    this.shownChars = Math.max(0, console.log().text().length() - BACKLOG_CHARS);
+    this.explainedAtPrompt = console.log().success() != null;
+  }
+
+  /**
+   * Returns when the guest has stopped, the user presses Ctrl-], or the input ends.
+   *
+   * @param explanation repeated once the boot messages have scrolled it away
+   */
+  static void attach(Qemu qemu, String explanation) throws IOException {
+    SerialTerminal terminal = new SerialTerminal(qemu.console(), explanation);
     String settings = stty("-g");
     try {
-      stty("raw", "-echo");
-      Thread typing = Thread.ofPlatform().daemon().start(() -> type(console.keyboard()));
+      stty("raw", "-echo", "opost");
+      Thread typing = Thread.ofPlatform().daemon().start(terminal::type);
       boolean running = true;
       while (running && typing.isAlive()) {
         running = qemu.pollState().equals("running");
+        terminal.showPlainText();
       }
     } finally {
-      console.copyTo(null);
+      qemu.console().copyTo(null);
       if (!settings.isEmpty()) {
         stty(settings);
       }
     }
-    screen.write('\n');
+    terminal.show("\n");
   }
 
-  private static void type(OutputStream keyboard) {
+  /** Until the first key, control sequences are dropped: firmware resets the terminal with them. */
+  private void showPlainText() throws IOException {
+    if (typed) {
+      return;
+    }
+    boolean isUp = console.log().success() != null;
+    String text = console.log().text();
+    show(text.substring(Math.min(shownChars, text.length())));
+    shownChars = text.length();
+    if (isUp && !explainedAtPrompt) {
+      explainedAtPrompt = true;
+      show("\n\n" + explanation + "\n\n" + text.substring(text.lastIndexOf('\n') + 1));
+    }
+  }
+
+  private void show(String text) throws IOException {
+    screen.write(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void type() {
     try {
       InputStream in = new FileInputStream(FileDescriptor.in);
       for (int key = in.read(); key >= 0 && key != ESCAPE; key = in.read()) {
-        keyboard.write(key);
+        typed = true;
+        console.copyTo(screen);
+        console.keyboard().write(key);
       }
     } catch (IOException e) {
       // The VM or the terminal is gone.

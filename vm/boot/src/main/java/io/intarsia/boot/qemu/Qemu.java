@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,8 @@ public final class Qemu implements AutoCloseable {
   private static final Duration MONITOR_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL = Duration.ofMillis(250);
   private static final String ERRORS = "qemu.log";
+  private static final Pattern FORWARD_FAILED =
+      Pattern.compile("forwarding rule 'tcp:[0-9.]+:(\\d+)-");
 
   private final Cleanup cleanup = new Cleanup();
   private final Scratch scratch;
@@ -99,7 +103,13 @@ public final class Qemu implements AutoCloseable {
       throw e;
     } catch (IOException e) {
       byte[] errors = Files.readAllBytes(scratch.resolve(ERRORS));
-      List<String> lines = new String(errors, StandardCharsets.UTF_8).strip().lines().toList();
+      String text = new String(errors, StandardCharsets.UTF_8).strip();
+      Matcher port = FORWARD_FAILED.matcher(text);
+      if (port.find()) {
+        throw new LibraryException(
+            "cannot listen on port " + port.group(1) + ": it is in use, or reserved for root", e);
+      }
+      List<String> lines = text.lines().toList();
       throw new LibraryException(
           "QEMU has exited" + (lines.isEmpty() ? "" : ": " + lines.getLast()), e);
     }
