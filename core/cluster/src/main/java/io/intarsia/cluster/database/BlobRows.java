@@ -37,43 +37,15 @@ public final class BlobRows {
 
   /** The row of a blob, or null. */
   public @Nullable Row find(String key) throws IOException {
-    List<Row> found =
-        database.call(connection -> {
-          try (PreparedStatement statement =
-              connection.prepareStatement("select object, size from intarsia_blob where key = ?")) {
-            statement.setString(1, key);
-            try (ResultSet rows = statement.executeQuery()) {
-              return rows.next()
-                  ? List.of(new Row(rows.getString(1), rows.getLong(2)))
-                  : List.<Row>of();
-            }
-          }
-        });
-    return found.isEmpty() ? null : found.getFirst();
+List<Row> found = database.query("select object, size from intarsia_blob where key = ?", row -> new Row(row.getString(1), row.getLong(2)), key);
+return found.isEmpty() ? null : found.getFirst();
   }
 
   /** Inserts a blob's row, checking in the same transaction that the writer's leases are valid. */
   public void insert(long session, String key, Row row, boolean replaces) throws IOException {
-    boolean done =
-        database.call(connection -> {
-          Leases.require(connection, session, coordination.heldHere());
-          if (replaces) {
-            delete(connection, key, row.object);
-          }
-          try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "insert into intarsia_blob (key, object, size) values (?, ?, ?)"
+int inserted = database.call(connection -> {Leases.require(connection, session, coordination.heldHere());if (replaces) {delete(connection, key, row.object);} return Statements.update(connection, "insert into intarsia_blob (key, object, size) values (?, ?, ?)"
                       + " on conflict (key) do update set size = excluded.size"
-                      + " where intarsia_blob.object = excluded.object")) {
-            statement.setString(1, key);
-            statement.setString(2, row.object);
-            statement.setLong(3, row.size);
-            return statement.executeUpdate() == 1;
-          }
-        });
-    if (!done) {
-      throw new FileAlreadyExistsException(key);
-    }
+                      + " where intarsia_blob.object = excluded.object", key, row.object, row.size);});if (inserted != 1) {throw new FileAlreadyExistsException(key);}
   }
 
   /**
@@ -81,18 +53,11 @@ public final class BlobRows {
    * restored from a backup.
    */
   private int delete(Connection connection, String key, String but) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "with gone as (delete from intarsia_blob where key = ? and object <> ? returning key,"
+return Statements.update(connection, "with gone as (delete from intarsia_blob where key = ? and object <> ? returning key,"
                 + " object, size), noted as ("
                 + Changes.NOTING
                 + ") insert into intarsia_deleted (object, at, size) select object, now() +"
-                + " make_interval(days => ?), size from gone on conflict do nothing")) {
-      statement.setString(1, key);
-      statement.setString(2, but);
-      statement.setInt(3, keepDays);
-      return statement.executeUpdate();
-    }
+                + " make_interval(days => ?), size from gone on conflict do nothing", key, but, keepDays);
   }
 
   /** Deletes a blob's row. Its object remains until {@link #unused} returns it. */
@@ -105,78 +70,29 @@ public final class BlobRows {
 
   /** A batch of deleted objects that are past retention and predate every live session. */
   public List<String> unused() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select object from intarsia_deleted where at < coalesce((select min(begun) from"
-                      + " intarsia_session), now()) limit 1000");
-          ResultSet rows = statement.executeQuery()) {
-        List<String> objects = new ArrayList<>();
-        while (rows.next()) {
-          objects.add(rows.getString(1));
-        }
-        return objects;
-      }
-    });
+return database.query("select object from intarsia_deleted where at < coalesce((select min(begun) from"
+                      + " intarsia_session), now()) limit 1000", row -> row.getString(1));
   }
 
   /** Bytes of the objects of deleted blobs that are still there. */
   public long keptBytes() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement("select coalesce(sum(size), 0) from intarsia_deleted");
-          ResultSet rows = statement.executeQuery()) {
-        rows.next();
-        return rows.getLong(1);
-      }
-    });
+return database.query("select coalesce(sum(size), 0) from intarsia_deleted", row -> row.getLong(1)).getFirst();
   }
 
   /** Forgets an object that was deleted. */
   public void forget(String object) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement("delete from intarsia_deleted where object = ?")) {
-        statement.setString(1, object);
-        return statement.executeUpdate();
-      }
-    });
+database.update("delete from intarsia_deleted where object = ?", object);
   }
 
   /** The keys that begin with a prefix, sorted. */
   public List<String> list(String prefix) throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "select key from intarsia_blob where key >= ? and key < ? order by key")) {
-        statement.setString(1, prefix);
-        statement.setString(2, Values.after(prefix));
-        List<String> keys = new ArrayList<>();
-        try (ResultSet rows = statement.executeQuery()) {
-          while (rows.next()) {
-            keys.add(rows.getString(1));
-          }
-        }
-        return keys;
-      }
-    });
+return database.query("select key from intarsia_blob where key >= ? and key < ? order by key", row -> row.getString(1), prefix, Values.after(prefix));
   }
 
   /** Bytes of the blobs, and of the values, whose keys begin with a prefix. */
   public long bytes(String prefix) throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "select (select coalesce(sum(size), 0) from intarsia_blob where starts_with(key, ?))"
+return database.query("select (select coalesce(sum(size), 0) from intarsia_blob where starts_with(key, ?))"
                   + " + (select coalesce(sum(length(bytes)), 0) from intarsia_value where"
-                  + " starts_with(key, ?))")) {
-        statement.setString(1, prefix);
-        statement.setString(2, prefix);
-        try (ResultSet rows = statement.executeQuery()) {
-          rows.next();
-          return rows.getLong(1);
-        }
-      }
-    });
+                  + " starts_with(key, ?))", row -> row.getLong(1), prefix, prefix).getFirst();
   }
 }

@@ -123,7 +123,7 @@ public final class ClusterCoordination implements Coordination {
       held.get().remove(name);
       leases.removeLock(name);
       try {
-        database.call(connection -> release(connection, name, token));
+        database.update("update intarsia_lock set holder = null where name = ? and token = ?", name, token);
       } finally {
         own.unlock();
       }
@@ -132,53 +132,18 @@ public final class ClusterCoordination implements Coordination {
 
   private static long take(Connection connection, String name, long holder, boolean late)
       throws SQLException {
-    try (PreparedStatement insert =
-            connection.prepareStatement(
-                "insert into intarsia_lock (name, token) values (?, 0) on conflict do nothing");
-        PreparedStatement update =
-            connection.prepareStatement(
-                "update intarsia_lock set token = token + 1, holder = ?, until = now() + "
+Statements.update(connection, "insert into intarsia_lock (name, token) values (?, 0) on conflict do nothing", name); List<Long> tokens = Statements.query(connection, "update intarsia_lock set token = token + 1, holder = ?, until = now() + "
                     + Leases.VALID
                     + " where name = ? and (holder is null or holder = ? or (? and until < now()))"
-                    + " returning token")) {
-      insert.setString(1, name);
-      insert.executeUpdate();
-      update.setLong(1, holder);
-      update.setString(2, name);
-      update.setLong(3, holder);
-      update.setBoolean(4, late);
-      try (ResultSet taken = update.executeQuery()) {
-        return taken.next() ? taken.getLong(1) : 0;
-      }
-    }
+                    + " returning token", row -> row.getLong(1), holder, name, holder, late); return tokens.isEmpty() ? 0 : tokens.getFirst();
   }
 
-  private static int release(Connection connection, String name, long token) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "update intarsia_lock set holder = null where name = ? and token = ?")) {
-      statement.setString(1, name);
-      statement.setLong(2, token);
-      return statement.executeUpdate();
-    }
-  }
 
   @Override
   public Session begin() throws IOException {
-    long id = RANDOM.nextLong();
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "insert into intarsia_session (id, epoch, begun, until) values (?, ?, now(), now() + "
+long id = RANDOM.nextLong(); database.update("insert into intarsia_session (id, epoch, begun, until) values (?, ?, now(), now() + "
                   + Leases.VALID
-                  + ") on conflict do nothing")) {
-        statement.setLong(1, id);
-        statement.setLong(2, NONE_SEEN);
-        return statement.executeUpdate();
-      }
-    });
-    leases.addSession(id);
-    return new Row(id);
+                  + ") on conflict do nothing", id, NONE_SEEN); leases.addSession(id); return new Row(id);
   }
 
   private final class Row implements Session {
@@ -195,67 +160,28 @@ public final class ClusterCoordination implements Coordination {
 
     @Override
     public void saw(long epoch) throws IOException {
-      database.call(connection -> {
-        try (PreparedStatement statement =
-            connection.prepareStatement("update intarsia_session set epoch = ? where id = ?")) {
-          statement.setLong(1, epoch);
-          statement.setLong(2, id);
-          return statement.executeUpdate();
-        }
-      });
+database.update("update intarsia_session set epoch = ? where id = ?", epoch, id);
     }
 
     @Override
     public void close() throws IOException {
-      leases.removeSession(id);
-      database.call(connection -> {
-        try (PreparedStatement statement =
-            connection.prepareStatement("delete from intarsia_session where id = ?")) {
-          statement.setLong(1, id);
-          return statement.executeUpdate();
-        }
-      });
+leases.removeSession(id); database.update("delete from intarsia_session where id = ?", id);
     }
   }
 
   @Override
   public Map<Long, Long> sweep() throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "delete from intarsia_session where " + Leases.SESSION_IS_DEAD)) {
-        return statement.executeUpdate();
-      }
-    });
-    cleaning.run();
-    return live();
+database.update("delete from intarsia_session where " + Leases.SESSION_IS_DEAD); cleaning.run(); return live();
   }
 
   @Override
   public Map<Long, Long> live() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement("select id, epoch from intarsia_session");
-          ResultSet rows = statement.executeQuery()) {
-        Map<Long, Long> live = new HashMap<>();
-        while (rows.next()) {
-          live.put(rows.getLong(1), rows.getLong(2));
-        }
-        return live;
-      }
-    });
+Map<Long, Long> live = new HashMap<>(); database.query("select id, epoch from intarsia_session", row -> Map.entry(row.getLong(1), row.getLong(2))).forEach(session -> live.put(session.getKey(), session.getValue())); return live;
   }
 
   /** The database's clock, which also times the leases. */
   @Override
   public Instant now() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement("select (extract(epoch from now()) * 1000)::bigint");
-          ResultSet rows = statement.executeQuery()) {
-        rows.next();
-        return Instant.ofEpochMilli(rows.getLong(1));
-      }
-    });
+String sql = "select (extract(epoch from now()) * 1000)::bigint"; return database.query(sql, row -> Instant.ofEpochMilli(row.getLong(1))).getFirst();
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.database;
 
+import java.util.List;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.intarsia.cluster.outage.Outages;
@@ -152,6 +153,16 @@ public final class Database implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** Runs one idempotent statement as a transaction. */
+  void update(String sql, Object... parameters) throws IOException {
+    call(connection -> Statements.update(connection, sql, parameters));
+  }
+
+  /** Runs one query as a transaction. */
+  <T> List<T> query(String sql, Statements.RowReader<T> reader, Object... parameters) throws IOException {
+    return call(connection -> Statements.query(connection, sql, reader, parameters));
   }
 
   private static boolean passes(SQLException e) {

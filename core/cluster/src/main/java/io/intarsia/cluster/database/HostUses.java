@@ -106,53 +106,24 @@ public final class HostUses implements StoreHost {
   }
 
   private void renew(String what, long use) throws IOException {
-    database.call(connection -> {
-      if (!Long.valueOf(use).equals(uses.get(what))) {
-        return 0; // closed while the database was waited for
-      }
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "insert into intarsia_lock (name, token, holder, until) values (?, ?, ?, now() + "
+database.call(connection -> {if (!Long.valueOf(use).equals(uses.get(what))) {
+return 0; // closed while the database was waited for
+} return Statements.update(connection, "insert into intarsia_lock (name, token, holder, until) values (?, ?, ?, now() + "
                   + Leases.VALID
                   + ") on conflict (name) do update set token = excluded.token, holder ="
-                  + " excluded.holder, until = excluded.until")) {
-        statement.setString(1, what);
-        statement.setLong(2, id);
-        statement.setLong(3, use);
-        return statement.executeUpdate();
-      }
-    });
+                  + " excluded.holder, until = excluded.until", what, id, use);});
   }
 
   private void end(String what, long use) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement("delete from intarsia_lock where name = ? and holder = ?")) {
-        statement.setString(1, what);
-        statement.setLong(2, use);
-        return statement.executeUpdate();
-      }
-    });
+database.update("delete from intarsia_lock where name = ? and holder = ?", what, use);
   }
 
   /** Uses are paths, whereas locks have plain names. Nodes always report their presence. */
   @Override
   public Set<String> present() throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select name, to_hex(token) from intarsia_lock where name like '%/%' and until >="
+Set<String> found = new HashSet<>(); database.query("select name, to_hex(token) from intarsia_lock where name like '%/%' and until >="
                       + " now() union all select '', to_hex(id) from intarsia_node where until >="
-                      + " now()");
-          ResultSet rows = statement.executeQuery()) {
-        Set<String> found = new HashSet<>();
-        while (rows.next()) {
-          found.add(rows.getString(1));
-          found.add(rows.getString(2));
-        }
-        return found;
-      }
-    });
+                      + " now()", row -> List.of(row.getString(1), row.getString(2))).forEach(found::addAll); return found;
   }
 
   @Override

@@ -131,14 +131,7 @@ final class Leases {
 
   private static boolean exists(Connection connection, String query, Object... parameters)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(query)) {
-      for (int i = 0; i < parameters.length; i++) {
-        statement.setObject(i + 1, parameters[i]);
-      }
-      try (ResultSet found = statement.executeQuery()) {
-        return found.next();
-      }
-    }
+return !Statements.query(connection, query, _ -> true, parameters).isEmpty();
   }
 
   private static ClusterException lost() {

@@ -54,53 +54,23 @@ public final class NodeRows {
 
   /** Makes or renews a row, whatever state it names, and forgets what went long ago. */
   public void renew(Row row) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement old =
-              connection.prepareStatement(
-                  "with old as (delete from intarsia_node where until < now() - interval '7 days')"
-                      + " delete from intarsia_gone where at < now() - interval '30 days'");
-          PreparedStatement own =
-              connection.prepareStatement(
-                  "insert into intarsia_node (id, kind, address, state, version, cache_bytes,"
+database.call(connection -> {Statements.update(connection, "with old as (delete from intarsia_node where until < now() - interval '7 days')"
+                      + " delete from intarsia_gone where at < now() - interval '30 days'"); return Statements.update(connection, "insert into intarsia_node (id, kind, address, state, version, cache_bytes,"
                       + " until) values (?, ?, ?, 'active', ?, ?, now() + "
                       + Leases.VALID
                       + ") on conflict (id) do update set address = excluded.address, version ="
                       + " excluded.version, cache_bytes = excluded.cache_bytes, until ="
-                      + " excluded.until")) {
-        old.executeUpdate();
-        own.setLong(1, row.id);
-        own.setString(2, row.kind);
-        own.setString(3, row.address);
-        own.setString(4, row.version);
-        own.setLong(5, row.cacheBytes);
-        return own.executeUpdate();
-      }
-    });
+                      + " excluded.until", row.id, row.kind, row.address, row.version, row.cacheBytes);});
   }
 
   /** Notes whether other nodes reach one that renews its row. */
   public void reached(long id, boolean reached) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "update intarsia_node set unreachable = ? where id = ? and unreachable <> ?")) {
-        statement.setBoolean(1, !reached);
-        statement.setLong(2, id);
-        statement.setBoolean(3, !reached);
-        return statement.executeUpdate();
-      }
-    });
+database.update("update intarsia_node set unreachable = ? where id = ? and unreachable <> ?", !reached, id, !reached);
   }
 
   /** Deletes the row of a node that ends. */
   public void remove(long id) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement("delete from intarsia_node where id = ?")) {
-        statement.setLong(1, id);
-        return statement.executeUpdate();
-      }
-    });
+database.update("delete from intarsia_node where id = ?", id);
   }
 
   /** All of them, by kind and address; none if the store is older than nodes. */
@@ -122,35 +92,18 @@ public final class NodeRows {
 
   private List<Seen> read() throws IOException {
     try {
-      return database.call(NodeRows::select);
+      return select();
     } catch (NoSuchFileException e) {
       return List.of();
     }
   }
 
-  private static List<Seen> select(Connection connection) throws SQLException {
-    try (PreparedStatement statement =
-            connection.prepareStatement(
-                "select id, kind, address, case when until < now() then 'gone' when unreachable"
+  private List<Seen> select() throws IOException {
+return database.query("select id, kind, address, case when until < now() then 'gone' when unreachable"
                     + " then 'unreachable' else 'active' end, version, cache_bytes, greatest(0,"
                     + " extract(epoch from now() - until + "
                     + Leases.VALID
-                    + "))::bigint from intarsia_node order by kind, address, id");
-        ResultSet rows = statement.executeQuery()) {
-      List<Seen> nodes = new ArrayList<>();
-      while (rows.next()) {
-        Row row =
-            new Row(
-                rows.getLong(1),
-                rows.getString(2),
-                rows.getString(3),
-                rows.getString(4),
-                rows.getString(5),
-                rows.getLong(6));
-        nodes.add(new Seen(row, Duration.ofSeconds(rows.getLong(7))));
-      }
-      return nodes;
-    }
+                    + "))::bigint from intarsia_node order by kind, address, id", row -> new Seen(new Row(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5), row.getLong(6)), Duration.ofSeconds(row.getLong(7))));
   }
 
   /** The settings that all nodes share; the secret proves read access to the database. */
@@ -164,43 +117,23 @@ public final class NodeRows {
 
   /** The first caller generates the secret. */
   public Agreement agreement() throws IOException {
-    byte[] made = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(made);
-    return database.call(connection -> {
-      try (PreparedStatement insert =
-              connection.prepareStatement(
-                  "insert into intarsia_peer_secret (one, bytes) values (true, ?) on conflict do"
-                      + " nothing");
-          PreparedStatement select =
-              connection.prepareStatement(
-                  "select bytes, cache_bytes, wrong from intarsia_peer_secret left join"
-                      + " intarsia_filter using (one)")) {
-        insert.setBytes(1, made);
-        insert.executeUpdate();
-        try (ResultSet rows = select.executeQuery()) {
-          rows.next();
-          byte[] secret = rows.getBytes(1);
-          long cacheBytes = rows.getLong(2);
-          return new Agreement(
-              secret,
-              rows.wasNull() ? Filters.DEFAULT : new Filters(cacheBytes, rows.getDouble(3)));
-        }
-      }
-    });
+byte[] made = new byte[SECRET_BYTES]; new SecureRandom().nextBytes(made);
+return database.call(connection -> {Statements.update(connection, "insert into intarsia_peer_secret (one, bytes) values (true, ?) on conflict do"
+                      + " nothing", made);
+String select = "select bytes, cache_bytes, wrong from intarsia_peer_secret left join"
+                      + " intarsia_filter using (one)";
+return Statements.query(connection, select, NodeRows::readAgreement).getFirst();});
+  }
+
+  private static Agreement readAgreement(ResultSet row) throws SQLException {
+byte[] secret = row.getBytes(1); long cacheBytes = row.getLong(2);
+return new Agreement(secret, row.wasNull() ? Filters.DEFAULT : new Filters(cacheBytes, row.getDouble(3)));
   }
 
   /** Sets what filters are made for. Nodes follow at their next heartbeat. */
   public void set(Filters filters) throws IOException {
-    database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "insert into intarsia_filter (one, cache_bytes, wrong) values (true, ?, ?) on"
+database.update("insert into intarsia_filter (one, cache_bytes, wrong) values (true, ?, ?) on"
                   + " conflict (one) do update set cache_bytes = excluded.cache_bytes, wrong ="
-                  + " excluded.wrong")) {
-        statement.setLong(1, filters.cacheBytes);
-        statement.setDouble(2, filters.wrong);
-        return statement.executeUpdate();
-      }
-    });
+                  + " excluded.wrong", filters.cacheBytes, filters.wrong);
   }
 }

@@ -41,57 +41,23 @@ public final class Values {
   }
 
   public byte[] read(String key) throws IOException {
-    byte[] known = ahead.remove(key);
-    if (known != null) {
-      return known;
-    }
-    int most = key.startsWith(RecordFile.PREFIX) ? AHEAD : 1;
-    byte[] read =
-        database.call(connection -> {
-          try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select key, bytes from intarsia_value where key >= ? and key < ? order by key"
-                      + " limit ?")) {
-            statement.setString(1, key);
-            statement.setString(2, most == 1 ? key + "\u0001" : RecordFile.PREFIX + "a");
-            statement.setInt(3, most);
-            return first(key, statement);
-          }
-        });
-    return read;
+byte[] known = ahead.remove(key);
+if (known != null) {return known;}
+int most = key.startsWith(RecordFile.PREFIX) ? AHEAD : 1;
+List<Map.Entry<String, byte[]>> rows = database.query("select key, bytes from intarsia_value where key >= ? and key < ? order by key"
+                      + " limit ?", row -> Map.entry(row.getString(1), row.getBytes(2)), key, most == 1 ? key + "\u0001" : RecordFile.PREFIX + "a", most);
+ahead.clear();
+byte[] found = null;
+for (Map.Entry<String, byte[]> row : rows) {
+if (row.getKey().equals(key)) {found = row.getValue();} else {ahead.put(row.getKey(), row.getValue());}}
+if (found == null) {throw new NoSuchFileException(key);}
+return found;
   }
 
-  private byte[] first(String key, PreparedStatement statement) throws SQLException, IOException {
-    ahead.clear();
-    byte[] first = null;
-    try (ResultSet rows = statement.executeQuery()) {
-      while (rows.next()) {
-        if (rows.getString(1).equals(key)) {
-          first = rows.getBytes(2);
-        } else {
-          ahead.put(rows.getString(1), rows.getBytes(2));
-        }
-      }
-    }
-    if (first == null) {
-      throw new NoSuchFileException(key);
-    }
-    return first;
-  }
 
   /** The stamp of a value, or null if there is none. */
   public @Nullable Long stamp(String key) throws IOException {
-    List<Long> found =
-        database.call(connection -> {
-          try (PreparedStatement statement =
-              connection.prepareStatement("select stamp from intarsia_value where key = ?")) {
-            statement.setString(1, key);
-            try (ResultSet rows = statement.executeQuery()) {
-              return rows.next() ? List.of(rows.getLong(1)) : List.<Long>of();
-            }
-          }
-        });
-    return found.isEmpty() ? null : found.getFirst();
+return only(database.query("select stamp from intarsia_value where key = ?", row -> row.getLong(1), key));
   }
 
   /** Implements {@link BlobStore#replace}, checking the writer's leases in the same transaction. */
@@ -113,36 +79,19 @@ public final class Values {
   }
 
   private static @Nullable Long lockedStamp(Connection connection, String key) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement("select stamp from intarsia_value where key = ? for update")) {
-      statement.setString(1, key);
-      try (ResultSet rows = statement.executeQuery()) {
-        return rows.next() ? rows.getLong(1) : null;
-      }
-    }
+return only(Statements.query(connection, "select stamp from intarsia_value where key = ? for update", row -> row.getLong(1), key));
   }
 
   /** False if another process made the value at the same time. */
   private static boolean write(
       Connection connection, String key, long stamp, byte @Nullable [] bytes, boolean exists)
       throws SQLException {
-    String change =
-        bytes == null
-            ? "with gone as (delete from intarsia_value where key = ? returning key) "
-                + Changes.NOTING
-            : exists
-                ? "update intarsia_value set stamp = ?, bytes = ?, change = default where key = ?"
-                : "insert into intarsia_value (stamp, bytes, key) values (?, ?, ?)"
-                    + " on conflict do nothing";
-    try (PreparedStatement statement = connection.prepareStatement(change)) {
-      int at = 1;
-      if (bytes != null) {
-        statement.setLong(at++, stamp);
-        statement.setBytes(at++, bytes);
-      }
-      statement.setString(at, key);
-      return statement.executeUpdate() == 1 || (bytes == null && !exists);
-    }
+if (bytes == null) {
+String delete = "with gone as (delete from intarsia_value where key = ? returning key) ";
+return Statements.update(connection, delete + Changes.NOTING, key) == 1 || !exists;}
+String change = exists ? "update intarsia_value set stamp = ?, bytes = ?, change = default where key = ?"
+ : "insert into intarsia_value (stamp, bytes, key) values (?, ?, ?) on conflict do nothing";
+return Statements.update(connection, change, stamp, bytes, key) == 1;
   }
 
   /** An ASCII upper bound for the keys with a prefix, which must end with {@code /}. */
@@ -152,36 +101,13 @@ public final class Values {
   }
 
   public List<String> list(String prefix) throws IOException {
-    return database.call(connection -> {
-      try (PreparedStatement statement =
-          connection.prepareStatement(
-              "select key from intarsia_value where key >= ? and key < ? order by key")) {
-        statement.setString(1, prefix);
-        statement.setString(2, after(prefix));
-        List<String> keys = new ArrayList<>();
-        try (ResultSet rows = statement.executeQuery()) {
-          while (rows.next()) {
-            keys.add(rows.getString(1));
-          }
-        }
-        return keys;
-      }
-    });
+return database.query("select key from intarsia_value where key >= ? and key < ? order by key", row -> row.getString(1), prefix, after(prefix));
   }
 
   /** Length of a value; null if there is none. */
   public @Nullable Long size(String key) throws IOException {
-    List<Long> found =
-        database.call(connection -> {
-          try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select length(bytes) from intarsia_value where key = ?")) {
-            statement.setString(1, key);
-            try (ResultSet rows = statement.executeQuery()) {
-              return rows.next() ? List.of(rows.getLong(1)) : List.<Long>of();
-            }
-          }
-        });
-    return found.isEmpty() ? null : found.getFirst();
+return only(database.query("select length(bytes) from intarsia_value where key = ?", row -> row.getLong(1), key));
   }
+
+private static @Nullable Long only(List<Long> found) {return found.isEmpty() ? null : found.getFirst();}
 }
