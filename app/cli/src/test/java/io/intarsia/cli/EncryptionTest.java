@@ -276,7 +276,7 @@ class EncryptionTest {
       secrets.add(
           ByteBuffer.allocate(8)
               .order(ByteOrder.LITTLE_ENDIAN)
-              .putLong(Anchor.of(disk, at, CHUNK))
+              .putLong(Anchor.isOf(disk, at, CHUNK) ? Anchor.ofBlock(disk, at) : Anchor.NONE)
               .array());
     }
     Fingerprint whole = Fingerprint.ofChunk(disk, 0, disk.length);

@@ -783,7 +783,12 @@ class OperationRightsTest {
               .secret();
       return RemoteLibrary.open(
           new ServerAccess(
-              new ServerAddress(null, false, "127.0.0.1", server.port(), ""), token, null, false));
+              new ServerAddress(null, false, "127.0.0.1", server.port(), ""),
+              token,
+              null,
+              false,
+              null,
+              null));
     }
   }
 
@@ -952,7 +957,9 @@ class OperationRightsTest {
             new ServerSettings(
                 home.resolve("socket"),
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                null),
+                null,
+                null,
+                List.of()),
             connection -> caller,
             message -> {});
     readingLines();

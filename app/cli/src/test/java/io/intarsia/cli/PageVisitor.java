@@ -15,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,9 @@ final class PageVisitor implements AutoCloseable {
 
   PageVisitor(Library library, Principal user) throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = LibraryServer.start(library, new ServerSettings(null, any, null), _ -> user, _ -> {});
+    server =
+        LibraryServer.start(
+            library, new ServerSettings(null, any, null, null, List.of()), _ -> user, _ -> {});
   }
 
   private HttpRequest.Builder request(String address) {

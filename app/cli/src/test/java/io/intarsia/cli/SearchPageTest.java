@@ -79,7 +79,11 @@ class SearchPageTest {
         LibraryServer.start(
             library,
             new ServerSettings(
-                null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null),
+                null,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                null,
+                List.of()),
             _ -> new Principal("anna.test", Set.of(), false),
             _ -> {});
   }

@@ -53,7 +53,8 @@ final class SavedTokens {
             environment.getOrDefault("INTARSIA_INSECURE", "").equals("1"),
             address.socket() != null
                 ? null
-                : directory("XDG_CACHE_HOME", ".cache").resolve("intarsia/checkin"))
+                : directory("XDG_CACHE_HOME", ".cache").resolve("intarsia/checkin"),
+            null)
         .through(environment);
   }
 

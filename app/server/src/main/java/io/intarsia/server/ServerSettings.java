@@ -27,23 +27,8 @@ public record ServerSettings(
     schedules = List.copyOf(schedules);
   }
 
-  /** Without schedules. */
-  public ServerSettings(
-      @Nullable Path socket,
-      @Nullable InetSocketAddress address,
-      @Nullable SSLContext tls,
-      @Nullable IssuerSettings issuer) {
-    this(socket, address, tls, issuer, List.of());
-  }
-
-  /** Without an identity provider. */
-  public ServerSettings(
-      @Nullable Path socket, @Nullable InetSocketAddress address, @Nullable SSLContext tls) {
-    this(socket, address, tls, null);
-  }
-
   /** Only a Unix socket. */
   public static ServerSettings ofSocket(Path socket) {
-    return new ServerSettings(socket, null, null);
+    return new ServerSettings(socket, null, null, null, List.of());
   }
 }

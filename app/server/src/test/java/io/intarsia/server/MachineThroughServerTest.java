@@ -73,7 +73,7 @@ class MachineThroughServerTest {
     server =
         LibraryServer.start(
             local,
-            new ServerSettings(directory.resolve("socket"), any, null),
+            new ServerSettings(directory.resolve("socket"), any, null, null, List.of()),
             new LocalUsers(Set.of(System.getProperty("user.name", ""))),
             _ -> {});
   }
@@ -86,7 +86,8 @@ class MachineThroughServerTest {
 
   private Library at(String address) throws IOException {
     return RemoteLibrary.open(
-        new ServerAccess(Objects.requireNonNull(ServerAddress.parse(address)), token, null, false));
+        new ServerAccess(
+            Objects.requireNonNull(ServerAddress.parse(address)), token, null, false, null, null));
   }
 
   @Test

@@ -79,7 +79,9 @@ class NetworkTest {
         new ServerSettings(
             null,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            identity == null ? null : identity.server()),
+            identity == null ? null : identity.server(),
+            null,
+            List.of()),
         _ -> null,
         LOG::add);
   }
@@ -98,7 +100,8 @@ class NetworkTest {
         token,
         authorities,
         false,
-        directory.resolve("scratch"));
+        directory.resolve("scratch"),
+        null);
   }
 
   private static String url() {
@@ -162,7 +165,9 @@ class NetworkTest {
                     Objects.requireNonNull(ServerAddress.parse("http://127.0.0.1:" + proxy.port())),
                     token,
                     null,
-                    false))) {
+                    false,
+                    null,
+                    null))) {
       remote.list();
       remote.checkIn(CheckInRequest.of(disk, "kept"), Progress.none());
       remote.rename("kept", "renamed");

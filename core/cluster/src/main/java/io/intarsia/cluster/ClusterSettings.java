@@ -45,37 +45,6 @@ public record ClusterSettings(
     long cacheBytes,
     Duration timeout) {
 
-  /** For a self-hosted service with permanent credentials. */
-  public ClusterSettings(
-      @Nullable URI endpoint,
-      String region,
-      String bucket,
-      String prefix,
-      String accessKey,
-      String secretKey,
-      String database,
-      String user,
-      String password,
-      Path directory,
-      long cacheBytes,
-      Duration timeout) {
-    this(
-        endpoint,
-        true,
-        region,
-        bucket,
-        prefix,
-        accessKey,
-        secretKey,
-        null,
-        database,
-        user,
-        password,
-        directory,
-        cacheBytes,
-        timeout);
-  }
-
   private static final long DEFAULT_CACHE_BYTES = 10L << 30;
   private static final long DEFAULT_TIMEOUT_SECONDS = 60;
 

@@ -37,11 +37,13 @@ class ClusterBlobsTest extends BlobStoreContract {
         new ClusterLocation(
             new ClusterSettings(
                 bucket.address(),
+                true,
                 "us-east-1",
                 "images",
                 number + "/",
                 "key",
                 "secret",
+                null,
                 database.create(),
                 "intarsia",
                 "",

@@ -71,11 +71,13 @@ class ClusterLocationTest {
     return new ClusterLocation(
         new ClusterSettings(
             bucket.address(),
+            true,
             "us-east-1",
             "images",
             "",
             "key",
             "secret",
+            null,
             address,
             "intarsia",
             "",

@@ -67,11 +67,13 @@ class RestoredDatabaseTest {
     return new ClusterLocation(
         new ClusterSettings(
             bucket.address(),
+            true,
             "us-east-1",
             "images",
             "",
             "key",
             "secret",
+            null,
             database,
             "intarsia",
             "",

@@ -112,7 +112,11 @@ class AddressRightsTest {
         LibraryServer.start(
             library,
             new ServerSettings(
-                null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null),
+                null,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                null,
+                List.of()),
             _ -> null,
             _ -> {});
     try (AccountService accounts = Accounts.of(library)) {

@@ -138,7 +138,11 @@ class ApiTest {
         LibraryServer.start(
             library,
             new ServerSettings(
-                null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null),
+                null,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                null,
+                List.of()),
             _ -> new Principal("anna"),
             LOG::add);
   }

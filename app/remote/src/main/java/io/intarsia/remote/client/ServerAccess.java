@@ -23,27 +23,8 @@ public record ServerAccess(
     @Nullable Path scratch,
     @Nullable WebProxy proxy) {
 
-  /** Without a proxy. */
-  public ServerAccess(
-      ServerAddress address,
-      @Nullable String token,
-      @Nullable Path authorities,
-      boolean allowsPlain,
-      @Nullable Path scratch) {
-    this(address, token, authorities, allowsPlain, scratch, null);
-  }
-
-  /** Without a scratch directory: the server reads the images that are checked in. */
-  public ServerAccess(
-      ServerAddress address,
-      @Nullable String token,
-      @Nullable Path authorities,
-      boolean allowsPlain) {
-    this(address, token, authorities, allowsPlain, null);
-  }
-
   public static ServerAccess ofSocket(Path socket) {
-    return new ServerAccess(ServerAddress.ofSocket(socket), null, null, false);
+    return new ServerAccess(ServerAddress.ofSocket(socket), null, null, false, null, null);
   }
 
   /**

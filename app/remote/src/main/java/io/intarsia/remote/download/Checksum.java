@@ -1,5 +1,6 @@
 package io.intarsia.remote.download;
 
+import io.intarsia.bytes.MessageDigests;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -32,11 +32,11 @@ public record Checksum(String hex) {
   /** The SHA-256 of a text. */
   public static String ofText(String text) {
     return HexFormat.of()
-        .formatHex(digest("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        .formatHex(MessageDigests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   static Checksum of(Path file, String algorithm, Progress progress) throws IOException {
-    MessageDigest digest = digest(algorithm);
+    MessageDigest digest = MessageDigests.of(algorithm);
     progress.begin("computing " + algorithm, Files.size(file));
     try (InputStream in = Files.newInputStream(file)) {
       byte[] buffer = new byte[256 << 10];
@@ -76,13 +76,5 @@ public record Checksum(String hex) {
         .max(Comparator.comparingInt(String::length))
         .map(Checksum::new)
         .orElse(null);
-  }
-
-  private static MessageDigest digest(String algorithm) {
-    try {
-      return MessageDigest.getInstance(algorithm);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

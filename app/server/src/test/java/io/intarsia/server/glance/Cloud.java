@@ -43,7 +43,7 @@ final class Cloud implements AutoCloseable {
     server =
         LibraryServer.start(
             library,
-            new ServerSettings(null, anyPort, null),
+            new ServerSettings(null, anyPort, null, null, List.of()),
             new KeystoneUsers(
                 URI.create("http://127.0.0.1:" + identity.getAddress().getPort()),
                 new OutwardConnections(Map.of())),

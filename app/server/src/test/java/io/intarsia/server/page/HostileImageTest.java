@@ -128,7 +128,11 @@ class HostileImageTest {
         LibraryServer.start(
             library,
             new ServerSettings(
-                null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null),
+                null,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                null,
+                List.of()),
             _ -> new Principal("root"),
             _ -> {});
   }

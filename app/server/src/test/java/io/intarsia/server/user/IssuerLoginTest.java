@@ -39,7 +39,8 @@ class IssuerLoginTest {
                 null,
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 null,
-                issuer.settings()),
+                issuer.settings(),
+                List.of()),
             request -> null,
             message -> {});
     browser = new Browser("http://127.0.0.1:" + server.port());

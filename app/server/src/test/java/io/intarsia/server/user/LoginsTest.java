@@ -60,7 +60,11 @@ class LoginsTest {
         LibraryServer.start(
             library,
             new ServerSettings(
-                null, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null),
+                null,
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                null,
+                null,
+                List.of()),
             request -> null,
             message -> {});
     home = "http://127.0.0.1:" + server.port();

@@ -22,10 +22,6 @@ final class Opening {
   private final Schema schema;
   private final CatalogCipher cipher;
 
-  Opening(Path file, Schema schema) {
-    this(file, schema, CatalogCipher.none());
-  }
-
   Opening(Path file, Schema schema, CatalogCipher cipher) {
     this.file = file.toAbsolutePath();
     this.schema = schema;

@@ -37,11 +37,6 @@ final class SqliteCatalog implements Catalog {
   }
 
   /** Opens the catalog in a file, with the exceptions of {@link Catalogs#open}. */
-  static SqliteCatalog open(Path file, Catalogs.Mode mode) throws CatalogException {
-    return open(file, mode, CatalogCipher.none());
-  }
-
-  /** Opens an encrypted catalog. */
   static SqliteCatalog open(Path file, Catalogs.Mode mode, CatalogCipher cipher)
       throws CatalogException {
     Opening opening = new Opening(file, Schema.CURRENT, cipher);
@@ -64,11 +59,6 @@ final class SqliteCatalog implements Catalog {
   }
 
   /** A new, empty catalog in memory, gone when closed: for comparing a catalog with its records. */
-  static SqliteCatalog openInMemory() throws CatalogException {
-    return openInMemory(CatalogCipher.none());
-  }
-
-  /** An in-memory catalog encrypted like another one. */
   static SqliteCatalog openInMemory(CatalogCipher cipher) throws CatalogException {
     return new SqliteCatalog(Opening.inMemory(Schema.CURRENT, cipher));
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogTooNewException;
@@ -41,7 +42,8 @@ class DamageTest {
   void makeCatalog() throws IOException {
     file = folder.resolve("catalog.db");
     List<CatalogChange> changes = new Changes(new Random(SEED)).next(40);
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.requireStore(STORE, Catalogs.Mode.READ_WRITE);
       for (int i = 0; i < changes.size(); i++) {
         catalog.apply(i + 1, changes.get(i), Changes.author(i + 1), Changes.payload(i + 1));
@@ -86,10 +88,11 @@ class DamageTest {
 
   @Test
   void whatARecordSaysIsNotBelievedIfItWasChanged() throws IOException {
-    try (Database database = new Opening(file, Schema.CURRENT).forWriting()) {
+    try (Database database = new Opening(file, Schema.CURRENT, CatalogCipher.none()).forWriting()) {
       database.updateOne("UPDATE record SET payload = ? WHERE number = 7", Changes.payload(8));
     }
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       assertThat(catalog.record(8)).isEqualTo(Changes.payload(8));
       assertThatThrownBy(() -> catalog.record(7)).isInstanceOf(CatalogDamagedException.class);
       assertThatThrownBy(catalog::checkIntegrity).isInstanceOf(CatalogDamagedException.class);
@@ -124,7 +127,8 @@ class DamageTest {
     Files.write(file, damaged);
     Files.deleteIfExists(Path.of(file + "-wal"));
     Files.deleteIfExists(Path.of(file + "-shm"));
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       catalog.requireStore(STORE, Catalogs.Mode.READ_ONLY);
       askEverything(catalog);
       catalog.checkIntegrity();

@@ -2,6 +2,7 @@ package io.intarsia.catalog.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.Catalogs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,8 @@ class FirstOpeningTest {
           opened.add(
               users.submit(() -> {
                 start.await();
-                try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+                try (SqliteCatalog catalog =
+                    SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
                   return catalog.lastRecord();
                 }
               }));

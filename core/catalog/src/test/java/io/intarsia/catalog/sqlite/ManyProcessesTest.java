@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.Catalogs;
 import io.intarsia.catalog.Changes;
@@ -62,8 +63,9 @@ class ManyProcessesTest {
   }
 
   private static void requireEqualToRebuilt(Path file) throws CatalogException {
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY);
-        Catalog rebuilt = SqliteCatalog.openInMemory()) {
+    try (SqliteCatalog catalog =
+            SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none());
+        Catalog rebuilt = SqliteCatalog.openInMemory(CatalogCipher.none())) {
       long number = 0;
       for (CatalogChange change : new Changes(new Random(SEED)).next(RECORDS)) {
         number++;
@@ -96,7 +98,8 @@ class ManyProcessesTest {
   private static long replay(Path file) throws CatalogException {
     long applied = 0;
     long number = 0;
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       for (CatalogChange change : new Changes(new Random(SEED)).next(RECORDS)) {
         number++;
         if (catalog.apply(number, change, Changes.payload(number))) {

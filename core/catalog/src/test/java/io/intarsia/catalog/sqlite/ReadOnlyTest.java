@@ -56,7 +56,8 @@ class ReadOnlyTest {
   void whatIsOnlyInTheLogIsReadFromACopy() throws IOException {
     Path open = folder.resolve("open.db");
     Path file = folder.resolve("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(open, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(open, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       Files.copy(open, file);
       Files.copy(Path.of(open + "-wal"), Path.of(file + "-wal"));
@@ -83,8 +84,9 @@ class ReadOnlyTest {
   @Test
   void aReaderSeesWhatAWriterDoesMeanwhile() throws IOException {
     Path file = catalog("catalog.db");
-    try (SqliteCatalog reader = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY);
-        Catalog writer = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog reader =
+            SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none());
+        Catalog writer = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       writer.apply(2, Changes.added(1, 2, "web"), Changes.payload(2));
       assertThat(reader.lastRecord()).isEqualTo(2);
     }
@@ -93,7 +95,8 @@ class ReadOnlyTest {
 
   private Path catalog(String name) throws IOException {
     Path file = folder.resolve(name);
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       catalog.putDigest(new byte[32], new byte[32]);
     }
@@ -107,7 +110,8 @@ class ReadOnlyTest {
   }
 
   private static void readAndTryToWrite(Path file) throws IOException {
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       assertThat(catalog.lastRecord()).isEqualTo(1);
       assertThat(catalog.images()).hasSize(1);
       catalog.checkIntegrity();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.CatalogTooNewException;
@@ -34,12 +35,13 @@ class SchemaTest {
   @Test
   void aNewCatalogIsOneFileInWalMode() throws IOException {
     Path file = folder.resolve("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
     }
     assertThat(folder).isDirectoryContaining("glob:**catalog.db");
     assertThat(FilesIn.names(folder)).containsExactly("catalog.db");
-    try (Database database = new Opening(file, Schema.CURRENT).forWriting();
+    try (Database database = new Opening(file, Schema.CURRENT, CatalogCipher.none()).forWriting();
         Rows rows = database.query("PRAGMA journal_mode")) {
       rows.next();
       assertThat(rows.text(1)).isEqualTo("wal");
@@ -50,7 +52,8 @@ class SchemaTest {
   @Test
   void anyFileNameWorks() throws IOException {
     Path file = folder.resolve("a ?mode=ro&cache=shared#%41\u00e9.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
     }
     assertThat(FilesIn.names(folder)).containsExactly(file.getFileName().toString());
@@ -59,17 +62,18 @@ class SchemaTest {
   @Test
   void anOlderCatalogIsUpgradedAndKeepsItsContent() throws IOException {
     Path file = folder.resolve("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
     }
-    assertThatThrownBy(() -> new Opening(file, NEXT).forReading())
+    assertThatThrownBy(() -> new Opening(file, NEXT, CatalogCipher.none()).forReading())
         .isInstanceOf(CatalogTooOldException.class);
-    try (Database database = new Opening(file, NEXT).forWriting()) {
+    try (Database database = new Opening(file, NEXT, CatalogCipher.none()).forWriting()) {
       assertThat(NEXT.inspect(database)).isEqualTo(Schema.State.READY);
       assertThat(database.number("SELECT COUNT(*) FROM tag")).isZero();
       assertThat(Images.select(database, "ORDER BY i.name")).hasSize(1);
     }
-    new Opening(file, NEXT).forReading().close();
+    new Opening(file, NEXT, CatalogCipher.none()).forReading().close();
     assertThat(FilesIn.names(folder)).containsExactly("catalog.db");
   }
 
@@ -77,12 +81,13 @@ class SchemaTest {
   void aCatalogThatKeptNoRecordsIsGivenThem() throws IOException {
     Path file = folder.resolve("catalog.db");
     Schema before = new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 2));
-    try (Database database = new Opening(file, before).forWriting()) {
+    try (Database database = new Opening(file, before, CatalogCipher.none()).forWriting()) {
       ChangeApplier fold = new ChangeApplier(database);
       fold.apply(1, Changes.added(1, 1, "web"), null);
       fold.apply(2, Changes.added(1, 2, "web"), null);
     }
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       assertThat(catalog.keepsAllRecords()).isFalse();
       assertThat(catalog.record(1)).isNull();
       catalog.keepRecord(2, Changes.payload(2));
@@ -94,7 +99,7 @@ class SchemaTest {
       assertThatThrownBy(() -> catalog.keepRecord(4, Changes.payload(4)))
           .isInstanceOf(IllegalArgumentException.class);
       catalog.checkIntegrity();
-      try (SqliteCatalog rebuilt = SqliteCatalog.openInMemory()) {
+      try (SqliteCatalog rebuilt = SqliteCatalog.openInMemory(CatalogCipher.none())) {
         for (long number = 1; number <= 3; number++) {
           assertThat(catalog.record(number)).isEqualTo(Changes.payload(number));
           rebuilt.apply(number, Changes.added(1, number, "web"), Changes.payload(number));
@@ -112,15 +117,17 @@ class SchemaTest {
         new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 3));
     CatalogChange live =
         new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null);
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       catalog.check(live);
-      new Opening(file, released).forWriting().close();
+      new Opening(file, released, CatalogCipher.none()).forWriting().close();
       catalog.apply(2, live, Changes.payload(2));
     }
-    assertThatThrownBy(() -> new Opening(file, released).forReading())
+    assertThatThrownBy(() -> new Opening(file, released, CatalogCipher.none()).forReading())
         .isInstanceOf(CatalogTooNewException.class);
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       assertThat(catalog.liveImages()).hasSize(1);
     }
   }
@@ -132,13 +139,14 @@ class SchemaTest {
     Schema released =
         new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 4), 3);
     CatalogChange locked = new CatalogChange.ImageLocked(1, true);
-    try (SqliteCatalog catalog = SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       catalog.apply(2, locked, Changes.payload(2));
-      new Opening(file, released).forWriting().close();
+      new Opening(file, released, CatalogCipher.none()).forWriting().close();
       catalog.apply(3, locked, Changes.author(3), Changes.payload(3));
     }
-    assertThatThrownBy(() -> new Opening(file, released).forReading())
+    assertThatThrownBy(() -> new Opening(file, released, CatalogCipher.none()).forReading())
         .isInstanceOf(CatalogTooNewException.class);
   }
 
@@ -146,18 +154,20 @@ class SchemaTest {
   @Test
   void aRebuiltCatalogBringsItsLiveImages() throws IOException {
     Path rebuilt = folder.resolve("rebuilt.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(
           1,
           new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null),
           Changes.payload(1));
     }
     Path target = folder.resolve("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.takeOver(rebuilt);
       assertThat(catalog.liveImages()).hasSize(1);
       Path older = folder.resolve("older.db");
-      SqliteCatalog.open(older, Catalogs.Mode.READ_WRITE).close();
+      SqliteCatalog.open(older, Catalogs.Mode.READ_WRITE, CatalogCipher.none()).close();
       catalog.takeOver(older);
       assertThat(catalog.liveImages()).isEmpty();
     }
@@ -166,13 +176,13 @@ class SchemaTest {
   @Test
   void severalThatUpgradeAtOnceAllSucceed() throws Exception {
     Path file = folder.resolve("catalog.db");
-    SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE).close();
+    SqliteCatalog.open(file, Catalogs.Mode.READ_WRITE, CatalogCipher.none()).close();
     try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
       List<Future<Schema.State>> states = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         states.add(
             threads.submit(() -> {
-              try (Database database = new Opening(file, NEXT).forWriting()) {
+              try (Database database = new Opening(file, NEXT, CatalogCipher.none()).forWriting()) {
                 return NEXT.inspect(database);
               }
             }));
@@ -186,12 +196,12 @@ class SchemaTest {
   @Test
   void aNewerCatalogIsRefusedAndLeftAsItIs() throws IOException {
     Path file = folder.resolve("catalog.db");
-    try (Database database = new Opening(file, Schema.CURRENT).forWriting()) {
+    try (Database database = new Opening(file, Schema.CURRENT, CatalogCipher.none()).forWriting()) {
       database.execute("PRAGMA user_version = 6");
     }
     byte[] before = Files.readAllBytes(file);
     for (Catalogs.Mode mode : Catalogs.Mode.values()) {
-      assertThatThrownBy(() -> SqliteCatalog.open(file, mode))
+      assertThatThrownBy(() -> SqliteCatalog.open(file, mode, CatalogCipher.none()))
           .isInstanceOf(CatalogTooNewException.class)
           .hasMessageContaining("schema 6");
     }
@@ -202,12 +212,13 @@ class SchemaTest {
   void otherFilesAreNotTakenForCatalogs() throws IOException {
     Path text = Files.writeString(folder.resolve("text"), "not a database, ".repeat(1000));
     Path other = folder.resolve("other.db");
-    try (Database database = new Opening(other, Schema.CURRENT).forWriting()) {
+    try (Database database =
+        new Opening(other, Schema.CURRENT, CatalogCipher.none()).forWriting()) {
       database.execute("PRAGMA application_id = 7");
     }
     for (Catalogs.Mode mode : Catalogs.Mode.values()) {
       for (Path file : List.of(text, other)) {
-        assertThatThrownBy(() -> SqliteCatalog.open(file, mode))
+        assertThatThrownBy(() -> SqliteCatalog.open(file, mode, CatalogCipher.none()))
             .isInstanceOf(CatalogDamagedException.class)
             .hasMessageContaining("intarsia rebuild catalog")
             .hasMessageContaining(file.toString());
@@ -219,15 +230,18 @@ class SchemaTest {
   @Test
   void aMissingCatalogIsNotMadeByReading() throws IOException {
     Path file = folder.resolve("catalog.db");
-    assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))
+    assertThatThrownBy(
+            () -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none()))
         .isInstanceOf(CatalogException.class)
         .hasMessageContaining("catalog not found");
     assertThat(file).doesNotExist();
     Files.createFile(file);
-    assertThatThrownBy(() -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY))
-        .isInstanceOf(CatalogTooOldException.class);
     assertThatThrownBy(
-            () -> SqliteCatalog.open(folder.resolve("no/catalog.db"), Catalogs.Mode.READ_WRITE))
+            () -> SqliteCatalog.open(file, Catalogs.Mode.READ_ONLY, CatalogCipher.none()))
+        .isInstanceOf(CatalogTooOldException.class);
+    assertThatThrownBy(() ->
+            SqliteCatalog.open(
+                folder.resolve("no/catalog.db"), Catalogs.Mode.READ_WRITE, CatalogCipher.none()))
         .isExactlyInstanceOf(CatalogException.class);
   }
 
@@ -236,7 +250,8 @@ class SchemaTest {
     Path target = Files.writeString(folder.resolve("catalog.db"), "damaged");
     Files.writeString(folder.resolve("catalog.db-wal"), "left behind");
     Path rebuilt = folder.resolve("rebuilt.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       assertThatThrownBy(() -> SqliteCatalog.replace(target, rebuilt))
           .isInstanceOf(CatalogException.class)
@@ -244,7 +259,8 @@ class SchemaTest {
     }
     SqliteCatalog.replace(target, rebuilt);
     assertThat(FilesIn.names(folder)).containsExactly("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(target, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(target, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       assertThat(catalog.lastRecord()).isEqualTo(1);
     }
   }
@@ -253,13 +269,16 @@ class SchemaTest {
   void whoHasTheCatalogOpenGoesOnWithTheRebuiltOne() throws IOException {
     Path target = folder.resolve("catalog.db");
     Path rebuilt = folder.resolve("rebuilt.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
       catalog.apply(2, Changes.added(1, 2, "web"), Changes.payload(2));
     }
-    try (SqliteCatalog open = SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE)) {
+    try (SqliteCatalog open =
+        SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       open.apply(1, Changes.added(1, 1, "wrong"), Changes.payload(1));
-      try (SqliteCatalog other = SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE)) {
+      try (SqliteCatalog other =
+          SqliteCatalog.open(target, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
         other.takeOver(rebuilt);
       }
       assertThat(open.lastRecord()).isEqualTo(2);
@@ -267,7 +286,8 @@ class SchemaTest {
     }
     Files.delete(rebuilt);
     assertThat(FilesIn.names(folder)).containsExactly("catalog.db");
-    try (SqliteCatalog catalog = SqliteCatalog.open(target, Catalogs.Mode.READ_ONLY)) {
+    try (SqliteCatalog catalog =
+        SqliteCatalog.open(target, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
       catalog.checkIntegrity();
       assertThat(catalog.lastRecord()).isEqualTo(3);
       assertThat(catalog.images().getFirst().name()).isEqualTo("web");

@@ -4,10 +4,7 @@ import io.intarsia.store.GcPolicy;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,15 +34,34 @@ public final class BlobRows {
 
   /** The row of a blob, or null. */
   public @Nullable Row find(String key) throws IOException {
-List<Row> found = database.query("select object, size from intarsia_blob where key = ?", row -> new Row(row.getString(1), row.getLong(2)), key);
-return found.isEmpty() ? null : found.getFirst();
+    List<Row> found =
+        database.query(
+            "select object, size from intarsia_blob where key = ?",
+            row -> new Row(row.getString(1), row.getLong(2)),
+            key);
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   /** Inserts a blob's row, checking in the same transaction that the writer's leases are valid. */
   public void insert(long session, String key, Row row, boolean replaces) throws IOException {
-int inserted = database.call(connection -> {Leases.require(connection, session, coordination.heldHere());if (replaces) {delete(connection, key, row.object);} return Statements.update(connection, "insert into intarsia_blob (key, object, size) values (?, ?, ?)"
-                      + " on conflict (key) do update set size = excluded.size"
-                      + " where intarsia_blob.object = excluded.object", key, row.object, row.size);});if (inserted != 1) {throw new FileAlreadyExistsException(key);}
+    int inserted =
+        database.call(connection -> {
+          Leases.require(connection, session, coordination.heldHere());
+          if (replaces) {
+            delete(connection, key, row.object);
+          }
+          return Statements.update(
+              connection,
+              "insert into intarsia_blob (key, object, size) values (?, ?, ?)"
+                  + " on conflict (key) do update set size = excluded.size"
+                  + " where intarsia_blob.object = excluded.object",
+              key,
+              row.object,
+              row.size);
+        });
+    if (inserted != 1) {
+      throw new FileAlreadyExistsException(key);
+    }
   }
 
   /**
@@ -53,11 +69,16 @@ int inserted = database.call(connection -> {Leases.require(connection, session, 
    * restored from a backup.
    */
   private int delete(Connection connection, String key, String but) throws SQLException {
-return Statements.update(connection, "with gone as (delete from intarsia_blob where key = ? and object <> ? returning key,"
-                + " object, size), noted as ("
-                + Changes.NOTING
-                + ") insert into intarsia_deleted (object, at, size) select object, now() +"
-                + " make_interval(days => ?), size from gone on conflict do nothing", key, but, keepDays);
+    return Statements.update(
+        connection,
+        "with gone as (delete from intarsia_blob where key = ? and object <> ? returning key,"
+            + " object, size), noted as ("
+            + Changes.NOTING
+            + ") insert into intarsia_deleted (object, at, size) select object, now() +"
+            + " make_interval(days => ?), size from gone on conflict do nothing",
+        key,
+        but,
+        keepDays);
   }
 
   /** Deletes a blob's row. Its object remains until {@link #unused} returns it. */
@@ -70,29 +91,43 @@ return Statements.update(connection, "with gone as (delete from intarsia_blob wh
 
   /** A batch of deleted objects that are past retention and predate every live session. */
   public List<String> unused() throws IOException {
-return database.query("select object from intarsia_deleted where at < coalesce((select min(begun) from"
-                      + " intarsia_session), now()) limit 1000", row -> row.getString(1));
+    return database.query(
+        "select object from intarsia_deleted where at < coalesce((select min(begun) from"
+            + " intarsia_session), now()) limit 1000",
+        row -> row.getString(1));
   }
 
   /** Bytes of the objects of deleted blobs that are still there. */
   public long keptBytes() throws IOException {
-return database.query("select coalesce(sum(size), 0) from intarsia_deleted", row -> row.getLong(1)).getFirst();
+    return database
+        .query("select coalesce(sum(size), 0) from intarsia_deleted", row -> row.getLong(1))
+        .getFirst();
   }
 
   /** Forgets an object that was deleted. */
   public void forget(String object) throws IOException {
-database.update("delete from intarsia_deleted where object = ?", object);
+    database.update("delete from intarsia_deleted where object = ?", object);
   }
 
   /** The keys that begin with a prefix, sorted. */
   public List<String> list(String prefix) throws IOException {
-return database.query("select key from intarsia_blob where key >= ? and key < ? order by key", row -> row.getString(1), prefix, Values.after(prefix));
+    return database.query(
+        "select key from intarsia_blob where key >= ? and key < ? order by key",
+        row -> row.getString(1),
+        prefix,
+        Values.after(prefix));
   }
 
   /** Bytes of the blobs, and of the values, whose keys begin with a prefix. */
   public long bytes(String prefix) throws IOException {
-return database.query("select (select coalesce(sum(size), 0) from intarsia_blob where starts_with(key, ?))"
-                  + " + (select coalesce(sum(length(bytes)), 0) from intarsia_value where"
-                  + " starts_with(key, ?))", row -> row.getLong(1), prefix, prefix).getFirst();
+    return database
+        .query(
+            "select (select coalesce(sum(size), 0) from intarsia_blob where starts_with(key, ?))"
+                + " + (select coalesce(sum(length(bytes)), 0) from intarsia_value where"
+                + " starts_with(key, ?))",
+            row -> row.getLong(1),
+            prefix,
+            prefix)
+        .getFirst();
   }
 }

@@ -51,20 +51,27 @@ public final class Changes {
 
   /** How far the database is now. */
   public Mark mark() throws IOException {
-return database.query("select pg_snapshot_xmin(pg_current_snapshot())::text::bigint,"
-                      + " extract(epoch from now())::bigint, concat_ws('-', (select"
-                      + " system_identifier from pg_control_system()),"
-                      + " left(pg_walfile_name(pg_current_wal_lsn()), 8), (select oid from"
-                      + " pg_database where datname = current_database()),"
-                      + " to_regclass('intarsia_blob')::oid)", row -> new Mark(row.getLong(1), row.getLong(2), row.getString(3))).getFirst();
+    return database
+        .query(
+            "select pg_snapshot_xmin(pg_current_snapshot())::text::bigint,"
+                + " extract(epoch from now())::bigint, concat_ws('-', (select"
+                + " system_identifier from pg_control_system()),"
+                + " left(pg_walfile_name(pg_current_wal_lsn()), 8), (select oid from"
+                + " pg_database where datname = current_database()),"
+                + " to_regclass('intarsia_blob')::oid)",
+            row -> new Mark(row.getLong(1), row.getLong(2), row.getString(3)))
+        .getFirst();
   }
 
   /** Renumbers rows with future transaction ids, as after a restore into another PostgreSQL. */
   public void renumber() throws IOException {
-for (String table : List.of("intarsia_value", "intarsia_blob", "intarsia_gone")) {database.update("update "
-                    + table
-                    + " set change = default where change >= (select"
-                    + " pg_snapshot_xmax(pg_current_snapshot()))");}
+    for (String table : List.of("intarsia_value", "intarsia_blob", "intarsia_gone")) {
+      database.update(
+          "update "
+              + table
+              + " set change = default where change >= (select"
+              + " pg_snapshot_xmax(pg_current_snapshot()))");
+    }
   }
 
   /** Reads the values written since a {@link Mark#change}, or all for 0. */

@@ -5,12 +5,11 @@ import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -123,7 +122,8 @@ public final class ClusterCoordination implements Coordination {
       held.get().remove(name);
       leases.removeLock(name);
       try {
-        database.update("update intarsia_lock set holder = null where name = ? and token = ?", name, token);
+        database.update(
+            "update intarsia_lock set holder = null where name = ? and token = ?", name, token);
       } finally {
         own.unlock();
       }
@@ -132,18 +132,36 @@ public final class ClusterCoordination implements Coordination {
 
   private static long take(Connection connection, String name, long holder, boolean late)
       throws SQLException {
-Statements.update(connection, "insert into intarsia_lock (name, token) values (?, 0) on conflict do nothing", name); List<Long> tokens = Statements.query(connection, "update intarsia_lock set token = token + 1, holder = ?, until = now() + "
-                    + Leases.VALID
-                    + " where name = ? and (holder is null or holder = ? or (? and until < now()))"
-                    + " returning token", row -> row.getLong(1), holder, name, holder, late); return tokens.isEmpty() ? 0 : tokens.getFirst();
+    Statements.update(
+        connection,
+        "insert into intarsia_lock (name, token) values (?, 0) on conflict do nothing",
+        name);
+    List<Long> tokens =
+        Statements.query(
+            connection,
+            "update intarsia_lock set token = token + 1, holder = ?, until = now() + "
+                + Leases.VALID
+                + " where name = ? and (holder is null or holder = ? or (? and until < now()))"
+                + " returning token",
+            row -> row.getLong(1),
+            holder,
+            name,
+            holder,
+            late);
+    return tokens.isEmpty() ? 0 : tokens.getFirst();
   }
-
 
   @Override
   public Session begin() throws IOException {
-long id = RANDOM.nextLong(); database.update("insert into intarsia_session (id, epoch, begun, until) values (?, ?, now(), now() + "
-                  + Leases.VALID
-                  + ") on conflict do nothing", id, NONE_SEEN); leases.addSession(id); return new Row(id);
+    long id = RANDOM.nextLong();
+    database.update(
+        "insert into intarsia_session (id, epoch, begun, until) values (?, ?, now(), now() + "
+            + Leases.VALID
+            + ") on conflict do nothing",
+        id,
+        NONE_SEEN);
+    leases.addSession(id);
+    return new Row(id);
   }
 
   private final class Row implements Session {
@@ -160,28 +178,38 @@ long id = RANDOM.nextLong(); database.update("insert into intarsia_session (id, 
 
     @Override
     public void saw(long epoch) throws IOException {
-database.update("update intarsia_session set epoch = ? where id = ?", epoch, id);
+      database.update("update intarsia_session set epoch = ? where id = ?", epoch, id);
     }
 
     @Override
     public void close() throws IOException {
-leases.removeSession(id); database.update("delete from intarsia_session where id = ?", id);
+      leases.removeSession(id);
+      database.update("delete from intarsia_session where id = ?", id);
     }
   }
 
   @Override
   public Map<Long, Long> sweep() throws IOException {
-database.update("delete from intarsia_session where " + Leases.SESSION_IS_DEAD); cleaning.run(); return live();
+    database.update("delete from intarsia_session where " + Leases.SESSION_IS_DEAD);
+    cleaning.run();
+    return live();
   }
 
   @Override
   public Map<Long, Long> live() throws IOException {
-Map<Long, Long> live = new HashMap<>(); database.query("select id, epoch from intarsia_session", row -> Map.entry(row.getLong(1), row.getLong(2))).forEach(session -> live.put(session.getKey(), session.getValue())); return live;
+    Map<Long, Long> live = new HashMap<>();
+    database
+        .query(
+            "select id, epoch from intarsia_session",
+            row -> Map.entry(row.getLong(1), row.getLong(2)))
+        .forEach(session -> live.put(session.getKey(), session.getValue()));
+    return live;
   }
 
   /** The database's clock, which also times the leases. */
   @Override
   public Instant now() throws IOException {
-String sql = "select (extract(epoch from now()) * 1000)::bigint"; return database.query(sql, row -> Instant.ofEpochMilli(row.getLong(1))).getFirst();
+    String sql = "select (extract(epoch from now()) * 1000)::bigint";
+    return database.query(sql, row -> Instant.ofEpochMilli(row.getLong(1))).getFirst();
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.cluster.database;
 
-import java.util.List;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import io.intarsia.cluster.outage.Outages;
@@ -16,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -161,7 +161,8 @@ public final class Database implements AutoCloseable {
   }
 
   /** Runs one query as a transaction. */
-  <T> List<T> query(String sql, Statements.RowReader<T> reader, Object... parameters) throws IOException {
+  <T> List<T> query(String sql, Statements.RowReader<T> reader, Object... parameters)
+      throws IOException {
     return call(connection -> Statements.query(connection, sql, reader, parameters));
   }
 

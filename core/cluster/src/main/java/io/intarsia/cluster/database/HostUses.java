@@ -5,8 +5,6 @@ import io.intarsia.store.session.StoreHost;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -106,24 +104,38 @@ public final class HostUses implements StoreHost {
   }
 
   private void renew(String what, long use) throws IOException {
-database.call(connection -> {if (!Long.valueOf(use).equals(uses.get(what))) {
-return 0; // closed while the database was waited for
-} return Statements.update(connection, "insert into intarsia_lock (name, token, holder, until) values (?, ?, ?, now() + "
-                  + Leases.VALID
-                  + ") on conflict (name) do update set token = excluded.token, holder ="
-                  + " excluded.holder, until = excluded.until", what, id, use);});
+    database.call(connection -> {
+      if (!Long.valueOf(use).equals(uses.get(what))) {
+        return 0; // closed while the database was waited for
+      }
+      return Statements.update(
+          connection,
+          "insert into intarsia_lock (name, token, holder, until) values (?, ?, ?, now() + "
+              + Leases.VALID
+              + ") on conflict (name) do update set token = excluded.token, holder ="
+              + " excluded.holder, until = excluded.until",
+          what,
+          id,
+          use);
+    });
   }
 
   private void end(String what, long use) throws IOException {
-database.update("delete from intarsia_lock where name = ? and holder = ?", what, use);
+    database.update("delete from intarsia_lock where name = ? and holder = ?", what, use);
   }
 
   /** Uses are paths, whereas locks have plain names. Nodes always report their presence. */
   @Override
   public Set<String> present() throws IOException {
-Set<String> found = new HashSet<>(); database.query("select name, to_hex(token) from intarsia_lock where name like '%/%' and until >="
-                      + " now() union all select '', to_hex(id) from intarsia_node where until >="
-                      + " now()", row -> List.of(row.getString(1), row.getString(2))).forEach(found::addAll); return found;
+    Set<String> found = new HashSet<>();
+    database
+        .query(
+            "select name, to_hex(token) from intarsia_lock where name like '%/%' and until >="
+                + " now() union all select '', to_hex(id) from intarsia_node where until >="
+                + " now()",
+            row -> List.of(row.getString(1), row.getString(2)))
+        .forEach(found::addAll);
+    return found;
   }
 
   @Override

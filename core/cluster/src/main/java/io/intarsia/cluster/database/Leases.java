@@ -4,7 +4,6 @@ import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
@@ -131,7 +130,7 @@ final class Leases {
 
   private static boolean exists(Connection connection, String query, Object... parameters)
       throws SQLException {
-return !Statements.query(connection, query, _ -> true, parameters).isEmpty();
+    return !Statements.query(connection, query, _ -> true, parameters).isEmpty();
   }
 
   private static ClusterException lost() {

@@ -4,12 +4,9 @@ import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -54,23 +51,39 @@ public final class NodeRows {
 
   /** Makes or renews a row, whatever state it names, and forgets what went long ago. */
   public void renew(Row row) throws IOException {
-database.call(connection -> {Statements.update(connection, "with old as (delete from intarsia_node where until < now() - interval '7 days')"
-                      + " delete from intarsia_gone where at < now() - interval '30 days'"); return Statements.update(connection, "insert into intarsia_node (id, kind, address, state, version, cache_bytes,"
-                      + " until) values (?, ?, ?, 'active', ?, ?, now() + "
-                      + Leases.VALID
-                      + ") on conflict (id) do update set address = excluded.address, version ="
-                      + " excluded.version, cache_bytes = excluded.cache_bytes, until ="
-                      + " excluded.until", row.id, row.kind, row.address, row.version, row.cacheBytes);});
+    database.call(connection -> {
+      Statements.update(
+          connection,
+          "with old as (delete from intarsia_node where until < now() - interval '7 days')"
+              + " delete from intarsia_gone where at < now() - interval '30 days'");
+      return Statements.update(
+          connection,
+          "insert into intarsia_node (id, kind, address, state, version, cache_bytes,"
+              + " until) values (?, ?, ?, 'active', ?, ?, now() + "
+              + Leases.VALID
+              + ") on conflict (id) do update set address = excluded.address, version ="
+              + " excluded.version, cache_bytes = excluded.cache_bytes, until ="
+              + " excluded.until",
+          row.id,
+          row.kind,
+          row.address,
+          row.version,
+          row.cacheBytes);
+    });
   }
 
   /** Notes whether other nodes reach one that renews its row. */
   public void reached(long id, boolean reached) throws IOException {
-database.update("update intarsia_node set unreachable = ? where id = ? and unreachable <> ?", !reached, id, !reached);
+    database.update(
+        "update intarsia_node set unreachable = ? where id = ? and unreachable <> ?",
+        !reached,
+        id,
+        !reached);
   }
 
   /** Deletes the row of a node that ends. */
   public void remove(long id) throws IOException {
-database.update("delete from intarsia_node where id = ?", id);
+    database.update("delete from intarsia_node where id = ?", id);
   }
 
   /** All of them, by kind and address; none if the store is older than nodes. */
@@ -99,11 +112,22 @@ database.update("delete from intarsia_node where id = ?", id);
   }
 
   private List<Seen> select() throws IOException {
-return database.query("select id, kind, address, case when until < now() then 'gone' when unreachable"
-                    + " then 'unreachable' else 'active' end, version, cache_bytes, greatest(0,"
-                    + " extract(epoch from now() - until + "
-                    + Leases.VALID
-                    + "))::bigint from intarsia_node order by kind, address, id", row -> new Seen(new Row(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5), row.getLong(6)), Duration.ofSeconds(row.getLong(7))));
+    return database.query(
+        "select id, kind, address, case when until < now() then 'gone' when unreachable"
+            + " then 'unreachable' else 'active' end, version, cache_bytes, greatest(0,"
+            + " extract(epoch from now() - until + "
+            + Leases.VALID
+            + "))::bigint from intarsia_node order by kind, address, id",
+        row ->
+            new Seen(
+                new Row(
+                    row.getLong(1),
+                    row.getString(2),
+                    row.getString(3),
+                    row.getString(4),
+                    row.getString(5),
+                    row.getLong(6)),
+                Duration.ofSeconds(row.getLong(7))));
   }
 
   /** The settings that all nodes share; the secret proves read access to the database. */
@@ -117,23 +141,35 @@ return database.query("select id, kind, address, case when until < now() then 'g
 
   /** The first caller generates the secret. */
   public Agreement agreement() throws IOException {
-byte[] made = new byte[SECRET_BYTES]; new SecureRandom().nextBytes(made);
-return database.call(connection -> {Statements.update(connection, "insert into intarsia_peer_secret (one, bytes) values (true, ?) on conflict do"
-                      + " nothing", made);
-String select = "select bytes, cache_bytes, wrong from intarsia_peer_secret left join"
-                      + " intarsia_filter using (one)";
-return Statements.query(connection, select, NodeRows::readAgreement).getFirst();});
+    byte[] made = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(made);
+    return database.call(connection -> {
+      Statements.update(
+          connection,
+          "insert into intarsia_peer_secret (one, bytes) values (true, ?) on conflict do"
+              + " nothing",
+          made);
+      String select =
+          "select bytes, cache_bytes, wrong from intarsia_peer_secret left join"
+              + " intarsia_filter using (one)";
+      return Statements.query(connection, select, NodeRows::readAgreement).getFirst();
+    });
   }
 
   private static Agreement readAgreement(ResultSet row) throws SQLException {
-byte[] secret = row.getBytes(1); long cacheBytes = row.getLong(2);
-return new Agreement(secret, row.wasNull() ? Filters.DEFAULT : new Filters(cacheBytes, row.getDouble(3)));
+    byte[] secret = row.getBytes(1);
+    long cacheBytes = row.getLong(2);
+    return new Agreement(
+        secret, row.wasNull() ? Filters.DEFAULT : new Filters(cacheBytes, row.getDouble(3)));
   }
 
   /** Sets what filters are made for. Nodes follow at their next heartbeat. */
   public void set(Filters filters) throws IOException {
-database.update("insert into intarsia_filter (one, cache_bytes, wrong) values (true, ?, ?) on"
-                  + " conflict (one) do update set cache_bytes = excluded.cache_bytes, wrong ="
-                  + " excluded.wrong", filters.cacheBytes, filters.wrong);
+    database.update(
+        "insert into intarsia_filter (one, cache_bytes, wrong) values (true, ?, ?) on"
+            + " conflict (one) do update set cache_bytes = excluded.cache_bytes, wrong ="
+            + " excluded.wrong",
+        filters.cacheBytes,
+        filters.wrong);
   }
 }

@@ -6,10 +6,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.SecureRandom;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,23 +38,39 @@ public final class Values {
   }
 
   public byte[] read(String key) throws IOException {
-byte[] known = ahead.remove(key);
-if (known != null) {return known;}
-int most = key.startsWith(RecordFile.PREFIX) ? AHEAD : 1;
-List<Map.Entry<String, byte[]>> rows = database.query("select key, bytes from intarsia_value where key >= ? and key < ? order by key"
-                      + " limit ?", row -> Map.entry(row.getString(1), row.getBytes(2)), key, most == 1 ? key + "\u0001" : RecordFile.PREFIX + "a", most);
-ahead.clear();
-byte[] found = null;
-for (Map.Entry<String, byte[]> row : rows) {
-if (row.getKey().equals(key)) {found = row.getValue();} else {ahead.put(row.getKey(), row.getValue());}}
-if (found == null) {throw new NoSuchFileException(key);}
-return found;
+    byte[] known = ahead.remove(key);
+    if (known != null) {
+      return known;
+    }
+    int most = key.startsWith(RecordFile.PREFIX) ? AHEAD : 1;
+    List<Map.Entry<String, byte[]>> rows =
+        database.query(
+            "select key, bytes from intarsia_value where key >= ? and key < ? order by key"
+                + " limit ?",
+            row -> Map.entry(row.getString(1), row.getBytes(2)),
+            key,
+            most == 1 ? key + "\u0001" : RecordFile.PREFIX + "a",
+            most);
+    ahead.clear();
+    byte[] found = null;
+    for (Map.Entry<String, byte[]> row : rows) {
+      if (row.getKey().equals(key)) {
+        found = row.getValue();
+      } else {
+        ahead.put(row.getKey(), row.getValue());
+      }
+    }
+    if (found == null) {
+      throw new NoSuchFileException(key);
+    }
+    return found;
   }
-
 
   /** The stamp of a value, or null if there is none. */
   public @Nullable Long stamp(String key) throws IOException {
-return only(database.query("select stamp from intarsia_value where key = ?", row -> row.getLong(1), key));
+    return only(
+        database.query(
+            "select stamp from intarsia_value where key = ?", row -> row.getLong(1), key));
   }
 
   /** Implements {@link BlobStore#replace}, checking the writer's leases in the same transaction. */
@@ -79,19 +92,27 @@ return only(database.query("select stamp from intarsia_value where key = ?", row
   }
 
   private static @Nullable Long lockedStamp(Connection connection, String key) throws SQLException {
-return only(Statements.query(connection, "select stamp from intarsia_value where key = ? for update", row -> row.getLong(1), key));
+    return only(
+        Statements.query(
+            connection,
+            "select stamp from intarsia_value where key = ? for update",
+            row -> row.getLong(1),
+            key));
   }
 
   /** False if another process made the value at the same time. */
   private static boolean write(
       Connection connection, String key, long stamp, byte @Nullable [] bytes, boolean exists)
       throws SQLException {
-if (bytes == null) {
-String delete = "with gone as (delete from intarsia_value where key = ? returning key) ";
-return Statements.update(connection, delete + Changes.NOTING, key) == 1 || !exists;}
-String change = exists ? "update intarsia_value set stamp = ?, bytes = ?, change = default where key = ?"
- : "insert into intarsia_value (stamp, bytes, key) values (?, ?, ?) on conflict do nothing";
-return Statements.update(connection, change, stamp, bytes, key) == 1;
+    if (bytes == null) {
+      String delete = "with gone as (delete from intarsia_value where key = ? returning key) ";
+      return Statements.update(connection, delete + Changes.NOTING, key) == 1 || !exists;
+    }
+    String change =
+        exists
+            ? "update intarsia_value set stamp = ?, bytes = ?, change = default where key = ?"
+            : "insert into intarsia_value (stamp, bytes, key) values (?, ?, ?) on conflict do nothing";
+    return Statements.update(connection, change, stamp, bytes, key) == 1;
   }
 
   /** An ASCII upper bound for the keys with a prefix, which must end with {@code /}. */
@@ -101,13 +122,21 @@ return Statements.update(connection, change, stamp, bytes, key) == 1;
   }
 
   public List<String> list(String prefix) throws IOException {
-return database.query("select key from intarsia_value where key >= ? and key < ? order by key", row -> row.getString(1), prefix, after(prefix));
+    return database.query(
+        "select key from intarsia_value where key >= ? and key < ? order by key",
+        row -> row.getString(1),
+        prefix,
+        after(prefix));
   }
 
   /** Length of a value; null if there is none. */
   public @Nullable Long size(String key) throws IOException {
-return only(database.query("select length(bytes) from intarsia_value where key = ?", row -> row.getLong(1), key));
+    return only(
+        database.query(
+            "select length(bytes) from intarsia_value where key = ?", row -> row.getLong(1), key));
   }
 
-private static @Nullable Long only(List<Long> found) {return found.isEmpty() ? null : found.getFirst();}
+  private static @Nullable Long only(List<Long> found) {
+    return found.isEmpty() ? null : found.getFirst();
+  }
 }

@@ -73,11 +73,13 @@ class DatabaseMirrorTest {
       ClusterSettings settings =
           new ClusterSettings(
               bucket.address(),
+              true,
               "us-east-1",
               "images",
               "",
               "key",
               "secret",
+              null,
               database,
               "intarsia",
               "",

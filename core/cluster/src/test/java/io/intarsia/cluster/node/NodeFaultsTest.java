@@ -71,11 +71,13 @@ class NodeFaultsTest {
   private static ClusterSettings settings(String host) {
     return new ClusterSettings(
         bucket.address(),
+        true,
         "us-east-1",
         "images",
         "",
         "key",
         "secret",
+        null,
         database,
         "intarsia",
         "",

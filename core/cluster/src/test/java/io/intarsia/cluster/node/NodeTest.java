@@ -48,11 +48,13 @@ class NodeTest {
   private ClusterSettings settings(TestBucket bucket, String database, String host) {
     return new ClusterSettings(
         bucket.address(),
+        true,
         "us-east-1",
         "images",
         "",
         "key",
         "secret",
+        null,
         database,
         "intarsia",
         "",

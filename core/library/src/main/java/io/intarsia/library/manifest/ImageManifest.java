@@ -36,15 +36,6 @@ public record ImageManifest(
     inFiles = List.copyOf(inFiles);
   }
 
-  /** One of an image of which only the disks were kept. */
-  public ImageManifest(
-      List<Fingerprint> disks,
-      List<PlaceEntry.Volume> volumes,
-      List<PlaceEntry.InFile> inFiles,
-      @Nullable Fingerprint attachments) {
-    this(disks, volumes, inFiles, attachments, null);
-  }
-
   /** The same disks with another image file, or without one. */
   public ImageManifest withFile(@Nullable Fingerprint recipe) {
     return new ImageManifest(disks, volumes, inFiles, attachments, recipe);

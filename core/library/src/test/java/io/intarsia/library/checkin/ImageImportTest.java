@@ -60,7 +60,7 @@ class ImageImportTest {
   private final byte[] bytes = Seeded.bytes(Seeded.random(), 300_000);
   private final ByteSource disk = new MemorySource("disk", bytes);
   private Store store;
-  private ImageManifest image = new ImageManifest(List.of(), List.of(), List.of(), null);
+  private ImageManifest image = new ImageManifest(List.of(), List.of(), List.of(), null, null);
 
   @BeforeEach
   void create() throws IOException {

@@ -154,7 +154,11 @@ class ManifestsTest {
     }
     ImageManifest image =
         new ImageManifest(
-            List.of(reference(), reference()), List.of(volume()), List.of(inFile()), reference());
+            List.of(reference(), reference()),
+            List.of(volume()),
+            List.of(inFile()),
+            reference(),
+            null);
     damage(image.put(objects), ImageManifest::get);
   }
 

@@ -169,7 +169,7 @@ class ReceiverRightsTest {
     Fingerprint disk =
         new DiskManifest(512, "none", List.of(), List.of(), Arrays.asList((Fingerprint) null), 0)
             .put(object -> add(objects, object));
-    new ImageManifest(List.of(disk), List.of(), List.of(), null)
+    new ImageManifest(List.of(disk), List.of(), List.of(), null, null)
         .put(object -> add(objects, object));
     StoredObject good = objects.get(1);
     objects.add(new StoredObject(good.kind(), List.of(disk, chunk), List.of(), good.body(), NONE));
@@ -215,7 +215,7 @@ class ReceiverRightsTest {
         new DiskManifest(512, "none", List.of(), List.of(), Arrays.asList((Fingerprint) null), 0)
             .put(object -> add(objects, object));
     Fingerprint image =
-        new ImageManifest(List.of(disk), List.of(), List.of(), null)
+        new ImageManifest(List.of(disk), List.of(), List.of(), null, null)
             .put(object -> add(objects, object));
     for (StoredObject object : objects) {
       receiver.put(

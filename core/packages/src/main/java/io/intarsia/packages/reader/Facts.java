@@ -10,17 +10,4 @@ public interface Facts {
   byte @Nullable [] find(String id) throws IOException;
 
   void keep(String id, byte[] fact) throws IOException;
-
-  /** Keeps nothing. */
-  static Facts none() {
-    return new Facts() {
-      @Override
-      public byte @Nullable [] find(String id) {
-        return null;
-      }
-
-      @Override
-      public void keep(String id, byte[] fact) {}
-    };
-  }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,7 +53,7 @@ class SoftwareReaderTest {
   }
 
   private InstalledSoftware read() throws IOException {
-    return new SoftwareReader(List.of(HostFile.tree(root)), Facts.none())
+    return new SoftwareReader(List.of(HostFile.tree(root)), new NoFacts())
         .read(List.of(new HostFile(root)), null);
   }
 
@@ -219,5 +220,15 @@ class SoftwareReaderTest {
         .containsExactly(
             "/var/lib/rpm/Packages: it is not an rpm database",
             "/srv/app.jar: it is not a ZIP archive");
+  }
+
+  private static final class NoFacts implements Facts {
+    @Override
+    public byte @Nullable [] find(String id) {
+      return null;
+    }
+
+    @Override
+    public void keep(String id, byte[] fact) {}
   }
 }

@@ -13,11 +13,6 @@ public final class Anchor {
 
   private Anchor() {}
 
-  /** The anchor of a chunk: {@link #NONE} if it is shorter than a block, or its first is zeros. */
-  public static long of(byte[] bytes, int offset, int length) {
-    return isOf(bytes, offset, length) ? ofBlock(bytes, offset) : NONE;
-  }
-
   public static boolean isOf(byte[] bytes, int offset, int length) {
     return length >= BLOCK && !Zeros.isZero(bytes, offset, BLOCK);
   }

@@ -61,15 +61,6 @@ public enum Compression {
     return head;
   }
 
-  public static boolean isName(@Nullable String asked) {
-    for (Compression compression : values()) {
-      if (compression.format.equals(asked)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private boolean begins(byte[] head) {
     int unused = Long.SIZE - magicBits;
     return BigEndian.i64(head, 0) >>> unused == magic >>> unused

@@ -55,7 +55,6 @@ class CompressionTest {
     assertThat(Compression.of(file, "raw")).isNull();
     assertThat(Compression.of(new MemorySource("raw", PLAIN), compression.format()))
         .isEqualTo(compression);
-    assertThat(Compression.isName(compression.format())).isTrue();
     assertThat(unpack(compression, packed)).isEqualTo(PLAIN);
     assertThat(unpack(compression, TestPacking.pack(compression, new byte[0]))).isEmpty();
   }
