@@ -15,13 +15,7 @@ import tools.jackson.core.exc.JacksonIOException;
  * Executes a parsed command line: runs the command, or prints the help or version. Picocli could
  * print those itself, but it ignores write errors.
  */
-final class Execution implements IExecutionStrategy {
-  private final Intarsia program;
-
-  Execution(Intarsia program) {
-    this.program = program;
-  }
-
+record Execution(Intarsia program) implements IExecutionStrategy {
   @Override
   public int execute(ParseResult parsed) {
     try {

@@ -24,31 +24,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Large blobs in a bucket, small values in the database. A blob exists if the database has its row;
  * bucket listings are never used. Thread-safe.
+ *
+ * <p>Stages blobs in {@code temporary}; {@code session} names the writer, or is {@code none}.
  */
-final class ClusterBlobs implements BlobStore {
-  private final Values values;
-  private final BlobRows rows;
-  private final Bucket bucket;
-  private final Function<Row, RangeCache.Source> sources;
-  private final Path temporary;
-  private final String session;
-
-  /** Stages blobs in {@code temporary}; {@code session} names the writer, or is {@code none}. */
-  ClusterBlobs(
-      Values values,
-      BlobRows rows,
-      Bucket bucket,
-      Function<Row, RangeCache.Source> sources,
-      Path temporary,
-      String session) {
-    this.values = values;
-    this.rows = rows;
-    this.bucket = bucket;
-    this.sources = sources;
-    this.temporary = temporary;
-    this.session = session;
-  }
-
+record ClusterBlobs(
+    Values values,
+    BlobRows rows,
+    Bucket bucket,
+    Function<Row, RangeCache.Source> sources,
+    Path temporary,
+    String session)
+    implements BlobStore {
   private long sessionId() {
     return session.equals("none") ? 0 : HexFormat.fromHexDigitsToLong(session);
   }

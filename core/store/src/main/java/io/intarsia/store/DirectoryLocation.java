@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A store in a directory of this host. */
-final class DirectoryLocation implements StoreLocation {
+record DirectoryLocation(Path root) implements StoreLocation {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       EnumSet.of(
           PosixFilePermission.OWNER_READ,
@@ -32,12 +32,6 @@ final class DirectoryLocation implements StoreLocation {
       List.of("packs", "index", "records", "sessions", "locks", "tmp");
 
   private static final List<String> DATA = List.of("packs", "records");
-
-  private final Path root;
-
-  DirectoryLocation(Path root) {
-    this.root = root;
-  }
 
   @Override
   public void prepare() throws IOException {

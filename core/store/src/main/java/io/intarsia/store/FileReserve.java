@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.SplittableRandom;
 
-final class FileReserve implements Reserve {
+record FileReserve(Path file) implements Reserve {
   /** Bytes that removals must leave for gc. */
   private static final int PART = LENGTH / 2;
 
@@ -21,12 +21,6 @@ final class FileReserve implements Reserve {
   private static final int STEP = 4 << 10;
 
   static final String FILE = "reserve";
-
-  private final Path file;
-
-  FileReserve(Path file) {
-    this.file = file;
-  }
 
   @Override
   public void release() throws IOException {

@@ -8,18 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Writes replies. Buffers reserve space for the header, so that a reply takes one write. */
-final class Replies {
+record Replies(Wire wire, boolean structured) {
   private static final int SIMPLE_HEAD = 16;
   private static final int CHUNK_HEAD = 20;
   private static final int MAX_MESSAGE = 1000;
-
-  private final Wire wire;
-  private final boolean structured;
-
-  Replies(Wire wire, boolean structured) {
-    this.wire = wire;
-    this.structured = structured;
-  }
 
   void done(Request request) throws IOException {
     simple(request, 0);

@@ -9,24 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Combines the per-version parts into one file per table. */
-final class JoinedTables {
-  private final Path inventory;
-  private final Journal journal;
-  private final boolean isForSpreadsheets;
-  private final Map<Part, WrittenPart> parts;
-
-  /**
-   * @param parts in row order
-   */
-  JoinedTables(
-      Path inventory, Journal journal, boolean isForSpreadsheets, Map<Part, WrittenPart> parts) {
-    this.inventory = inventory;
-    this.journal = journal;
-    this.isForSpreadsheets = isForSpreadsheets;
-    this.parts = parts;
-  }
-
+/**
+ * Combines the per-version parts into one file per table.
+ *
+ * @param parts in row order
+ */
+record JoinedTables(
+    Path inventory, Journal journal, boolean isForSpreadsheets, Map<Part, WrittenPart> parts) {
   /** Writes the versions table, which holds all mutable data, such as the default version. */
   void writeVersions() throws IOException {
     try (CsvTable table = begin(Table.VERSIONS)) {

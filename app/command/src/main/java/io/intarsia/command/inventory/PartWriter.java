@@ -23,20 +23,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the packages and files of one version at a time. */
-final class PartWriter {
+record PartWriter(
+    Library library, Path inventory, boolean isForSpreadsheets, Consumer<String> notes) {
   private static final byte[] ROOT = {'/'};
-
-  private final Library library;
-  private final Path inventory;
-  private final boolean isForSpreadsheets;
-  private final Consumer<String> notes;
-
-  PartWriter(Library library, Path inventory, boolean isForSpreadsheets, Consumer<String> notes) {
-    this.library = library;
-    this.inventory = inventory;
-    this.isForSpreadsheets = isForSpreadsheets;
-    this.notes = notes;
-  }
 
   /**
    * Writes a part unless it is up to date. Packages that produced warnings are read again on every

@@ -10,13 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-public final class PackageChangesReport {
-  private final PackageComparison comparison;
-
-  public PackageChangesReport(PackageComparison comparison) {
-    this.comparison = comparison;
-  }
-
+public record PackageChangesReport(PackageComparison comparison) {
   public void json(JsonOutput json) {
     json.object().array("added");
     comparison.added().forEach(each -> json(json, null, each));

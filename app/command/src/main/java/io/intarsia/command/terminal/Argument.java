@@ -4,19 +4,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
 
-/** The value of one option or parameter, available after the command line has been parsed. */
-public final class Argument<T> {
-  private final ArgSpec argument;
-  private final @Nullable T absent;
-
-  /**
-   * @param absent the value to use if the argument is not given; may be null
-   */
-  public Argument(ArgSpec argument, @Nullable T absent) {
-    this.argument = argument;
-    this.absent = absent;
-  }
-
+/**
+ * The value of one option or parameter, available after the command line has been parsed.
+ *
+ * @param absent the value to use if the argument is not given; may be null
+ */
+public record Argument<T>(ArgSpec argument, @Nullable T absent) {
   /**
    * Returns the value.
    *

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Glance's metadata definitions: namespaces, created by administrators, that describe properties.
  * Other OpenStack services read them; this service only stores them.
+ *
+ * @param library with administrator permissions
  */
-final class Definitions {
+record Definitions(Library library) {
   static final String FILE = "glance-definitions";
   private static final int MAX_BYTES = 8 << 20;
   private static final String TYPES = "resource_types";
@@ -32,15 +34,6 @@ final class Definitions {
           "OS::Nova::Aggregate",
           "OS::Nova::Flavor",
           "OS::Nova::Server");
-
-  private final Library library;
-
-  /**
-   * @param library with administrator permissions
-   */
-  Definitions(Library library) {
-    this.library = library;
-  }
 
   @FunctionalInterface
   private interface Change {

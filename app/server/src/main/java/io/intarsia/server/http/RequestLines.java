@@ -14,18 +14,12 @@ import org.eclipse.jetty.server.Response;
  * The request log: time, user, method, path, status, response bytes, milliseconds, and the reason
  * for a failure. Query strings are omitted, because they may contain secrets.
  */
-public final class RequestLines implements RequestLog {
+public record RequestLines(Consumer<String> lines) implements RequestLog {
   private static final String USER = RequestLines.class.getName() + ".user";
   private static final String FAILURE = RequestLines.class.getName() + ".failure";
 
   private static final String PART = RequestLines.class.getName() + ".part";
   private static final String WHOLE = RequestLines.class.getName() + ".whole";
-
-  private final Consumer<String> lines;
-
-  public RequestLines(Consumer<String> lines) {
-    this.lines = lines;
-  }
 
   static void isOf(Request request, Principal user) {
     request.setAttribute(USER, user.name());

@@ -8,14 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The uploads in the service files of a store. */
-final class UploadRecords {
+record UploadRecords(ServiceFiles files) {
   private static final String FOLDER = "uploads/";
-
-  private final ServiceFiles files;
-
-  UploadRecords(ServiceFiles files) {
-    this.files = files;
-  }
 
   List<StoredUpload> all() throws IOException {
     List<StoredUpload> all = new ArrayList<>();

@@ -19,19 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The accounts of OpenID Connect users, created at first login. They are looked up by subject,
  * never by name, which could belong to another user here.
+ *
+ * @param library with administrator permissions
  */
-final class IssuerAccounts {
-  private final Library library;
-  private final AccountBook book;
-
-  /**
-   * @param library with administrator permissions
-   */
-  IssuerAccounts(Library library, AccountBook book) {
-    this.library = library;
-    this.book = book;
-  }
-
+record IssuerAccounts(Library library, AccountBook book) {
   /**
    * Finds or creates a user's account, updates its groups from the provider, and returns its name.
    *

@@ -17,18 +17,10 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /** Redirects browsers to an OpenID Connect provider and handles the callback. Thread-safe. */
-final class IssuerLogin {
+record IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
   private static final String BACK = "/login/issuer/back";
   private static final Duration LIFETIME = Duration.ofMinutes(10);
   private static final int MAX_ADDRESS = 2000;
-
-  private final Issuer issuer;
-  private final IssuerAccounts accounts;
-
-  IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
-    this.issuer = issuer;
-    this.accounts = accounts;
-  }
 
   /**
    * Starts a login.

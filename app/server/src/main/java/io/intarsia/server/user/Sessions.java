@@ -14,15 +14,9 @@ import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
 /** Browser sessions. Each has a cookie that stays valid across server restarts. */
-final class Sessions implements Users {
+record Sessions(AccountBook book) implements Users {
   private static final Duration LIFETIME = Duration.ofDays(7);
   private static final int MAX_SESSIONS = 10_000;
-
-  private final AccountBook book;
-
-  Sessions(AccountBook book) {
-    this.book = book;
-  }
 
   @Override
   public @Nullable Principal of(Request request) throws IOException {

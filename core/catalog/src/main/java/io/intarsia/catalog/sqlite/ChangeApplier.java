@@ -31,13 +31,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies changes inside a transaction, which the caller rolls back if one is refused. */
-final class ChangeApplier {
-  private final Database database;
-
-  ChangeApplier(Database database) {
-    this.database = database;
-  }
-
+record ChangeApplier(Database database) {
   long lastRecord() throws CatalogException {
     try (Rows rows = database.query("SELECT last_record, row_check FROM applied WHERE id = 1")) {
       if (!rows.next()) {

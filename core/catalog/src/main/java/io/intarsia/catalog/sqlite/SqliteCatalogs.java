@@ -12,16 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The catalogs of a store in its directory: a file of SQLite for each data key. */
-public final class SqliteCatalogs implements Catalogs {
+public record SqliteCatalogs(Path directory) implements Catalogs {
   private static final String NAME = "catalog";
   private static final String SUFFIX = ".db";
   private static final String REBUILT = "catalog-rebuilt.db";
-
-  private final Path directory;
-
-  public SqliteCatalogs(Path directory) {
-    this.directory = directory;
-  }
 
   /** Preloads the driver and its native library, typically on a background thread. */
   public static void load() {

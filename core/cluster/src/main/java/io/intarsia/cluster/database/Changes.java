@@ -7,19 +7,13 @@ import java.sql.ResultSet;
 import java.util.List;
 
 /** A change feed for hosts that mirror the database, based on transaction ids. Thread-safe. */
-public final class Changes {
+public record Changes(Database database) {
   /** Notes the keys of {@code gone}. */
   static final String NOTING =
       "insert into intarsia_gone (key) select key from gone on conflict (key) do update set change"
           + " = excluded.change, at = excluded.at";
 
   private static final int BATCH_ROWS = 2000;
-
-  private final Database database;
-
-  public Changes(Database database) {
-    this.database = database;
-  }
 
   /**
    * A position in the feed.

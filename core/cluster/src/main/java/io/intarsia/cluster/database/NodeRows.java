@@ -12,14 +12,8 @@ import java.util.List;
 /**
  * The nodes and servers of a cluster as rows, each valid for a time like a session. Thread-safe.
  */
-public final class NodeRows {
+public record NodeRows(Database database) {
   private static final int SECRET_BYTES = 32;
-
-  private final Database database;
-
-  public NodeRows(Database database) {
-    this.database = database;
-  }
 
   /**
    * A node or a server.

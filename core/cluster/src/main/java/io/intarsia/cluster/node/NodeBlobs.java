@@ -19,34 +19,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's view of the blobs. Metadata comes from the database or else the mirror; ranges come from
  * the cache, peers or the bucket. Thread-safe.
+ *
+ * <p>Writes go to {@code cluster}; {@code news} runs when the mirror turns out to be stale.
  */
-final class NodeBlobs implements BlobStore {
-  private final BlobStore cluster;
-  private final Parts parts;
-  private final DatabaseMirror known;
-  private final Reachability reach;
-  private final RangeCache.Source ranges;
-  private final Path temporary;
-  private final Runnable news;
-
-  /** Writes go to {@code cluster}; {@code news} runs when the mirror turns out to be stale. */
-  NodeBlobs(
-      BlobStore cluster,
-      Parts parts,
-      DatabaseMirror known,
-      Reachability reach,
-      RangeCache.Source ranges,
-      Path temporary,
-      Runnable news) {
-    this.cluster = cluster;
-    this.parts = parts;
-    this.known = known;
-    this.reach = reach;
-    this.ranges = ranges;
-    this.temporary = temporary;
-    this.news = news;
-  }
-
+record NodeBlobs(
+    BlobStore cluster,
+    Parts parts,
+    DatabaseMirror known,
+    Reachability reach,
+    RangeCache.Source ranges,
+    Path temporary,
+    Runnable news)
+    implements BlobStore {
   @Override
   public Blob open(String key) throws IOException {
     if (!BlobStore.isBlob(key)) {

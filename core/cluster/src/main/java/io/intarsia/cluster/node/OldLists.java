@@ -20,15 +20,9 @@ import java.util.zip.CheckedInputStream;
  * Migrates the mirror files that preceded {@code known.db}, since the database may be down when a
  * host is upgraded.
  */
-final class OldLists {
+record OldLists(Path directory) {
   private static final long LIST = 0x494e_5441_454e_5401L; // INTAENT and the version
   private static final long KNOWN = 0x494e_5441_4b4e_4f03L; // INTAKNO and the version
-
-  private final Path directory;
-
-  OldLists(Path directory) {
-    this.directory = directory;
-  }
 
   void delete() throws IOException {
     for (String name : List.of("known", "known-values", "known-blobs")) {

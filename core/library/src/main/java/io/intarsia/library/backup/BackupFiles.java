@@ -16,19 +16,13 @@ import java.util.List;
  * The backup list, spread over 256 service files so that a report writes little and no file name
  * reveals a VM. Specified in docs/internals/formats/service.md.
  */
-final class BackupFiles {
+record BackupFiles(Workspace workspace) {
   private static final String ENTRIES = "backups/";
   private static final String DETAILS = "backup-details/";
   private static final EntryList<BackupEntry> ENTRY_LIST =
       new EntryList<>("backups", BackupEntry::write, BackupEntry::read);
   private static final EntryList<BackupDetails> DETAILS_LIST =
       new EntryList<>("backup details", BackupDetails::write, BackupDetails::read);
-
-  private final Workspace workspace;
-
-  BackupFiles(Workspace workspace) {
-    this.workspace = workspace;
-  }
 
   /** Changes the contents of one file, under the commit lock. */
   @FunctionalInterface

@@ -17,13 +17,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The backup list of a store that is open in this process. Thread-safe. */
-public final class StoredBackups implements BackupRecords {
-  private final Workspaces workspaces;
-
-  public StoredBackups(Workspaces workspaces) {
-    this.workspaces = workspaces;
-  }
-
+public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   @Override
   public String storeId() throws IOException {
     return Store.header(workspaces.location()).id().substring(0, 8);

@@ -34,18 +34,12 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** The contents of a store that this process accesses directly. */
-public final class LocalContents implements Contents {
+public record LocalContents(Workspaces workspaces) implements Contents {
   /** More than {@link Tally} keeps. */
   static final int MAX_NEAR = 4_000_000;
 
   /** A walk of all images needs a lot of heap, so a server runs only one at a time. */
   private static final ReentrantLock WALKING = new ReentrantLock(true);
-
-  private final Workspaces workspaces;
-
-  public LocalContents(Workspaces workspaces) {
-    this.workspaces = workspaces;
-  }
 
   private <T> T walking(Workspaces.Call<T> call) throws IOException {
     WALKING.lock();

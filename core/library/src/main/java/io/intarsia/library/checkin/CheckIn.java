@@ -24,24 +24,15 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Checks in a disk image: opens the source of a request and stores it. */
-public final class CheckIn {
-  private final Workspace workspace;
-  private final CheckInRequest request;
-  private final Progress progress;
-  private final @Nullable GivenImage given;
-
+/**
+ * Checks in a disk image: opens the source of a request and stores it.
+ *
+ * <p>Without a file in the request, reads {@code given}, or standard input if that is null.
+ */
+public record CheckIn(
+    Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
   public CheckIn(Workspace workspace, CheckInRequest request, Progress progress) {
     this(workspace, request, null, progress);
-  }
-
-  /** Without a file in the request, reads {@code given}, or standard input if that is null. */
-  public CheckIn(
-      Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
-    this.workspace = workspace;
-    this.request = request;
-    this.progress = progress;
-    this.given = given;
   }
 
   /** Throws {@link LibraryException}, with nothing changed, if the source or a name is rejected. */

@@ -12,15 +12,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Checks out a version from a remote library by reading its disks. */
-public final class CheckOutElsewhere {
-  private final CheckOutRequest request;
-  private final Progress progress;
-
-  public CheckOutElsewhere(CheckOutRequest request, Progress progress) {
-    this.request = request;
-    this.progress = progress;
-  }
-
+public record CheckOutElsewhere(CheckOutRequest request, Progress progress) {
   /** Writes to the request's file, else to {@code out}. Unstated sector sizes are 0. */
   public CheckOutResult run(
       VersionDisks version,

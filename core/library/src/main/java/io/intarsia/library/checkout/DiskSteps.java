@@ -9,14 +9,11 @@ import java.util.concurrent.ExecutorService;
  * Processes a disk in steps, one thread per CPU, and delivers the results in disk order with
  * bounded look-ahead.
  */
-final class DiskSteps<T> {
+record DiskSteps<T>(Maker<T> maker, OrderedWork.Taker<T> taker) {
   /** Bytes of a step, and what each is a multiple of. */
   static final int STEP_BYTES = 1 << 20;
 
   private static final int STEPS_AHEAD = 2 * Runtime.getRuntime().availableProcessors();
-
-  private final Maker<T> maker;
-  private final OrderedWork.Taker<T> taker;
 
   /** Processes one step; called from several threads. */
   @FunctionalInterface
@@ -28,11 +25,6 @@ final class DiskSteps<T> {
   @FunctionalInterface
   interface Data {
     long next(long from) throws IOException;
-  }
-
-  DiskSteps(Maker<T> maker, OrderedWork.Taker<T> taker) {
-    this.maker = maker;
-    this.taker = taker;
   }
 
   /** The bytes of all steps in which there may be data. */

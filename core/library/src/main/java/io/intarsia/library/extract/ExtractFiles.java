@@ -18,21 +18,11 @@ import java.nio.file.Path;
 /**
  * Extracts a file or a tree and its metadata into a host directory. The target of the path keeps
  * its name; for the root, its entries are extracted directly.
+ *
+ * <p>The directory is created if missing; nothing outside it is written.
  */
-public final class ExtractFiles {
-  private final Workspace workspace;
-  private final PathReference path;
-  private final Path directory;
-  private final Progress progress;
-
-  /** The directory is created if missing; nothing outside it is written. */
-  public ExtractFiles(Workspace workspace, PathReference path, Path directory, Progress progress) {
-    this.workspace = workspace;
-    this.path = path;
-    this.directory = directory;
-    this.progress = progress;
-  }
-
+public record ExtractFiles(
+    Workspace workspace, PathReference path, Path directory, Progress progress) {
   /**
    * Extracts, once.
    *

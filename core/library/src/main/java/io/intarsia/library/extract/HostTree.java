@@ -3,17 +3,7 @@ package io.intarsia.library.extract;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.io.IOException;
 
-final class HostTree implements TreeTarget {
-  private final OpenDirectories where;
-  private final EntryWriter writer;
-  private final Notes notes;
-
-  HostTree(OpenDirectories where, EntryWriter writer, Notes notes) {
-    this.where = where;
-    this.writer = writer;
-    this.notes = notes;
-  }
-
+record HostTree(OpenDirectories where, EntryWriter writer, Notes notes) implements TreeTarget {
   @Override
   public boolean enter(DirectoryEntry directory) throws IOException {
     if (!writer.makeDirectory(directory)) {

@@ -10,19 +10,11 @@ import java.nio.charset.StandardCharsets;
  * owner clears set-id bits and capabilities, changing the mode rewrites the ACL, and changing the
  * content updates the time.
  */
-final class Metadata {
+record Metadata(Posix posix, Notes notes) {
   private static final int SET_ID_BITS = 06000;
   private static final long NO_ID = 0xFFFF_FFFFL;
   private static final int MAX_ATTRIBUTE_NAME = 255;
   private static final String[] NAMESPACES = {"user.", "security.", "trusted.", "system."};
-
-  private final Posix posix;
-  private final Notes notes;
-
-  Metadata(Posix posix, Notes notes) {
-    this.posix = posix;
-    this.notes = notes;
-  }
 
   /**
    * Applies all attributes. Called after a file's content or a directory's entries are complete.

@@ -21,20 +21,8 @@ import java.util.Arrays;
  * Writes stored files and trees as tar entries, with the names that they would have in a directory.
  * A damaged multi-chunk file aborts the archive, because its size has already been written.
  */
-final class TarExtraction {
+record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress progress) {
   private static final byte[] NONE = {};
-
-  private final ChunkReader reader;
-  private final OutputStream out;
-  private final Progress progress;
-  private final Notes notes;
-
-  TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress progress) {
-    this.reader = reader;
-    this.out = out;
-    this.notes = notes;
-    this.progress = progress;
-  }
 
   /** Writes what a path leads to, and all below it. */
   void write(MountedPath start) throws IOException {

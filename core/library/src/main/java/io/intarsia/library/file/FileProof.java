@@ -17,17 +17,9 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 
 /** Reads a file back from the store and compares it with the original. */
-final class FileProof {
+record FileProof(ByteSource file, FileView kept) {
   private static final int STEP_BYTES = 2 << 20;
   private static final Step HOLE = new Step(new byte[STEP_BYTES], Set.of());
-
-  private final ByteSource file;
-  private final FileView kept;
-
-  FileProof(ByteSource file, FileView kept) {
-    this.file = file;
-    this.kept = kept;
-  }
 
   /** The original's SHA-256, and the offsets of the pieces that were not reproduced exactly. */
   record Result(Fingerprint sha256, Set<Long> wrong) {}

@@ -31,15 +31,7 @@ public final class OutdatedImages {
    * A list of versions that are older than their image's default, the nearest first. Only the
    * nearest ancestor of each image counts. Lists share their ends.
    */
-  private static final class OldBase {
-    private final VersionId version;
-    private final @Nullable OldBase next;
-
-    OldBase(VersionId version, @Nullable OldBase next) {
-      this.version = version;
-      this.next = next;
-    }
-  }
+  private record OldBase(VersionId version, @Nullable OldBase next) {}
 
   /** Starts a search among the readable images, for a caller that visits all versions anyway. */
   public OutdatedImages(Collection<Image> readable) {

@@ -24,27 +24,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a version and its ancestors as a qcow2 backing chain of files named {@code NAME@V.qcow2}.
  * Existing files are reused.
+ *
+ * <p>The directory is created if missing.
  */
-public final class WriteLayers {
+public record WriteLayers(
+    Library library, Path directory, Qcow2StreamWriter.Compression compression, Progress progress) {
   /** Programs that read a chain open all of its files. */
   private static final int MAX_LAYERS = 64;
-
-  private final Library library;
-  private final Path directory;
-  private final Qcow2StreamWriter.Compression compression;
-  private final Progress progress;
-
-  /** The directory is created if missing. */
-  public WriteLayers(
-      Library library,
-      Path directory,
-      Qcow2StreamWriter.Compression compression,
-      Progress progress) {
-    this.library = library;
-    this.directory = directory;
-    this.compression = compression;
-    this.progress = progress;
-  }
 
   /** A layer that is there, with the version's id. */
   private record Written(String name, Path file, Fingerprint id) {}

@@ -33,15 +33,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Live images in the records of a store. */
-public final class StoredLiveRecords implements LiveRecords {
+public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
   /** The key length of AES-XTS-256. */
   private static final int KEY_BYTES = 64;
-
-  private final Workspaces workspaces;
-
-  public StoredLiveRecords(Workspaces workspaces) {
-    this.workspaces = workspaces;
-  }
 
   @Override
   public List<LiveRecord> list() throws IOException {

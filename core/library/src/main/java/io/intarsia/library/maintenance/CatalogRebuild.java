@@ -4,13 +4,7 @@ import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 
 /** Rebuilds the catalog from the records, under the commit lock. */
-public final class CatalogRebuild {
-  private final Workspace workspace;
-
-  public CatalogRebuild(Workspace workspace) {
-    this.workspace = workspace;
-  }
-
+public record CatalogRebuild(Workspace workspace) {
   /**
    * Rebuilds the catalog, which other processes may have open.
    *

@@ -18,15 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Frees what no version needs. */
-public final class CollectGarbage {
-  private final Workspace workspace;
-  private final Progress progress;
-
-  public CollectGarbage(Workspace workspace, Progress progress) {
-    this.workspace = workspace;
-    this.progress = progress;
-  }
-
+public record CollectGarbage(Workspace workspace, Progress progress) {
   public GcResult run(boolean dryRun) throws IOException {
     FreedSpace room = new FreedSpace(workspace);
     if (dryRun) {

@@ -21,15 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Repacks the data of the given versions so that it is stored together. */
-public final class OptimizeLayout {
-  private final Workspace workspace;
-  private final Progress progress;
-
-  public OptimizeLayout(Workspace workspace, Progress progress) {
-    this.workspace = workspace;
-    this.progress = progress;
-  }
-
+public record OptimizeLayout(Workspace workspace, Progress progress) {
   /** Optimizes these versions, or each image's newest if the list is empty. */
   public OptimizeResult run(List<ImageReference> versions, boolean dryRun) throws IOException {
     versions(versions); // or it is refused before anything is done

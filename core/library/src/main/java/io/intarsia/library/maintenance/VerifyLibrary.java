@@ -11,15 +11,7 @@ import java.io.IOException;
 import java.util.Set;
 
 /** Verifies the store and the catalog, and reports which versions each damage affects. */
-public final class VerifyLibrary {
-  private final Workspace workspace;
-  private final Progress progress;
-
-  public VerifyLibrary(Workspace workspace, Progress progress) {
-    this.workspace = workspace;
-    this.progress = progress;
-  }
-
+public record VerifyLibrary(Workspace workspace, Progress progress) {
   /** Verifies, and remembers what is damaged. */
   public VerifyResult run(VerifyRequest request) throws IOException {
     Set<PackId> suspects = KnownDamage.packs(workspace);

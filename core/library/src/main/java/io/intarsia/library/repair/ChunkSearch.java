@@ -12,19 +12,7 @@ import java.util.List;
  * Searches all sources for missing chunks. It first looks them up by fingerprint in stores. Then it
  * searches each image at the chunks' original offsets, in its files, and finally at every sector.
  */
-final class ChunkSearch {
-  private final MissingChunks wanted;
-  private final PlaceSearch places;
-  private final int chunkSize;
-  private final Progress progress;
-
-  ChunkSearch(MissingChunks wanted, PlaceSearch places, int chunkSize, Progress progress) {
-    this.wanted = wanted;
-    this.places = places;
-    this.chunkSize = chunkSize;
-    this.progress = progress;
-  }
-
+record ChunkSearch(MissingChunks wanted, PlaceSearch places, int chunkSize, Progress progress) {
   /** Looks by fingerprint. */
   void searchByName(RepairSource source) throws IOException {
     for (Fingerprint chunk : wanted.list()) {

@@ -13,16 +13,8 @@ import java.io.IOException;
 import java.util.List;
 
 /** Searches for missing chunks by chunking an image's files and skeleton again. */
-final class ContentSearch {
+record ContentSearch(MissingChunks wanted, int chunkSize) {
   private static final int BATCH_BYTES = 1 << 20;
-
-  private final MissingChunks wanted;
-  private final int chunkSize;
-
-  ContentSearch(MissingChunks wanted, int chunkSize) {
-    this.wanted = wanted;
-    this.chunkSize = chunkSize;
-  }
 
   /** Reads all of an image's disks. */
   void search(List<ByteSource> disks) throws IOException {

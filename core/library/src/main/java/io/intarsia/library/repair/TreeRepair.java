@@ -19,21 +19,10 @@ import java.util.Set;
 /**
  * Rebuilds lost directories, contents and maps from the version's own disk if it is readable, and
  * otherwise from source disks that may be identical.
+ *
+ * <p>The walk must have visited all versions.
  */
-final class TreeRepair {
-  private final Workspace workspace;
-  private final RepairSources sources;
-  private final LossWalk walk;
-  private final Progress progress;
-
-  /** The walk must have visited all versions. */
-  TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Progress progress) {
-    this.workspace = workspace;
-    this.sources = sources;
-    this.walk = walk;
-    this.progress = progress;
-  }
-
+record TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Progress progress) {
   /** Repairs affected versions, listing them in {@code reindexed}; counts restored objects. */
   long run(List<Root> roots, List<String> reindexed) throws IOException {
     for (Root root : roots) {

@@ -10,15 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-public final class PackageSearch {
-  private final Workspace workspace;
-  private final PackageQuery query;
-
-  public PackageSearch(Workspace workspace, PackageQuery query) {
-    this.workspace = workspace;
-    this.query = query;
-  }
-
+public record PackageSearch(Workspace workspace, PackageQuery query) {
   /** Visits what was found, version by version. */
   public void run(PackageVisitor visitor) throws IOException {
     List<VersionFinder.Found> versions =

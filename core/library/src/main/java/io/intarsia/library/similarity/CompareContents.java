@@ -20,13 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Computes how many bytes of file content versions share. */
-public final class CompareContents {
-  private final Workspace workspace;
-
-  public CompareContents(Workspace workspace) {
-    this.workspace = workspace;
-  }
-
+public record CompareContents(Workspace workspace) {
   /** Versions that are taken together, and the contents of their files. */
   private record Group(String name, List<ImageReference> versions, BitSet contents) {}
 

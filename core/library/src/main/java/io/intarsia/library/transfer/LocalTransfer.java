@@ -32,14 +32,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The transfer endpoint of a store that this process accesses directly. */
-public final class LocalTransfer implements Transfer {
+public record LocalTransfer(Workspaces workspaces) implements Transfer {
   private static final int BUFFER_BYTES = 1 << 16;
-
-  private final Workspaces workspaces;
-
-  public LocalTransfer(Workspaces workspaces) {
-    this.workspaces = workspaces;
-  }
 
   private static SharedNames names(Workspace workspace) throws IOException {
     Store store = workspace.store();

@@ -12,14 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Remembers the details that mirroring last applied to each image, so that later runs update their
  * own changes but preserve local ones.
  */
-final class MirrorNotes {
+record MirrorNotes(ServiceFiles files) {
   private static final String NAME = "mirrored";
-
-  private final ServiceFiles files;
-
-  MirrorNotes(ServiceFiles files) {
-    this.files = files;
-  }
 
   /** Whether an image is as the last mirror left it. */
   boolean isUntouched(MirroredImage now) throws IOException {

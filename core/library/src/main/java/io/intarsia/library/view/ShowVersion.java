@@ -20,13 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the details of a version without reading its data. */
-public final class ShowVersion {
-  private final Workspace workspace;
-
-  public ShowVersion(Workspace workspace) {
-    this.workspace = workspace;
-  }
-
+public record ShowVersion(Workspace workspace) {
   public VersionDetails show(VersionFinder.Found found) throws IOException {
     Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
     StoredImage image = StoredImage.of(workspace.objects(), manifest);

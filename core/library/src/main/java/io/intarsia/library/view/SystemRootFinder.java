@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the directory that the guest mounts as {@code /}: the root of the file system, a btrfs
  * subvolume, or an OSTree deployment (Fedora CoreOS, Silverblue).
+ *
+ * <p>Without a reader, decides by names only.
  */
-final class SystemRootFinder {
+record SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, FileSystemManifest fs) {
   private static final String OS_RELEASE = "/etc/os-release";
 
   /**
@@ -29,17 +31,6 @@ final class SystemRootFinder {
    */
   private static final List<String> SUBVOLUMES =
       List.of("/@", "/@rootfs", "/root", "/@/.snapshots/1/snapshot");
-
-  private final ObjectSource objects;
-  private final @Nullable ChunkReader reader;
-  private final FileSystemManifest fs;
-
-  /** Without a reader, decides by names only. */
-  SystemRootFinder(ObjectSource objects, @Nullable ChunkReader reader, FileSystemManifest fs) {
-    this.objects = objects;
-    this.reader = reader;
-    this.fs = fs;
-  }
 
   /** The system's root, or null when there is no system. */
   @Nullable SystemRoot find() throws IOException {

@@ -15,13 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The SHA-256 of a version's raw content, remembered in the catalog once it was computed. */
-public final class VersionDigest {
-  private final Workspace workspace;
-
-  public VersionDigest(Workspace workspace) {
-    this.workspace = workspace;
-  }
-
+public record VersionDigest(Workspace workspace) {
   /** The hexadecimal digest of a disk, numbered from 0. */
   public String digest(VersionFinder.Found found, int number, Progress progress)
       throws IOException {

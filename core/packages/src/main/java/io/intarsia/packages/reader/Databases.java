@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Where package managers of systems keep their databases. */
-final class Databases {
+record Databases(SystemTree tree, FoundPackages found) {
   private static final String DPKG = "/var/lib/dpkg/";
   private static final String PACMAN = "/var/lib/pacman/local/";
   private static final List<String> APK =
@@ -21,14 +21,6 @@ final class Databases {
 
   /** Of SQLite, ndb and Berkeley DB; a system that changed from one to another may have two. */
   private static final List<String> RPM_FILES = List.of("rpmdb.sqlite", "Packages.db", "Packages");
-
-  private final SystemTree tree;
-  private final FoundPackages found;
-
-  Databases(SystemTree tree, FoundPackages found) {
-    this.tree = tree;
-    this.found = found;
-  }
 
   /** Reads them, and the licences that Debian has in files of their own. */
   void readWithLicences() throws IOException {

@@ -12,14 +12,12 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the packages of programming languages, wherever they lie in a file system. */
-final class Languages {
+record Languages(FoundPackages found) {
   /** Paths stay short enough for {@link SoftwareCodec}, whatever the names. */
   private static final int MAX_DEPTH = 80;
 
   /** No program with Go's runtime is smaller. */
   private static final int MIN_GO_BYTES = 500_000;
-
-  private final FoundPackages found;
 
   /** A directory, its path without a trailing slash, and its last three names, innermost first. */
   private record Place(SystemFile directory, String path, int depth, String... names) {
@@ -27,10 +25,6 @@ final class Languages {
       return new Place(
           child, path + "/" + child.name(), depth + 1, child.name(), names[0], names[1]);
     }
-  }
-
-  Languages(FoundPackages found) {
-    this.found = found;
   }
 
   /** Looks at all files below a directory. */

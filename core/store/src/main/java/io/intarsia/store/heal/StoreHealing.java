@@ -18,13 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Repairs a store's packs from parity, without needing its keys. Blocks gc meanwhile. */
-public final class StoreHealing {
-  private final StoreLocation location;
-
-  public StoreHealing(StoreLocation location) {
-    this.location = location;
-  }
-
+public record StoreHealing(StoreLocation location) {
   /** Checks and repairs the chosen packs, and returns the outcome for each file. */
   public Map<String, Outcome> heal(Predicate<PackId> chosen, Progress progress) throws IOException {
     Map<String, Outcome> outcomes = new LinkedHashMap<>();

@@ -9,17 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Decompresses a frame before it is written and compares it with its plain bytes. Faulty memory is
  * found here, while the original data still exists. Thread-safe.
  */
-final class WriteCheck {
-  private final FrameCodec codec;
-  private final BufferPool buffers;
-  private final boolean isOn;
-
-  WriteCheck(FrameCodec codec, BufferPool buffers, boolean isOn) {
-    this.codec = codec;
-    this.buffers = buffers;
-    this.isOn = isOn;
-  }
-
+record WriteCheck(FrameCodec codec, BufferPool buffers, boolean isOn) {
   /** Throws {@link FaultyMachineException} unless the frame decompresses to its plain bytes. */
   void check(byte @Nullable [] prefix, byte[] stored, int offset, int end, byte[] plain, int length)
       throws FaultyMachineException {

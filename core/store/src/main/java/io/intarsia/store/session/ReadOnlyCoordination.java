@@ -8,13 +8,7 @@ import java.util.Map;
  * Coordination for processes that cannot write to the store. They have no session, change nothing,
  * and their locks keep no other process out. They may miss changes that others make meanwhile.
  */
-public final class ReadOnlyCoordination implements Coordination {
-  private final Coordination others;
-
-  public ReadOnlyCoordination(Coordination others) {
-    this.others = others;
-  }
-
+public record ReadOnlyCoordination(Coordination others) implements Coordination {
   @Override
   public Held lock(Lock lock) {
     return () -> {};

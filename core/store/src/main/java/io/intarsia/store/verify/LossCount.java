@@ -23,31 +23,18 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** Finds out which of the chunks that some damage affects have an intact copy elsewhere. */
-final class LossCount {
-  private final BlobStore blobs;
-  private final PackReader reader;
-  private final SegmentCheck index;
-  private final Condemned condemned;
-  private final Condemned now;
-  private final FrameSet damagedFrames;
-
-  /** Takes the condemned list as read before the index and, as {@code now}, after it. */
-  LossCount(
-      BlobStore blobs,
-      PackReader reader,
-      SegmentCheck index,
-      Condemned condemned,
-      Condemned now,
-      FrameSet damagedFrames) {
-    this.blobs = blobs;
-    this.reader = reader;
-    this.index = index;
-    this.condemned = condemned;
-    this.now = now;
-    this.damagedFrames = damagedFrames;
-  }
-
+/**
+ * Finds out which of the chunks that some damage affects have an intact copy elsewhere.
+ *
+ * <p>Takes the condemned list as read before the index and, as {@code now}, after it.
+ */
+record LossCount(
+    BlobStore blobs,
+    PackReader reader,
+    SegmentCheck index,
+    Condemned condemned,
+    Condemned now,
+    FrameSet damagedFrames) {
   /** The damages with what is lost, after all packs were checked. */
   List<VerifyResult.Damage> of(Damages damages, Iterable<PackId> packs) throws IOException {
     addLeftBehind(damages);

@@ -11,7 +11,13 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests about attributes. Each method puts the reply. Thread-safe. */
-final class AttributeRequests {
+record AttributeRequests(
+    Names names,
+    Attributes attributes,
+    OpenFiles files,
+    FileAttributes own,
+    ProgramRights rights,
+    Reply reply) {
   private static final int MODE = 1;
   private static final int USER = 1 << 1;
   private static final int GROUP = 1 << 2;
@@ -22,28 +28,6 @@ final class AttributeRequests {
   private static final int MODIFIED_NOW = 1 << 8;
   private static final int SIZE_TAKES_BITS = 1 << 11;
   private static final int PERMISSIONS = 07777;
-
-  private final Names names;
-  private final Attributes attributes;
-  private final OpenFiles files;
-  private final FileAttributes own;
-  private final ProgramRights rights;
-  private final Reply reply;
-
-  AttributeRequests(
-      Names names,
-      Attributes attributes,
-      OpenFiles files,
-      FileAttributes own,
-      ProgramRights rights,
-      Reply reply) {
-    this.names = names;
-    this.attributes = attributes;
-    this.files = files;
-    this.own = own;
-    this.rights = rights;
-    this.reply = reply;
-  }
 
   void status(Message message) throws IOException {
     reply.status(message, names.node(message.node()));

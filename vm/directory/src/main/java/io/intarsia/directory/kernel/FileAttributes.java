@@ -10,8 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Extended attributes through which other processes send commands to the mounting process. */
-public final class FileAttributes {
+/**
+ * Extended attributes through which other processes send commands to the mounting process.
+ *
+ * <p>Only {@code owner}, the mounting user, and root may use them.
+ */
+public record FileAttributes(Storing storing, int owner) {
   /** Reading it stores the file; the value is the id of the version that has it. */
   public static final String STORED = "user.intarsia.stored";
 
@@ -20,15 +24,6 @@ public final class FileAttributes {
 
   /** How long an id is, for callers that ask for the length first. */
   private static final int ID_BYTES = 64;
-
-  private final Storing storing;
-  private final int owner;
-
-  /** Only {@code owner}, the mounting user, and root may use them. */
-  public FileAttributes(Storing storing, int owner) {
-    this.storing = storing;
-    this.owner = owner;
-  }
 
   private static boolean is(String attribute, byte[] name) {
     return Arrays.equals(name, attribute.getBytes(StandardCharsets.US_ASCII));

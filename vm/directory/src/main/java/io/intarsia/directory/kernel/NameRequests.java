@@ -13,20 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests about names. Each method puts the reply. Thread-safe. */
-final class NameRequests {
+record NameRequests(Names names, Tree tree, OpenFiles files, Reply reply) {
   private static final int SYMLINK = 0120000;
-
-  private final Names names;
-  private final Tree tree;
-  private final OpenFiles files;
-  private final Reply reply;
-
-  NameRequests(Names names, Tree tree, OpenFiles files, Reply reply) {
-    this.names = names;
-    this.tree = tree;
-    this.files = files;
-    this.reply = reply;
-  }
 
   void lookup(Message message) throws IOException {
     Node node = tree.find(message.node(), message.getName(0));

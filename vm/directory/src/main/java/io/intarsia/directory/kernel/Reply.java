@@ -11,19 +11,11 @@ import java.io.IOException;
 import java.util.Objects;
 
 /** Encodes nodes for replies. All changes come through the kernel, so it may cache them. */
-final class Reply {
+record Reply(Names names, OpenFiles files) {
   private static final long ENTRY_SECONDS = 3600;
 
   /** The space that a file takes changes by itself. */
   private static final long ATTRIBUTE_SECONDS = 10;
-
-  private final Names names;
-  private final OpenFiles files;
-
-  Reply(Names names, OpenFiles files) {
-    this.names = names;
-    this.files = files;
-  }
 
   void entry(Message message, Node node) throws IOException {
     Structures.putEntry(message, node.id(), ENTRY_SECONDS, ATTRIBUTE_SECONDS, status(node));

@@ -7,15 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps access lists and modes in step. Called inside transactions. */
-final class AccessLists {
+record AccessLists(Sql sql) {
   private static final byte[] ACCESS = AccessList.ACCESS.getBytes(StandardCharsets.US_ASCII);
   private static final byte[] DEFAULT = AccessList.DEFAULT.getBytes(StandardCharsets.US_ASCII);
-
-  private final Sql sql;
-
-  AccessLists(Sql sql) {
-    this.sql = sql;
-  }
 
   /** A directory's default ACL, or null. */
   @Nullable AccessList inherited(long directory) throws IOException {

@@ -17,17 +17,12 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 
-/** The directory's contents, each a version of one private image. */
-public final class StoredVersions implements StoredFiles {
-  private final Library library;
-  private final String image;
-
-  /** The library acts as the owner of the image. */
-  public StoredVersions(Library library, String image) {
-    this.library = library;
-    this.image = image;
-  }
-
+/**
+ * The directory's contents, each a version of one private image.
+ *
+ * <p>The library acts as the owner of the image.
+ */
+public record StoredVersions(Library library, String image) implements StoredFiles {
   @Override
   public ByteSource open(int version) throws IOException {
     return library.openDisk(new ImageReference(image, version), 0);

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Answers requests of the kernel about files. Each method puts the reply. Thread-safe. */
-final class Operations {
+record Operations(Nodes nodes, OpenFiles files) {
   /** The cache timeout for immutable data. */
   private static final long FOREVER_SECONDS = 365 * 24 * 3600L;
 
@@ -34,14 +34,6 @@ final class Operations {
   private static final int KEEP_SIZE = 1;
   private static final int PUNCH_HOLE = 2;
   private static final int ZERO_RANGE = 16;
-
-  private final Nodes nodes;
-  private final OpenFiles files;
-
-  Operations(Nodes nodes, OpenFiles files) {
-    this.nodes = nodes;
-    this.files = files;
-  }
 
   void lookup(Message message) throws IOException {
     Directory directory = nodes.directory(message.node());

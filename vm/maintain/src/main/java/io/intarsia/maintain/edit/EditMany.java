@@ -14,15 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Edits images in turn. A failure leaves that image unchanged and does not stop the rest. */
-public final class EditMany {
-  private final Library library;
-  private final EditImage edit;
-
-  public EditMany(Library library, EditImage edit) {
-    this.library = library;
-    this.edit = edit;
-  }
-
+public record EditMany(Library library, EditImage edit) {
   @FunctionalInterface
   public interface Listener {
     void edited(EditOutcome outcome) throws IOException;

@@ -14,15 +14,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces a file in a live image with content from any stored version. */
-public final class PutFile {
-  private final Library library;
-  private final LiveImages images;
-
-  public PutFile(Library library, LiveImages images) {
-    this.library = library;
-    this.images = images;
-  }
-
+public record PutFile(Library library, LiveImages images) {
   /** Ends a search at its first hit. */
   private static final class FoundException extends IOException {
     private static final long serialVersionUID = 1;

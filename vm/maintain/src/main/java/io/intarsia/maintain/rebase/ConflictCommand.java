@@ -15,15 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Resolves conflicts with a command that takes the arguments of {@code git merge-file}: the image's
  * file (which receives the result), the common one and that of the new base.
  */
-final class ConflictCommand {
-  private final String command;
-  private final ThreeTrees trees;
-
-  ConflictCommand(String command, ThreeTrees trees) {
-    this.command = command;
-    this.trees = trees;
-  }
-
+record ConflictCommand(String command, ThreeTrees trees) {
   /** Applies the command to the plan; files on which it fails remain conflicts. */
   MergePlan resolve(MergePlan plan) throws IOException {
     List<Change> changes = new ArrayList<>(plan.changes());

@@ -16,16 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the changes between two versions of a base to an image derived from it. */
-public final class Rebase {
+public record Rebase(Library library, LiveImages images) {
   private static final MergePlan NOTHING = new MergePlan(List.of(), List.of(), List.of());
-
-  private final Library library;
-  private final LiveImages images;
-
-  public Rebase(Library library, LiveImages images) {
-    this.library = library;
-    this.images = images;
-  }
 
   /**
    * Merges the base's changes into a new version, derived from the new base.

@@ -6,19 +6,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns runs of blocks into extents, apart where blocks were replayed from the journal. */
-final class FileExtents implements RunVisitor {
-  private final int blockSize;
-  private final long size;
-  private final @Nullable Overlay overlay;
-  private final ExtentVisitor visitor;
-
-  FileExtents(int blockSize, long size, @Nullable Overlay overlay, ExtentVisitor visitor) {
-    this.blockSize = blockSize;
-    this.size = size;
-    this.overlay = overlay;
-    this.visitor = visitor;
-  }
-
+record FileExtents(int blockSize, long size, @Nullable Overlay overlay, ExtentVisitor visitor)
+    implements RunVisitor {
   @Override
   public void run(long logical, long physical, long count, boolean written) throws IOException {
     if (!written) {

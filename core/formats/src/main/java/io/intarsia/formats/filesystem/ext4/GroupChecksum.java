@@ -3,15 +3,9 @@ package io.intarsia.formats.filesystem.ext4;
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 /** The checksums of group descriptors (bg_checksum) and of block bitmaps. */
-final class GroupChecksum {
+record GroupChecksum(Superblock superblock) {
   private static final int CRC16_POLYNOMIAL = 0xA001;
   private static final int AFTER = BG_CHECKSUM + Short.BYTES;
-
-  private final Superblock superblock;
-
-  GroupChecksum(Superblock superblock) {
-    this.superblock = superblock;
-  }
 
   /** Whether a descriptor has the right checksum, or none. */
   boolean isRight(int group, byte[] raw, GroupDescriptor descriptor) {

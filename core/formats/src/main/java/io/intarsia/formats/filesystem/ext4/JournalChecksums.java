@@ -6,13 +6,7 @@ import io.intarsia.bytes.BigEndian;
 import java.util.Arrays;
 
 /** The checksums of versions 2 and 3; without them, every check passes. */
-final class JournalChecksums {
-  private final JournalSuperblock superblock;
-
-  JournalChecksums(JournalSuperblock superblock) {
-    this.superblock = superblock;
-  }
-
+record JournalChecksums(JournalSuperblock superblock) {
   /** Checks the checksum at the end of a descriptor or revocation block. */
   boolean tailIsRight(byte[] block) {
     if (!superblock.hasBlockChecksums()) {

@@ -10,13 +10,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Tells what a file is and what its attributes are, as a mount by ntfs-3g shows them. */
-final class FileKinds {
-  private final LinkTargets targets;
-
-  FileKinds(LinkTargets targets) {
-    this.targets = targets;
-  }
-
+record FileKinds(LinkTargets targets) {
   /**
    * A file and what was found out about it.
    *

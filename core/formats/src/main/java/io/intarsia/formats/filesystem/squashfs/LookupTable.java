@@ -6,23 +6,12 @@ import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 import java.util.Arrays;
 
-/** Entries of one size in metadata blocks, whose positions stand in a list. */
-final class LookupTable {
-  private final String name;
-  private final MetadataBlocks blocks;
-  private final long positions;
-  private final long count;
-  private final int entryBytes;
-
-  /** The block list starts at {@code positions}; {@code entryBytes} must be a power of two. */
-  LookupTable(String name, MetadataBlocks blocks, long positions, long count, int entryBytes) {
-    this.name = name;
-    this.blocks = blocks;
-    this.positions = positions;
-    this.count = count;
-    this.entryBytes = entryBytes;
-  }
-
+/**
+ * Entries of one size in metadata blocks, whose positions stand in a list.
+ *
+ * <p>The block list starts at {@code positions}; {@code entryBytes} must be a power of two.
+ */
+record LookupTable(String name, MetadataBlocks blocks, long positions, long count, int entryBytes) {
   byte[] entry(long index) throws IOException {
     if (index < 0 || index >= count) {
       throw blocks.malformed("bad entry " + index + " of " + count + " in the table of " + name);

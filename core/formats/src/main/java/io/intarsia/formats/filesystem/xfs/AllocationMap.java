@@ -7,13 +7,7 @@ import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
 /** The free space of all allocation groups, trusted only if fully consistent. */
-final class AllocationMap {
-  private final Volume volume;
-
-  AllocationMap(Volume volume) {
-    this.volume = volume;
-  }
-
+record AllocationMap(Volume volume) {
   /** Verifies all groups, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     requireValid();

@@ -9,13 +9,7 @@ import java.io.IOException;
  * A B+tree inside one allocation group. Its user checks that records ascend, and only a root may be
  * empty, so that no node can be visited twice.
  */
-final class ShortTree {
-  private final Volume volume;
-  private final long group;
-  private final Kind kind;
-  private final RecordVisitor records;
-  private final BlockVisitor blocks;
-
+record ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, BlockVisitor blocks) {
   /** A tree type: its magics in versions 4 and 5, and its key and record sizes in bytes. */
   record Kind(String name, int magic, int magicV5, int keySize, int recordSize) {
     static final Kind BY_BLOCK =
@@ -32,14 +26,6 @@ final class ShortTree {
   /** Takes the place of one of the tree's own blocks in its group. */
   interface BlockVisitor {
     void block(long index) throws IOException;
-  }
-
-  ShortTree(Volume volume, long group, Kind kind, RecordVisitor records, BlockVisitor blocks) {
-    this.volume = volume;
-    this.group = group;
-    this.kind = kind;
-    this.records = records;
-    this.blocks = blocks;
   }
 
   void visit(long root, long levels) throws IOException {

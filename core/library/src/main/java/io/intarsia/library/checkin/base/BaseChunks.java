@@ -20,31 +20,15 @@ import org.jspecify.annotations.Nullable;
  * none of its bytes changed and it is a single chunk on the stored disk. If its range contains
  * holes, the stored chunk is read to confirm that it has zeros there.
  */
-final class BaseChunks {
+record BaseChunks(
+    Contents contents,
+    SameRanges ranges,
+    BasePieces pieces,
+    ChunkReader reader,
+    BaseDisk.Known known,
+    int chunkSize) {
   /** Chunks that are looked up at once. */
   private static final int CHUNKS_AHEAD = 256;
-
-  private final Contents contents;
-  private final SameRanges ranges;
-  private final BasePieces pieces;
-  private final ChunkReader reader;
-  private final BaseDisk.Known known;
-  private final int chunkSize;
-
-  BaseChunks(
-      Contents contents,
-      SameRanges ranges,
-      BasePieces pieces,
-      ChunkReader reader,
-      BaseDisk.Known known,
-      int chunkSize) {
-    this.contents = contents;
-    this.ranges = ranges;
-    this.pieces = pieces;
-    this.reader = reader;
-    this.known = known;
-    this.chunkSize = chunkSize;
-  }
 
   /** The next chunks from a chunk boundary in a content; null for each that must be read. */
   List<@Nullable Fingerprint> find(int content, long from) throws IOException {

@@ -16,28 +16,11 @@ import org.jspecify.annotations.Nullable;
  * Identifies unchanged files without reading them. If all of a file's bytes are in unchanged
  * ranges, and the stored disk has one complete content in those ranges, that is the file's content.
  * Names and inodes are irrelevant.
+ *
+ * <p>With keyed fingerprints, {@code files} supplies the SHA-256 of contents.
  */
-final class BaseContents {
-  private final Contents contents;
-  private final SameRanges ranges;
-  private final BasePieces pieces;
-  private final ChunkReader reader;
-  private final FileGuide files;
-
-  /** With keyed fingerprints, {@code files} supplies the SHA-256 of contents. */
-  BaseContents(
-      Contents contents,
-      SameRanges ranges,
-      BasePieces pieces,
-      ChunkReader reader,
-      FileGuide files) {
-    this.contents = contents;
-    this.ranges = ranges;
-    this.pieces = pieces;
-    this.reader = reader;
-    this.files = files;
-  }
-
+record BaseContents(
+    Contents contents, SameRanges ranges, BasePieces pieces, ChunkReader reader, FileGuide files) {
   /** The id of a content, or null where it has to be read. */
   @Nullable ContentId find(int content) throws IOException {
     if (contents.isElsewhere(content)) {

@@ -16,19 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads runs and splits them into chunks. Thread-safe. */
-public final class Cutter {
-  private final ByteSource disk;
-  private final Contents contents;
-  private final int chunkSize;
-  private final Fingerprints fingerprints;
-
-  public Cutter(ByteSource disk, Contents contents, int chunkSize, Fingerprints fingerprints) {
-    this.fingerprints = fingerprints;
-    this.disk = disk;
-    this.contents = contents;
-    this.chunkSize = chunkSize;
-  }
-
+public record Cutter(ByteSource disk, Contents contents, int chunkSize, Fingerprints fingerprints) {
   /**
    * Chunks a batch into a buffer of at least the runs' total {@link Run#bufferBytes}. An unreadable
    * content run yields no pieces.

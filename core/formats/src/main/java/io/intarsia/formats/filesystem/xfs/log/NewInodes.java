@@ -11,17 +11,7 @@ import java.io.IOException;
  * Replays where new inodes got their place, struct xfs_icreate_log: all are free there. What was
  * written of them since is in the log, too.
  */
-final class NewInodes {
-  private final Geometry geometry;
-  private final Overlay overlay;
-  private final CancelledBuffers cancelled;
-
-  NewInodes(Geometry geometry, Overlay overlay, CancelledBuffers cancelled) {
-    this.geometry = geometry;
-    this.overlay = overlay;
-    this.cancelled = cancelled;
-  }
-
+record NewInodes(Geometry geometry, Overlay overlay, CancelledBuffers cancelled) {
   void replay(LogItem item) throws IOException {
     byte[] format = item.format(ICL_END);
     long group = BigEndian.u32(format, ICL_AG);
