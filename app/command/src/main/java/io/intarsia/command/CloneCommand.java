@@ -1,9 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -101,15 +99,9 @@ public class CloneCommand extends LibraryCommand {
   @Override
   protected final int run(Library library) throws IOException {
     LiveImage made = create(library);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        LiveCommand.json(json, made);
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text.line(made.name() + ": " + Sizes.text(made.virtualBytes()));
-      }
-    }
+    printReport(
+        json -> LiveCommand.json(json, made),
+        text -> text.line(made.name() + ": " + Sizes.text(made.virtualBytes())));
     return ExitStatus.DONE;
   }
 }

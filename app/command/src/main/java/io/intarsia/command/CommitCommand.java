@@ -1,10 +1,7 @@
 package io.intarsia.command;
 
-import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -13,7 +10,6 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.CommitRequest;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
 public class CommitCommand extends LibraryCommand {
   protected final Argument<String> live = parameter("LIVE", "The live image to commit.");
@@ -60,23 +56,7 @@ public class CommitCommand extends LibraryCommand {
       result.notes().forEach(program::note);
       new DefaultVersion(library).afterCommit(result).forEach(program::note);
     }
-    print(result);
+    printVersion(result);
     return ExitStatus.of(result);
-  }
-
-  protected final void print(@Nullable CheckInResult result) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        if (result == null) {
-          json.none();
-        } else {
-          CheckInReport.json(json, result);
-        }
-      }
-    } else if (result != null) {
-      try (TextOutput text = report()) {
-        CheckInReport.text(text, result);
-      }
-    }
   }
 }

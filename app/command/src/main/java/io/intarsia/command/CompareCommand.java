@@ -129,15 +129,7 @@ final class CompareCommand extends LibraryCommand {
     PackageChangesReport report =
         new PackageChangesReport(
             PackageComparison.of(packages(library, a.get()), packages(library, b.get())));
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        report.text(text);
-      }
-    }
+    printResult(report::json, report::text);
   }
 
   private List<InstalledPackage> packages(Library library, Side side) throws IOException {
@@ -153,14 +145,8 @@ final class CompareCommand extends LibraryCommand {
         left == null || right == null
             ? library.compare(a.get().image, b.get().image)
             : library.compare(left, right);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        ComparisonReport.json(json, comparison);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        ComparisonReport.text(text, comparison, all.get());
-      }
-    }
+    printResult(
+        json -> ComparisonReport.json(json, comparison),
+        text -> ComparisonReport.text(text, comparison, all.get()));
   }
 }

@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -68,11 +67,7 @@ final class DefaultCommand extends LibraryCommand {
       number = specified != null ? specified : library.show(chosen).summary().version();
       library.setDefault(name, number);
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", name).put("defaultVersion", number).endObject();
-      }
-    }
+    printIfJson(json -> json.object().put("image", name).put("defaultVersion", number).endObject());
     return ExitStatus.DONE;
   }
 }

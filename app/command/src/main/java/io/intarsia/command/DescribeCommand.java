@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
@@ -24,11 +23,8 @@ final class DescribeCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     String text = description.get().isBlank() ? null : description.get().strip();
     library.describe(name.get(), text);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", name.get()).put("description", text).endObject();
-      }
-    }
+    printIfJson(
+        json -> json.object().put("image", name.get()).put("description", text).endObject());
     return ExitStatus.DONE;
   }
 }

@@ -1,8 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -33,15 +31,9 @@ final class DigestCommand extends LibraryCommand {
     String sha256 =
         library.digest(
             chosen.image(), Objects.requireNonNullElse(chosen.number(), 0), program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", image.get().name()).put("sha256", sha256).endObject();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        text.line(sha256 + "  " + image.get());
-      }
-    }
+    printResult(
+        json -> json.object().put("image", image.get().name()).put("sha256", sha256).endObject(),
+        text -> text.line(sha256 + "  " + image.get()));
     return ExitStatus.DONE;
   }
 }

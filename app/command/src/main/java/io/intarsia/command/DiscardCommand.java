@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
@@ -25,11 +24,7 @@ final class DiscardCommand extends LibraryCommand {
     try (LiveService images = LiveService.of(library)) {
       images.discard(live.get());
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("live", live.get()).endObject();
-      }
-    }
+    printIfJson(json -> json.object().put("live", live.get()).endObject());
     return ExitStatus.DONE;
   }
 }

@@ -116,11 +116,7 @@ final class ExtractCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     ExtractResult result = extract(library);
     result.notKept().forEach(notKept -> program.note(notKept.toString()));
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json(json, result);
-      }
-    }
+    printIfJson(json -> json(json, result));
     if (!result.damaged().isEmpty()) {
       noteDamage(result);
       return ExitStatus.DAMAGE_FOUND;

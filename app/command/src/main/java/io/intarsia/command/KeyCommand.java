@@ -128,15 +128,9 @@ final class KeyCommand extends LibraryCommand {
   }
 
   private int print(String words, String jsonKey, int number) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put(jsonKey, number).endObject();
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text.line(words + " " + number);
-      }
-    }
+    printReport(
+        json -> json.object().put(jsonKey, number).endObject(),
+        text -> text.line(words + " " + number));
     return ExitStatus.DONE;
   }
 

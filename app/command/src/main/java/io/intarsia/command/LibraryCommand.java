@@ -1,12 +1,14 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
@@ -181,6 +183,51 @@ public abstract class LibraryCommand extends Command {
 
   /** Does the work and returns the exit status. */
   protected abstract int run(Library library) throws IOException;
+
+  @FunctionalInterface
+  protected interface Printer<T> {
+    void print(T output) throws IOException;
+  }
+
+  /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */
+  protected final void printResult(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printIfJson(asJson);
+    if (!program.json()) {
+      try (TextOutput text = text()) {
+        asText.print(text);
+      }
+    }
+  }
+
+  /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */
+  protected final void printReport(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printIfJson(asJson);
+    if (!program.json()) {
+      try (TextOutput text = report()) {
+        asText.print(text);
+      }
+    }
+  }
+
+  protected final void printIfJson(Printer<JsonOutput> asJson) throws IOException {
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        asJson.print(json);
+      }
+    }
+  }
+
+  /** Reports a new version; null means that none was needed. */
+  protected final void printVersion(@Nullable CheckInResult result) throws IOException {
+    if (result == null) {
+      printIfJson(JsonOutput::none);
+    } else {
+      printReport(
+          json -> CheckInReport.json(json, result), text -> CheckInReport.text(text, result));
+    }
+  }
 
   protected final JsonOutput json() {
     return new JsonOutput(

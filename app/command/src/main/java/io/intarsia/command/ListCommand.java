@@ -67,15 +67,9 @@ final class ListCommand extends LibraryCommand {
 
   private int listRemoved(Library library) throws IOException {
     List<VersionSummary> versions = library.removed(null);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        VersionsReport.json(json, versions);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        VersionsReport.removed(text, versions);
-      }
-    }
+    printResult(
+        json -> VersionsReport.json(json, versions),
+        text -> VersionsReport.removed(text, versions));
     return ExitStatus.DONE;
   }
 

@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
@@ -27,11 +26,7 @@ final class LockCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     library.lock(name.get(), reason.orNull(), mine.get());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", name.get()).put("locked", true).endObject();
-      }
-    }
+    printIfJson(json -> json.object().put("image", name.get()).put("locked", true).endObject());
     return ExitStatus.DONE;
   }
 }

@@ -3,8 +3,6 @@ package io.intarsia.command;
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -88,15 +86,7 @@ final class PackagesCommand extends LibraryCommand {
     } else {
       add(report, library, image.get());
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        report.text(text);
-      }
-    }
+    printResult(report::json, report::text);
     return ExitStatus.DONE;
   }
 

@@ -2,8 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.ProvenanceReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ProvenanceNode;
 import io.intarsia.library.reference.ImageReference;
@@ -20,15 +18,8 @@ final class ProvenanceCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     ProvenanceNode root = library.provenance(image.get());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        ProvenanceReport.json(json, root);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        ProvenanceReport.text(text, root);
-      }
-    }
+    printResult(
+        json -> ProvenanceReport.json(json, root), text -> ProvenanceReport.text(text, root));
     return ExitStatus.DONE;
   }
 }

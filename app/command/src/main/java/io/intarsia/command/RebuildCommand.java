@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
@@ -25,11 +24,7 @@ final class RebuildCommand extends LibraryCommand {
       case index -> library.rebuildIndex(program.progress());
       case catalog -> library.rebuildCatalog();
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("rebuilt", target.get().name()).endObject();
-      }
-    }
+    printIfJson(json -> json.object().put("rebuilt", target.get().name()).endObject());
     return ExitStatus.DONE;
   }
 

@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
@@ -18,11 +17,8 @@ final class RenameCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     library.rename(oldName.get(), newName.get());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", newName.get()).put("renamedFrom", oldName.get()).endObject();
-      }
-    }
+    printIfJson(json ->
+        json.object().put("image", newName.get()).put("renamedFrom", oldName.get()).endObject());
     return ExitStatus.DONE;
   }
 }

@@ -2,9 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
@@ -36,15 +34,9 @@ final class ResizeCommand extends LibraryCommand {
       images.resize(live.get(), size.get());
       resized = images.find(live.get());
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        LiveCommand.json(json, resized);
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text.line(resized.name() + ": " + Sizes.text(resized.virtualBytes()));
-      }
-    }
+    printReport(
+        json -> LiveCommand.json(json, resized),
+        text -> text.line(resized.name() + ": " + Sizes.text(resized.virtualBytes())));
     return ExitStatus.DONE;
   }
 }

@@ -146,15 +146,7 @@ public final class SearchCommand extends LibraryCommand {
             report.add(version, installed);
           }
         });
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else {
-      try (TextOutput out = text()) {
-        report.text(out);
-      }
-    }
+    printResult(report::json, report::text);
     return ExitStatus.DONE;
   }
 

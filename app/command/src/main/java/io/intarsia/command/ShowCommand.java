@@ -2,8 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.ShowReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -32,15 +30,9 @@ final class ShowCommand extends LibraryCommand {
     InstalledSoftware software =
         library.software(new ImageReference(version.image(), version.version()));
     ImageSummary owned = library.image(version.image());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        ShowReport.json(json, details, software, owned);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        ShowReport.text(text, details, software, owned);
-      }
-    }
+    printResult(
+        json -> ShowReport.json(json, details, software, owned),
+        text -> ShowReport.text(text, details, software, owned));
     return ExitStatus.DONE;
   }
 }

@@ -2,8 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
@@ -30,15 +28,9 @@ final class TakeOverCommand extends LibraryCommand {
       images.takeOver(live.get());
       taken = images.find(live.get());
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        LiveCommand.json(json, taken);
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text.line(taken.name() + ": moved to this host, resuming from " + taken.base());
-      }
-    }
+    printReport(
+        json -> LiveCommand.json(json, taken),
+        text -> text.line(taken.name() + ": moved to this host, resuming from " + taken.base()));
     return ExitStatus.DONE;
   }
 }

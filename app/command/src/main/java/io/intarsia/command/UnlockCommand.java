@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
 import java.io.IOException;
 
@@ -16,11 +15,7 @@ final class UnlockCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     library.setLocked(name.get(), false);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", name.get()).put("locked", false).endObject();
-      }
-    }
+    printIfJson(json -> json.object().put("image", name.get()).put("locked", false).endObject());
     return ExitStatus.DONE;
   }
 }

@@ -58,7 +58,7 @@ final class CommitFileCommand extends CommitCommand {
         DirectoryFile.of(live.get()).commit(library, request, program.progress());
     result.notes().forEach(program::note);
     new DefaultVersion(library).after(result).forEach(program::note);
-    print(result);
+    printVersion(result);
     return ExitStatus.of(result);
   }
 }

@@ -4,7 +4,6 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
-import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 final class EditCommand extends LibraryCommand {
   private static final String END_OF_NAMES = "--";
@@ -237,24 +235,8 @@ final class EditCommand extends LibraryCommand {
           && program.streams().errIsTerminal()) { // scripts use edit just to read images
         program.note("nothing changed; no version was created");
       }
-      print(result);
+      printVersion(result);
       return gate.status(ExitStatus.of(result));
-    }
-  }
-
-  private void print(@Nullable CheckInResult result) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        if (result == null) {
-          json.none();
-        } else {
-          CheckInReport.json(json, result);
-        }
-      }
-    } else if (result != null) {
-      try (TextOutput text = report()) {
-        CheckInReport.text(text, result);
-      }
     }
   }
 

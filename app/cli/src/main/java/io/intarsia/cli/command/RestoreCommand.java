@@ -9,8 +9,6 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
@@ -139,15 +137,7 @@ final class RestoreCommand extends LibraryCommand {
         new Restore(library, virsh, program.streams().environment(), program.progress())
             .run(request);
     RestoreReport report = new RestoreReport(restored, virsh.uri());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        report.text(text, program::storeDirectory);
-      }
-    }
+    printResult(report::json, text -> report.text(text, program::storeDirectory));
     if (restored.startError() != null) {
       program.note(report.startFailure());
       return ExitStatus.FAILED;

@@ -163,15 +163,7 @@ final class ScanCommand extends LibraryCommand {
     });
     tally.report(library, "", program::note);
     read.unread().forEach(report::addGap);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else {
-      try (TextOutput text = text()) {
-        report.text(text, versions.size() > 1);
-      }
-    }
+    printResult(report::json, text -> report.text(text, versions.size() > 1));
     return status(!report.isEmpty(), report.isComplete());
   }
 

@@ -139,15 +139,7 @@ final class TransferCommand extends LibraryCommand {
       }
     }
     double seconds = (System.nanoTime() - start) / 1e9;
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json(json, results, seconds);
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text(text, results);
-      }
-    }
+    printReport(json -> json(json, results, seconds), text -> text(text, results));
     return ExitStatus.DONE;
   }
 
