@@ -88,6 +88,7 @@ completion bash
 --store $stage/store remove again@1
 --store $stage/store gc
 --store $stage/store verify
+training-backup $stage/backups $stage/first.raw
 --store $stage/sealed --key-file $stage/key init --encrypt
 --store $stage/sealed --key-file $stage/key checkin $stage/first.raw rehearsal
 --store $stage/sealed --key-file $stage/key --json checkin $stage/second.raw rehearsal

@@ -12,6 +12,9 @@ import java.nio.file.Path;
  * discarded, and failures are logged but do not stop the run.
  */
 public final class TrainingRun {
+  /** Starts a line that names the store and the image for {@link TrainingBackup}. */
+  private static final String BACKUP = "training-backup";
+
   private TrainingRun() {}
 
   /** Takes the path of the command file as its only argument. */
@@ -23,8 +26,18 @@ public final class TrainingRun {
         new Streams(
             own.in(), OutputStream.nullOutputStream(), own.err(), false, false, own.environment());
     for (String line : Files.readAllLines(Path.of(args[0]))) {
-      int status = Main.run(line.split("\t", -1), streams);
+      String[] words = line.split("\t", -1);
+      String status = words[0].equals(BACKUP) ? backUp(words) : "" + Main.run(words, streams);
       own.err().println(status + " " + line);
+    }
+  }
+
+  private static String backUp(String[] words) {
+    try {
+      TrainingBackup.run(Path.of(words[1]), Path.of(words[2]));
+      return "0";
+    } catch (IOException e) {
+      return e.toString();
     }
   }
 }
