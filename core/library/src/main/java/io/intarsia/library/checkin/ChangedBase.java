@@ -50,7 +50,7 @@ final class ChangedBase {
   /** The base as {@link #keeping} found it in the catalog. */
   private @Nullable Version inCatalog;
 
-  private List<ByteSource> reread = List.of();
+  private boolean rereads;
 
   /**
    * @param manifest the base version's image manifest
@@ -70,13 +70,9 @@ final class ChangedBase {
     this.version = version;
   }
 
-  /**
-   * Takes the unchanged data that has to be read from the new disks instead of the store.
-   *
-   * @param whole all new disks, valid at every offset; empty to use the store
-   */
-  ChangedBase rereading(List<ByteSource> whole) {
-    reread = whole;
+  /** Sets whether the new disks also supply unchanged data; see {@link BaseDisk#rereads}. */
+  ChangedBase rereading(boolean value) {
+    rereads = value;
     return this;
   }
 
@@ -203,7 +199,7 @@ final class ChangedBase {
         reader,
         known,
         workspace.store().header().chunkSize(),
-        !reread.isEmpty());
+        rereads);
   }
 
   /** Finds the parts of the disks that are unchanged and need not be planned. */
@@ -231,7 +227,7 @@ final class ChangedBase {
             opened.add(disk.open("stored disk", reader));
           }
           // A disk without a base only fills its part of the address space.
-          before.add(disk == null ? disks.get(i).bytes() : before(i, opened.getLast()));
+          before.add(disk == null ? disks.get(i).bytes() : opened.getLast());
         }
         return new KeptImage(reader::readObject, layout, JoinedDisks.of(before), changed)
             .compare(surveyed);
@@ -241,14 +237,6 @@ final class ChangedBase {
         }
       }
     };
-  }
-
-  /** A disk as it was in the base. */
-  private ByteSource before(int disk, ByteSource stored) {
-    GivenMachine.Changes known = disks.get(disk).changes();
-    return reread.isEmpty() || known == null
-        ? stored
-        : new PatchedDisk(reread.get(disk), stored, known.ranges());
   }
 
   /** Returns null if there are too many ranges. */

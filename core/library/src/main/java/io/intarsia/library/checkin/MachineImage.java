@@ -125,7 +125,7 @@ final class MachineImage implements DiskImage {
     return base == null || opened.isEmpty()
         ? null
         : new ChangedBase(workspace, Fingerprint.parse(base), machine.disks(), null)
-            .rereading(rereads ? disks() : List.of());
+            .rereading(rereads);
   }
 
   @Override

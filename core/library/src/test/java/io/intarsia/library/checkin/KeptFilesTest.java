@@ -48,6 +48,8 @@ class KeptFilesTest {
           for f in $(seq 1 %d); do seq $d $((d + f * f * 3)) > d$d/$f; done
           ln d$d/1 d$d/below/1; ln d$d/2 d1/two-$d; ln -s ../$d d$d/below/link
         done
+        mkdir -p plain/broken plain/intact; seq 9 > plain/broken/file; seq 8 > plain/intact/file
+        ln -s $(seq -s / 50) slow-link
         seq 1 300000 > large; cd ..; truncate -s 48M disk; mke2fs -q -t ext4 -b %d -d tree disk
         """
             .formatted(DIRECTORIES, FILES, BLOCK));
@@ -124,6 +126,38 @@ class KeptFilesTest {
     checkIn(
         store, base, disks.resolve("disk"), after, Long.parseLong(block.strip()) * BLOCK, isRead);
     assertThat(isRead).isFalse();
+  }
+
+  @Test
+  void damageDoesNotCauseAFullListing() throws IOException {
+    Path store = disks.resolve("damage");
+    Path after = disks.resolve("damaged");
+    String base = create(store, disks.resolve("disk"));
+    // A directory loses its only block, and an unused inode looks like a directory without extents.
+    Shell.run(
+        disks,
+        """
+        cp disk damaged
+        debugfs -w -f - damaged > /dev/null 2>&1 <<END
+        zap_block -f plain/broken -p 7 0
+        set_inode_field plain/intact/file mtime 1000000000
+        set_inode_field <3000> mode 040755
+        set_inode_field <3000> links_count 2
+        set_inode_field <3000> size 4096
+        set_inode_field <3000> block[0] 4000000000
+        END
+        """);
+    String file = Shell.run(disks, "debugfs -R 'blocks slow-link' disk 2>&1 | tail -1");
+
+    AtomicBoolean isRead = new AtomicBoolean();
+    long watched = Long.parseLong(file.strip()) * BLOCK;
+    String id = checkIn(store, base, disks.resolve("disk"), after, watched, isRead);
+
+    assertThat(isRead).as("the target of an unchanged link").isFalse();
+    Path judge = disks.resolve("damage-judge");
+    assertThat(disk(new Stored(store, id)).partitions())
+        .isEqualTo(disk(new Stored(judge, create(judge, after))).partitions());
+    assertThat(digest(store)).isEqualTo(digest(judge));
   }
 
   private static String create(Path store, Path disk) throws IOException {

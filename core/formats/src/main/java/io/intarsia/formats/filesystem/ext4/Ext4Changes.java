@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystemChanges;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +35,9 @@ final class Ext4Changes implements FileSystemChanges {
       if (!inodes.find()) {
         return null;
       }
-      new NameSearch(now, states, inodes.links()).run();
+      new NameSearch(now, before.source(), states, inodes.links()).run();
       return new Ext4Changes(states);
-    } catch (MalformedException e) {
+    } catch (MalformedException | UnsupportedException e) {
       return null;
     }
   }
@@ -70,6 +71,11 @@ final class Ext4Changes implements FileSystemChanges {
   @Override
   public boolean isSame(long inode) {
     return !states.has(inode, InodeStates.CHANGED | InodeStates.CHANGED_BELOW);
+  }
+
+  @Override
+  public boolean hasSameNames(long directory) {
+    return !states.has(directory, InodeStates.CHANGED);
   }
 
   @Override

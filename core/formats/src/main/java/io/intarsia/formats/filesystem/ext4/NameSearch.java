@@ -2,9 +2,14 @@ package io.intarsia.formats.filesystem.ext4;
 
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.EntryNames;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +22,7 @@ import java.util.Set;
  */
 final class NameSearch {
   private final Volume volume;
+  private final ByteSource before;
   private final InodeStates states;
   private final InodeBlocks blocks;
   private final InodeTables tables;
@@ -24,25 +30,33 @@ final class NameSearch {
   private final Set<Long> read = new HashSet<>();
   private final ArrayDeque<Long> found = new ArrayDeque<>();
 
-  /** Takes the link counts of the changed inodes that are in use. */
-  NameSearch(Volume volume, InodeStates states, Map<Long, Integer> links) {
+  /**
+   * Takes the earlier state of the file system, and the link counts of the changed inodes that are
+   * in use.
+   */
+  NameSearch(Volume volume, ByteSource before, InodeStates states, Map<Long, Integer> links) {
     this.volume = volume;
     this.states = states;
     this.blocks = new InodeBlocks(volume);
     this.tables = new InodeTables(volume);
+    this.before = before;
     this.missing = new HashMap<>(links);
   }
 
   /** Marks them. */
   void run() throws IOException {
     missing.remove((long) ROOT_INO);
-    for (long inode : Set.copyOf(missing.keySet())) {
-      if (states.has(inode, InodeStates.DIRECTORY)) {
-        RawInode directory = volume.inode(inode);
+    Set<Long> directories = new HashSet<>(missing.keySet());
+    directories.removeIf(inode -> !states.has(inode, InodeStates.DIRECTORY));
+    for (long inode : directories) {
+      long parent = parent(volume.inode(inode));
+      if (parent != 0) { // or else it is searched by name, like a file
         missing.remove(inode);
-        mark(parent(directory));
-        names(inode, directory.bytes(), 0);
+        mark(parent);
       }
+    }
+    for (long inode : directories) {
+      names(inode, volume.inode(inode).bytes(), 0);
     }
     if (states.has(ROOT_INO, InodeStates.CHANGED)) {
       names(ROOT_INO, volume.inode(ROOT_INO).bytes(), 0);
@@ -55,7 +69,14 @@ final class NameSearch {
       tables.visit(group, this::look);
     }
     while (!found.isEmpty()) {
-      mark(parent(volume.inode(found.pop())));
+      long inode = found.pop();
+      if (!directories.contains(inode)) {
+        long parent = parent(volume.inode(inode));
+        if (parent == 0) {
+          throw volume.malformed("directory inode " + inode + ": no parent");
+        }
+        mark(parent);
+      }
     }
   }
 
@@ -81,30 +102,39 @@ final class NameSearch {
     if (!read.add(directory)) {
       return;
     }
-    boolean all =
-        blocks.visit(
-            table,
-            at,
-            (first, count, isData) -> {
-              for (int i = 0; i < count && isData; i++) {
-                names(directory, volume.block(first + i, "directory block"));
-              }
-            });
-    if (!all) {
-      throw volume.malformed("directory inode " + directory + ": invalid block map");
+    // The earlier state is stored with its metadata together; on a VM, each block is a round trip.
+    // The page cache is bypassed, because it would fetch the file data around the block as well.
+    boolean isChanged = states.has(directory, InodeStates.CHANGED);
+    ByteSource source = isChanged ? volume.source() : before;
+    try {
+      byte[] bytes = Arrays.copyOfRange(table, at, at + volume.superblock().inodeSize());
+      FileMap.visit(
+          volume,
+          RawInode.parse(directory, bytes, volume.superblock()),
+          (_, first, count, written) -> {
+            for (long i = 0; i < count && written; i++) {
+              names(directory, source.read((first + i) * volume.blockSize(), volume.blockSize()));
+            }
+          });
+    } catch (MalformedException | UnsupportedException e) {
+      // A changed directory is listed anyway, which reports the damage.
+      if (!isChanged) {
+        throw e;
+      }
     }
   }
 
-  private void names(long directory, byte[] block) throws IOException {
+  /** Like a listing, this skips the rest of a block after a bad entry. */
+  private void names(long directory, byte[] block) {
     int at = 0;
     while (at < block.length) {
       int length = block.length - at < DE_NAME ? 0 : LittleEndian.u16(block, at + DE_REC_LEN);
       if (length < DE_NAME || length > block.length - at) {
-        throw volume.malformed("directory inode " + directory + ": bad entry");
+        return;
       }
       long inode = LittleEndian.u32(block, at + DE_INODE);
       Integer left = inode == 0 ? null : missing.get(inode);
-      if (left != null) {
+      if (left != null && !isDots(block, at)) {
         mark(directory);
         if (left == 1) {
           missing.remove(inode);
@@ -116,6 +146,12 @@ final class NameSearch {
     }
   }
 
+  /** Whether the entry at an offset is {@code .} or {@code ..}. */
+  private static boolean isDots(byte[] block, int at) {
+    int end = at + DE_NAME + (block[at + DE_NAME_LEN] & 0xFF);
+    return end <= block.length && EntryNames.isDots(Arrays.copyOfRange(block, at + DE_NAME, end));
+  }
+
   /** Notes that something below a directory changed; its own parent is still to be marked. */
   private void mark(long directory) {
     if (!states.has(directory, InodeStates.CHANGED_BELOW)) {
@@ -124,7 +160,7 @@ final class NameSearch {
     }
   }
 
-  /** The target of the second entry, {@code ..}; the root is its own parent. */
+  /** The target of the second entry, {@code ..}; 0 if it is damaged. The root is its own parent. */
   private long parent(RawInode directory) throws IOException {
     long[] parent = {0};
     blocks.visit(
@@ -134,14 +170,11 @@ final class NameSearch {
           if (isData && count > 0 && parent[0] == 0) {
             byte[] block = volume.block(first, "directory block");
             int second = LittleEndian.u16(block, DE_REC_LEN);
-            if (second <= block.length - DE_NAME) {
+            if (second <= block.length - DE_NAME && isDots(block, second)) {
               parent[0] = LittleEndian.u32(block, second + DE_INODE);
             }
           }
         });
-    if (parent[0] < 1 || parent[0] > volume.superblock().inodesCount()) {
-      throw volume.malformed("directory inode " + directory.number() + ": no parent");
-    }
-    return parent[0];
+    return parent[0] > volume.superblock().inodesCount() ? 0 : parent[0];
   }
 }

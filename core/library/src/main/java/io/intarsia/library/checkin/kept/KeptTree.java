@@ -66,7 +66,8 @@ final class KeptTree {
     while (!common.isEmpty()) {
       Both directory = common.pop();
       Map<ByteBuffer, Long> names = names(now, directory.now);
-      Map<ByteBuffer, Long> oldNames = names(before, directory.before);
+      Map<ByteBuffer, Long> oldNames =
+          changes.hasSameNames(directory.now.number()) ? names : names(before, directory.before);
       DirectoryObject.read(
           objects, directory.stored, entry -> take(directory, entry, names, oldNames));
       if (entries > MAX_ENTRIES) {
@@ -88,13 +89,17 @@ final class KeptTree {
 
   static Map<ByteBuffer, Long> names(FileSystem fs, Inode directory) throws IOException {
     Map<ByteBuffer, Long> names = new HashMap<>();
-    fs.list(
-        directory,
-        (name, number) -> {
-          if (names.put(ByteBuffer.wrap(name), number) != null) {
-            throw new MalformedException(fs.type(), "a directory contains a duplicate name");
-          }
-        });
+    boolean[] repeats = {false};
+    try {
+      fs.list(
+          directory,
+          (name, number) -> repeats[0] |= names.put(ByteBuffer.wrap(name), number) != null);
+    } catch (MalformedException e) {
+      // The plan lists this directory too, finds the same entries, and reports the damage.
+    }
+    if (repeats[0]) {
+      throw new MalformedException(fs.type(), "a directory contains a duplicate name");
+    }
     return names;
   }
 
@@ -130,8 +135,12 @@ final class KeptTree {
   }
 
   private static @Nullable Inode directory(FileSystem fs, long number) throws IOException {
-    Inode inode = fs.inode(number);
-    return inode.type() == FileType.DIRECTORY ? inode : null;
+    try {
+      Inode inode = fs.inode(number);
+      return inode.type() == FileType.DIRECTORY ? inode : null;
+    } catch (MalformedException e) {
+      return null;
+    }
   }
 
   /** Counts the contents of a stored directory that was deleted or moved. */
