@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 /**
  * The comma-separated options of {@code mount -o} and fstab. Later options override earlier ones.
  */
-final class MountOptions {
+record MountOptions(List<String> words) {
   /** Options that mount(8) handles itself, or that are always in effect here. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of(
@@ -28,12 +28,6 @@ final class MountOptions {
           "user",
           "users",
           "_netdev");
-
-  private final List<String> words;
-
-  private MountOptions(List<String> words) {
-    this.words = words;
-  }
 
   /**
    * @throws TypeConversionException if an option is unknown

@@ -15,15 +15,9 @@ import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 
-final class OpenApi {
+record OpenApi(JsonGenerator json) {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
   private static final String ERROR = "answer.error";
-
-  private final JsonGenerator json;
-
-  private OpenApi(JsonGenerator json) {
-    this.json = json;
-  }
 
   static String document() throws IOException {
     StringWriter text = new StringWriter();

@@ -14,21 +14,13 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.Fields;
 
 /** Lists the images that a project owns or has accepted, with filters. */
-final class ImageList {
+record ImageList(GlanceCall call, Fields query) {
   private static final int MAX_LIMIT = 1000;
   private static final Set<String> CONTROLS =
       Set.of("limit", "marker", "sort", "sort_key", "sort_dir", "member_status", "visibility");
   private static final Set<String> VISIBILITIES =
       Set.of("all", "public", "private", "shared", "community");
   private static final Set<String> STATUSES = Set.of("all", "pending", "accepted", "rejected");
-
-  private final GlanceCall call;
-  private final Fields query;
-
-  private ImageList(GlanceCall call, Fields query) {
-    this.call = call;
-    this.query = query;
-  }
 
   static void run(GlanceCall call) throws IOException {
     new ImageList(call, Request.extractQueryParameters(call.request())).answer();

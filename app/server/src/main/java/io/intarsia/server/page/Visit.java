@@ -22,58 +22,9 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /** One page request: its parameters, the library with the user's permissions, and the response. */
-public final class Visit {
+public record Visit(Request request, Response response, Map<String, String> parts, Library library, Principal user, Jobs jobs, Uploads uploads) {
   private static final int MAX_FIELDS = 200;
   private static final int MAX_FORM_BYTES = 1 << 16;
-
-  private final Request request;
-  private final Response response;
-  private final Map<String, String> parts;
-  private final Library library;
-  private final Principal user;
-  private final Jobs jobs;
-  private final Uploads uploads;
-
-  Visit(
-      Request request,
-      Response response,
-      Map<String, String> parts,
-      Library library,
-      Principal user,
-      Jobs jobs,
-      Uploads uploads) {
-    this.request = request;
-    this.response = response;
-    this.parts = parts;
-    this.library = library;
-    this.user = user;
-    this.jobs = jobs;
-    this.uploads = uploads;
-  }
-
-  Request request() {
-    return request;
-  }
-
-  Response response() {
-    return response;
-  }
-
-  public Library library() {
-    return library;
-  }
-
-  public Principal user() {
-    return user;
-  }
-
-  public Jobs jobs() {
-    return jobs;
-  }
-
-  Uploads uploads() {
-    return uploads;
-  }
 
   public String part(String name) {
     return parts.getOrDefault(name, "");

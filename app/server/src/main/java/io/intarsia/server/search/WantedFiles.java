@@ -14,17 +14,9 @@ import java.util.List;
 import java.util.Objects;
 
 /** A file query: by name, SHA-256 or words in the content. */
-final class WantedFiles {
+record WantedFiles(SearchQuery query, PathRanking ranking) {
   /** Matches any byte in a key, because URLs hold only UTF-8. */
   private static final String ANY_BYTE = "\uFFFD";
-
-  private final SearchQuery query;
-  private final PathRanking ranking;
-
-  private WantedFiles(SearchQuery query, PathRanking ranking) {
-    this.query = query;
-    this.ranking = ranking;
-  }
 
   /** Matches a SHA-256 in all versions, or else a name in default versions. */
   static WantedFiles named(SearchText text) {

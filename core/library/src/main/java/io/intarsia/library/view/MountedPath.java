@@ -7,22 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A file or directory of a version, together with the file systems that are mounted below it. */
-public final class MountedPath {
-  private final TreePath path;
-  private final Named fileSystem;
-  private final MountTable mounts;
-  private final @Nullable String problem;
-
+/**
+ * A file or directory of a version, together with the file systems that are mounted below it.
+ * 
+ * @param path its position in its own file system
+ * @param problem why the guest may see other files here than the version shows; null if it does not
+ */
+public record MountedPath(TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {
   /** A mount point whose files are not shown, with the reason as a complete clause. */
   public record Problem(byte[] path, String reason) {}
-
-  MountedPath(TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {
-    this.path = path;
-    this.fileSystem = fileSystem;
-    this.mounts = mounts;
-    this.problem = problem;
-  }
 
   /** The root of a file system in which nothing is mounted. */
   public static MountedPath top(Named fileSystem) {
@@ -35,15 +28,6 @@ public final class MountedPath {
     return top(new Named("", fileSystem));
   }
 
-  /** Its position in its own file system. */
-  public TreePath path() {
-    return path;
-  }
-
-  public Named fileSystem() {
-    return fileSystem;
-  }
-
   public DirectoryEntry entry() {
     return path.entry();
   }
@@ -51,11 +35,6 @@ public final class MountedPath {
   /** The path that listings print. */
   public byte[] shown() {
     return path.shown();
-  }
-
-  /** Why the guest may see other files here than the version shows; null if it does not. */
-  public @Nullable String problem() {
-    return problem;
   }
 
   /** The problem of exactly this mount point, ignoring those above it. */

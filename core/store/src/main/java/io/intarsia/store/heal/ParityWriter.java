@@ -4,19 +4,12 @@ import io.intarsia.store.blob.BlobWriter;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/** Writes a pack and computes its parity. */
-final class ParityWriter implements BlobWriter {
-  private final BlobWriter pack;
-  private final ParityEncoder measuring;
-  private final Consumer<ParityEncoder> committed;
-
-  /** Passes the parity to {@code committed} once the pack is committed. */
-  ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed) {
-    this.pack = pack;
-    this.measuring = measuring;
-    this.committed = committed;
-  }
-
+/**
+ * Writes a pack and computes its parity.
+ * 
+ * <p>Passes the parity to {@code committed} once the pack is committed.
+ */
+record ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed) implements BlobWriter {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     pack.write(bytes, offset, length);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * Mounts without root through {@code fusermount3}, which returns the open device over a socket. It
  * is spawned directly, because the JDK's child processes inherit no descriptors.
  */
-final class Fusermount {
+record Fusermount(Native system) {
   private static final String PROGRAM = "fusermount3";
 
   /** Where the program finds its end of the socket. */
@@ -26,12 +26,6 @@ final class Fusermount {
   private static final int MAX_FILE_ACTIONS = 256;
   private static final int MAX_MESSAGE = 4096;
   private static final int ENOENT = 2;
-
-  private final Native system;
-
-  private Fusermount(Native system) {
-    this.system = system;
-  }
 
   /** Returns the open device. */
   static int mount(Native system, Path directory, Mount.Options options) throws IOException {

@@ -5,20 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** A source padded with zeros. */
-final class ExtendedSource implements ByteSource {
-  private final ByteSource source;
-  private final long size;
-
-  ExtendedSource(ByteSource source, long size) {
-    this.source = source;
-    this.size = size;
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
+record ExtendedSource(ByteSource source, long size) implements ByteSource {
   @Override
   public String description() {
     return source.description();

@@ -8,15 +8,7 @@ import java.io.IOException;
  * A layer combined with the layers below it. Reads need no lock: bits are set after the data is
  * written and never cleared, and lower layers are immutable. A racing read sees old or new bytes.
  */
-final class LayeredSource implements ByteSource {
-  private final Layer layer;
-  private final ByteSource below;
-
-  LayeredSource(Layer layer, ByteSource below) {
-    this.layer = layer;
-    this.below = below;
-  }
-
+record LayeredSource(Layer layer, ByteSource below) implements ByteSource {
   @Override
   public long size() {
     return layer.size();

@@ -8,19 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The data of a file or link. Lazy and stateless, so opening it is cheap. */
-final class FileContent implements ByteSource {
-  private final Volume volume;
-  private final Subvolumes subvolumes;
-  private final CompressedExtents compressed;
-  private final Inode inode;
-
-  FileContent(Volume volume, Subvolumes subvolumes, CompressedExtents compressed, Inode inode) {
-    this.volume = volume;
-    this.subvolumes = subvolumes;
-    this.compressed = compressed;
-    this.inode = inode;
-  }
-
+record FileContent(Volume volume, Subvolumes subvolumes, CompressedExtents compressed, Inode inode) implements ByteSource {
   @Override
   public long size() {
     return inode.size();

@@ -11,20 +11,12 @@ import java.util.Arrays;
  * Lists a directory. Each of its items has heads of entries at its start, and their names from its
  * end downwards. Format 3.6 pads names with zeros.
  */
-final class DirectoryReader {
+record DirectoryReader(Volume volume, EntryVisitor visitor) {
   private static final int HEAD_SIZE = 16;
   private static final int HEAD_OBJECT = 4;
   private static final int HEAD_NAME = 12;
   private static final int HEAD_STATE = 14;
   private static final int VISIBLE = 1 << 2;
-
-  private final Volume volume;
-  private final EntryVisitor visitor;
-
-  private DirectoryReader(Volume volume, EntryVisitor visitor) {
-    this.volume = volume;
-    this.visitor = visitor;
-  }
 
   /** Visits all entries but {@code .} and {@code ..}. */
   static void list(Tree tree, long directory, EntryVisitor visitor) throws IOException {

@@ -5,8 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the inode numbers of one file system to content numbers, and records where its names begin.
+ * 
+ * @param root the root's number in {@link FileNames}, or none where no file is listed
  */
-public final class ContentOfInode {
+public record ContentOfInode(LongIntMap map, int root) {
   /** What {@link #get} returns for an inode whose bytes could not be planned. */
   public static final int NONE = LongIntMap.ABSENT;
 
@@ -15,22 +17,9 @@ public final class ContentOfInode {
 
   private static final Absence[] ABSENCES = Absence.values();
 
-  private final LongIntMap map;
-  private final int root;
-
-  ContentOfInode(LongIntMap map, int root) {
-    this.map = map;
-    this.root = root;
-  }
-
   /** For a file system whose files are not listed. */
   static ContentOfInode none() {
     return new ContentOfInode(new LongIntMap(), FileNames.NONE);
-  }
-
-  /** The root's number in {@link FileNames}, or none where no file is listed. */
-  public int root() {
-    return root;
   }
 
   /** The content's number, or {@link #NONE}. */
