@@ -5,14 +5,12 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.NoSuchElementException;
 
 /**
  * C library calls that the JDK lacks. All share one {@code long f(long, long, long, long)} handle,
@@ -168,8 +166,7 @@ final class Linux {
   }
 
   private static MemorySegment symbol(String name) {
-    SymbolLookup lookup = Linker.nativeLinker().defaultLookup();
-    return lookup.find(name).orElseThrow(() -> new NoSuchElementException(name));
+    return Linker.nativeLinker().defaultLookup().findOrThrow(name);
   }
 
   /**

@@ -22,7 +22,14 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /** One page request: its parameters, the library with the user's permissions, and the response. */
-public record Visit(Request request, Response response, Map<String, String> parts, Library library, Principal user, Jobs jobs, Uploads uploads) {
+public record Visit(
+    Request request,
+    Response response,
+    Map<String, String> parts,
+    Library library,
+    Principal user,
+    Jobs jobs,
+    Uploads uploads) {
   private static final int MAX_FIELDS = 200;
   private static final int MAX_FORM_BYTES = 1 << 16;
 

@@ -6,7 +6,6 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.util.NoSuchElementException;
 
 /**
  * The C library functions that create files relative to an open directory. They share one method
@@ -88,10 +87,7 @@ final class Posix implements AutoCloseable {
   private final MemorySegment data = arena.allocate(MAX_WRITE);
 
   private static MemorySegment symbol(String name) {
-    return Linker.nativeLinker()
-        .defaultLookup()
-        .find(name)
-        .orElseThrow(() -> new NoSuchElementException(name));
+    return Linker.nativeLinker().defaultLookup().findOrThrow(name);
   }
 
   /** Opens a directory by a path of this machine, following symbolic links. */

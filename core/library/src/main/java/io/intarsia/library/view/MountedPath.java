@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file or directory of a version, together with the file systems that are mounted below it.
- * 
+ *
  * @param path its position in its own file system
  * @param problem why the guest may see other files here than the version shows; null if it does not
  */
-public record MountedPath(TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {
+public record MountedPath(
+    TreePath path, Named fileSystem, MountTable mounts, @Nullable String problem) {
   /** A mount point whose files are not shown, with the reason as a complete clause. */
   public record Problem(byte[] path, String reason) {}
 

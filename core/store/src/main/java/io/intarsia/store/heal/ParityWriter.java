@@ -6,10 +6,11 @@ import java.util.function.Consumer;
 
 /**
  * Writes a pack and computes its parity.
- * 
+ *
  * <p>Passes the parity to {@code committed} once the pack is committed.
  */
-record ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed) implements BlobWriter {
+record ParityWriter(BlobWriter pack, ParityEncoder measuring, Consumer<ParityEncoder> committed)
+    implements BlobWriter {
   @Override
   public void write(byte[] bytes, int offset, int length) throws IOException {
     pack.write(bytes, offset, length);

@@ -8,7 +8,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
-import java.util.NoSuchElementException;
 
 /**
  * C library calls. All share one handle of six integers, because creating a handle takes tens of
@@ -36,10 +35,7 @@ final class Native implements AutoCloseable {
   private final MemorySegment errno = arena.allocate(ValueLayout.JAVA_INT);
 
   static MemorySegment function(String name) {
-    return Linker.nativeLinker()
-        .defaultLookup()
-        .find(name)
-        .orElseThrow(() -> new NoSuchElementException(name));
+    return Linker.nativeLinker().defaultLookup().findOrThrow(name);
   }
 
   /** Memory that lasts as long as this. */

@@ -10,7 +10,6 @@ public final class Refusal extends IOException {
   public static final int ENOENT = 2;
   public static final int EIO = 5;
   public static final int ENXIO = 6;
-  public static final int EAGAIN = 11;
   public static final int EEXIST = 17;
   public static final int ENOTDIR = 20;
   public static final int EISDIR = 21;

@@ -8,7 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The data of a file or link. Lazy and stateless, so opening it is cheap. */
-record FileContent(Volume volume, Subvolumes subvolumes, CompressedExtents compressed, Inode inode) implements ByteSource {
+record FileContent(Volume volume, Subvolumes subvolumes, CompressedExtents compressed, Inode inode)
+    implements ByteSource {
   @Override
   public long size() {
     return inode.size();

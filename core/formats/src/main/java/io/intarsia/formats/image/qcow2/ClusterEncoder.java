@@ -28,8 +28,7 @@ final class ClusterEncoder {
    */
   static byte @Nullable [] zlib(byte[] bytes, int offset, int length) {
     byte[] target = new byte[length];
-    Deflater deflater = new Deflater(ZLIB_LEVEL, true);
-    try {
+    try (Deflater deflater = new Deflater(ZLIB_LEVEL, true)) {
       int done = 0;
       for (int at = 0; at < length && done < length; at += SEGMENT_BYTES) {
         int before = Math.min(BEFORE_BYTES, at);
@@ -42,8 +41,6 @@ final class ClusterEncoder {
         done += deflater.deflate(target, done, length - done);
       }
       return deflater.finished() && done < length ? Arrays.copyOf(target, done) : null;
-    } finally {
-      deflater.end();
     }
   }
 

@@ -73,8 +73,7 @@ public final class VmdkStreamWriter {
     byte[] grain = new byte[GRAIN_BYTES];
     System.arraycopy(bytes, offset, grain, 0, length);
     byte[] packed = new byte[GRAIN_BYTES + VmdkLayout.SECTOR];
-    Deflater deflater = new Deflater(LEVEL);
-    try {
+    try (Deflater deflater = new Deflater(LEVEL)) {
       deflater.setInput(grain);
       deflater.finish();
       int size = 0;
@@ -82,8 +81,6 @@ public final class VmdkStreamWriter {
         size += deflater.deflate(packed, size, packed.length - size);
       }
       return Arrays.copyOf(packed, size);
-    } finally {
-      deflater.end();
     }
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the inode numbers of one file system to content numbers, and records where its names begin.
- * 
+ *
  * @param root the root's number in {@link FileNames}, or none where no file is listed
  */
 public record ContentOfInode(LongIntMap map, int root) {
