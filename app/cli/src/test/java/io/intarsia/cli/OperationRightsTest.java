@@ -32,6 +32,7 @@ import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -264,6 +265,10 @@ class OperationRightsTest {
         READER,
         "Library.similarity(List,boolean)",
         user -> user.library.similarity(List.of(SECRET), false));
+    of(
+        READER,
+        "RecoveryService.verify(ImageReference,Progress)",
+        user -> RecoveryService.of(user.library).verify(SECRET, SILENT));
     of(READER, "Library.software(ImageReference)", user -> user.library.software(SECRET));
     of(READER, "Library.provenance(ImageReference)", user -> user.library.provenance(SECRET));
     of(
@@ -1013,6 +1018,7 @@ class OperationRightsTest {
             Transfer.class,
             Contents.class,
             SpaceService.class,
+            RecoveryService.class,
             BackupRecords.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())

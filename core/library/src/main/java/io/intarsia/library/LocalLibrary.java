@@ -63,6 +63,8 @@ import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.maintenance.LibraryStats;
 import io.intarsia.library.maintenance.OptimizeLayout;
 import io.intarsia.library.maintenance.OptimizeResult;
+import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.maintenance.StoredRecovery;
 import io.intarsia.library.maintenance.VerifyLibrary;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
@@ -143,7 +145,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
-final class LocalLibrary implements Library, SpaceService.Provider {
+final class LocalLibrary implements Library, SpaceService.Provider, RecoveryService.Provider {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
@@ -315,6 +317,11 @@ final class LocalLibrary implements Library, SpaceService.Provider {
   @Override
   public SpaceService space() {
     return new StoredSpace(workspaces);
+  }
+
+  @Override
+  public RecoveryService recovery() {
+    return new StoredRecovery(workspaces);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceService;
@@ -68,6 +69,7 @@ public final class RemoteLibrary implements InvocationHandler {
               Library.class,
               LiveService.Provider.class,
               AccountService.Provider.class,
+              RecoveryService.Provider.class,
               SpaceService.Provider.class
             },
             this);
@@ -92,7 +94,12 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == AccountService.Provider.class) {
       return service(AccountService.class);
     }
-    if (Set.of(Transfer.class, Contents.class, BackupRecords.class, SpaceService.class)
+    if (Set.of(
+            Transfer.class,
+            Contents.class,
+            BackupRecords.class,
+            SpaceService.class,
+            RecoveryService.class)
         .contains(method.getReturnType())) {
       return service(method.getReturnType());
     }

@@ -9,6 +9,7 @@ import io.intarsia.library.checkin.GivenImage;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.progress.Progress;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The complete list of calls that a server accepts. Each entry exposes a method of {@link Library},
  * {@link LiveService}, {@link Transfer}, {@link Contents}, {@link BackupRecords}, {@link
- * SpaceService} or {@link AccountService}. The method's types determine how parameters and results
- * are transferred.
+ * SpaceService}, {@link RecoveryService} or {@link AccountService}. The method's types determine
+ * how parameters and results are transferred.
  */
 public final class Operations {
   private static final List<Operation> ALL =
@@ -151,6 +152,7 @@ public final class Operations {
           backups("backup-forget", "forget", String.class),
           Operation.of(SpaceService.class, "space-estimate", "estimate"),
           Operation.of(SpaceService.class, "space-measure", "measure", Progress.class),
+          recovery("verify-version", "verify", ImageReference.class, Progress.class),
           accounts("users", "accounts"),
           accounts("user-add", "addAccount", Account.class, String.class),
           accounts("user-change", "changeAccount", Account.class),
@@ -190,6 +192,10 @@ public final class Operations {
 
   private static Operation backups(String name, String method, Class<?>... parameters) {
     return Operation.of(BackupRecords.class, name, method, parameters);
+  }
+
+  private static Operation recovery(String name, String method, Class<?>... parameters) {
+    return Operation.of(RecoveryService.class, name, method, parameters);
   }
 
   private static Operation accounts(String name, String method, Class<?>... parameters) {

@@ -15,7 +15,12 @@ public record VerifyLibrary(Workspace workspace, Progress progress) {
   /** Verifies, and remembers what is damaged. */
   public VerifyResult run(VerifyRequest request) throws IOException {
     Set<PackId> suspects = KnownDamage.packs(workspace);
-    var checked = check(request, suspects);
+    return report(check(request, suspects), suspects);
+  }
+
+  /** Describes and remembers the result of a check that read the {@code suspects} in full. */
+  VerifyResult report(io.intarsia.store.verify.VerifyResult checked, Set<PackId> suspects)
+      throws IOException {
     DamageReport report = new DamageReport(checked, CatalogCheck.check(workspace));
     try (TouchedVersions touched = new TouchedVersions(workspace)) {
       report.describe(touched);

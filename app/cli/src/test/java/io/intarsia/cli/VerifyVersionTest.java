@@ -1,0 +1,85 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The images 'web' and 'twin' share their data; 'other' has its own. */
+class VerifyVersionTest {
+  @TempDir private Path home;
+  private Path pack;
+
+  @BeforeEach
+  void checkIn() throws IOException {
+    Run.good(home, "init");
+    checkIn("web", 1);
+    try (Stream<Path> files = Files.walk(home)) {
+      pack =
+          files
+              .filter(file -> file.toString().endsWith(".pack"))
+              .max(Comparator.comparingLong(file -> file.toFile().length()))
+              .orElseThrow();
+    }
+    checkIn("twin", 1);
+    checkIn("other", 2);
+  }
+
+  private void checkIn(String name, int seed) throws IOException {
+    byte[] disk = new byte[1 << 20];
+    new Random(seed).nextBytes(disk);
+    Run.good(home, "checkin", Files.write(home.resolve("disk.raw"), disk).toString(), name);
+  }
+
+  private void overwrite(int from, int to) throws IOException {
+    byte[] bytes = Files.readAllBytes(pack);
+    Arrays.fill(bytes, from, to, (byte) 0);
+    Files.write(pack, bytes);
+  }
+
+  private long lost(String name) {
+    return Run.json(home, "versions", name).findValue("lost").asLong();
+  }
+
+  @Test
+  void readsOnlyItsVersionAndMarksAllThatAreDamaged() throws IOException {
+    byte[] intact = Files.readAllBytes(pack);
+    overwrite(100_000, 900_000);
+    assertThat(Run.json(home, "verify", "other").get("readBytes").asLong())
+        .isBetween(1L << 20, 1_100_000L);
+    assertThat(lost("web")).isZero();
+
+    Run run = Run.at(home, "verify", "web@1");
+    assertThat(run.status()).isEqualTo(3);
+    assertThat(run.text()).contains("web@1", "--from").doesNotContain("twin");
+    assertThat(lost("web")).isPositive().isEqualTo(lost("twin"));
+    Run.good(home, "verify", "other");
+
+    Files.write(pack, intact);
+    Run.good(home, "verify", "web");
+    assertThat(lost("web")).isZero();
+  }
+
+  @Test
+  void reportsDamageThatParityHides() throws IOException {
+    overwrite(100_000, 100_016);
+    Run run = Run.at(home, "verify", "web");
+    assertThat(run.status()).isEqualTo(3);
+    assertThat(run.text()).contains("can be repaired from parity");
+  }
+
+  @Test
+  void reportsAMissingPack() throws IOException {
+    Files.delete(pack);
+    assertThat(Run.at(home, "verify", "web").status()).isEqualTo(3);
+    assertThat(lost("web")).isPositive();
+  }
+}

@@ -1,0 +1,27 @@
+package io.intarsia.library.maintenance;
+
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+
+/** Keeps single versions recoverable. */
+public interface RecoveryService {
+  /** Implemented by local and remote libraries. */
+  interface Provider {
+    RecoveryService recovery();
+  }
+
+  /** The service of a {@code Library}, a type that this package must not depend on. */
+  static RecoveryService of(AutoCloseable library) {
+    return ((Provider) library).recovery();
+  }
+
+  /** A version, and the damage that affects it; none if the version is intact. */
+  record Verified(String image, int version, VerifyResult result) {}
+
+  /**
+   * Reads and checks all that a version needs, and marks damage as a full verification does. Needs
+   * only the permission to read the image.
+   */
+  Verified verify(ImageReference version, Progress progress) throws IOException;
+}

@@ -1,0 +1,14 @@
+package io.intarsia.library.maintenance;
+
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.workspace.Workspaces;
+import java.io.IOException;
+
+/** The {@link RecoveryService} of a store that this process accesses directly. */
+public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
+  @Override
+  public Verified verify(ImageReference version, Progress progress) throws IOException {
+    return workspaces.call(workspace -> new VerifyVersion(workspace, progress).run(version));
+  }
+}
