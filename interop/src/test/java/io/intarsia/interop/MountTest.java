@@ -157,12 +157,27 @@ class MountTest {
     cli.good("checkin", disk, "theirs");
     cli.good("access", "theirs", "--owner", "bin");
     cli.good("access", "theirs", "--grant", "sys:read", "--grant", "@mail:read");
+    String ovf =
+        """
+        <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1" xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1">
+        <References><File ovf:id="f" ovf:href="vm.raw"/></References>
+        <DiskSection><Disk ovf:diskId="d" ovf:fileRef="f" ovf:capacity="4096"/></DiskSection></Envelope>
+        """;
+    Images.random(directory.resolve("vm.raw"), 8, 4096);
+    cli.good(
+        "checkin",
+        Files.writeString(directory.resolve("vm.ovf"), ovf),
+        "vm",
+        "--allow-backing",
+        directory);
+    cli.good("access", "vm", "--grant", "sys:read");
     Path shared = Files.createDirectory(directory.resolve("shared"));
     Cli.Running others = mounted(cli.start("mount", "--allow-other", shared));
     try {
       assertThat(readers(shared, "images/disk/1/files/p0/open")).isEqualTo("daemon bin sys games");
       assertThat(readers(shared, "images/disk/1/disk.raw")).isEmpty();
       assertThat(readers(shared, "live/live.raw")).isEmpty();
+      assertThat(readers(shared, "images/vm/1/files/attachments/vm.ovf")).isEqualTo("sys");
       assertThat(readers(shared, "images/theirs/1/disk.raw")).isEqualTo("bin sys games");
       assertThat(readers(shared, "images/theirs/1/files/p0/open")).isEqualTo("bin sys games");
     } finally {

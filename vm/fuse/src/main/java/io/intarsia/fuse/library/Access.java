@@ -69,6 +69,11 @@ record Access(
     return new Access(user, group, isForAll, isForAll || isOpen, readers, members);
   }
 
+  /** The same readers, with directories closed to all other users. */
+  Access closed() {
+    return new Access(owner, group, everybody, everybody, users, groups);
+  }
+
   private boolean isForAll(FileType type) {
     return everybody || (folders && type == FileType.DIRECTORY);
   }

@@ -17,6 +17,7 @@ import io.intarsia.library.tree.FileTree;
 import io.intarsia.library.tree.OpenTrees;
 import io.intarsia.library.tree.PathNumber;
 import io.intarsia.library.tree.StoredVersion;
+import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.live.LiveImages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,11 +80,17 @@ public final class LibraryFolder {
 
   /** One file system; a null partition means the root file system. */
   public Node files(ImageReference image, @Nullable String partition) throws IOException {
-    return root(trees.version(image).tree(partition), top);
+    return root(trees.version(image), partition, top);
   }
 
-  private static Node root(FileTree tree, Place place) {
-    return new StoredNode(tree, tree.root(), place.number());
+  /** Attachments hold a VM's keys and passwords, so they need the same permission as its disks. */
+  private static Node root(StoredVersion version, @Nullable String partition, Place place)
+      throws IOException {
+    FileTree tree = version.tree(partition);
+    StoredNode root = new StoredNode(tree, tree.root(), place.number());
+    return StoredFileSystems.ATTACHMENTS.equals(partition)
+        ? new FolderNode(place.with(() -> place.access().get().closed()), root::directory)
+        : root;
   }
 
   private static Node folder(Place place, Map<String, Node> nodes) {
@@ -166,7 +173,7 @@ public final class LibraryFolder {
         nodes.put(
             first,
             slash < 0
-                ? root(version.tree(name), below)
+                ? root(version, name, below)
                 : trees(below, version, names, around + first + "/"));
       }
     }
