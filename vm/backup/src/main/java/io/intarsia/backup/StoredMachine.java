@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param disks the stored disks, in the order of the version's disks
  * @param variables the UEFI variables, compressed with gzip; null for none
  * @param autostart whether the VM starts with its host
+ * @param deviceFiles the state of the TPM, and small CD-ROM images
  */
 public record StoredMachine(
     String definition,
@@ -35,7 +36,12 @@ public record StoredMachine(
     List<Disk> disks,
     byte @Nullable [] variables,
     boolean autostart,
-    Origin origin) {
+    Origin origin,
+    List<Attachment> deviceFiles) {
+  /** The maximum number of device files. */
+  public static final int MAX_DEVICE_FILES = 8;
+
+  private static final String DEVICE_FILE = "/(tpm2?-00\\.permall|cdrom-[a-z0-9]{1,20}\\.iso)";
   private static final String DEFINITION = "domain.xml";
   private static final String METADATA = "backup.xml";
   private static final String VARIABLES = "nvram.gz";
@@ -43,7 +49,7 @@ public record StoredMachine(
   /** A VM without autostart, of unknown origin. */
   public StoredMachine(
       String definition, String checkpoint, List<Disk> disks, byte @Nullable [] variables) {
-    this(definition, checkpoint, disks, variables, false, new Origin("", "", ""));
+    this(definition, checkpoint, disks, variables, false, new Origin("", "", ""), List.of());
   }
 
   /**
@@ -94,7 +100,37 @@ public record StoredMachine(
             disks,
             attachment(library, version, VARIABLES),
             root.get("autostart").equals("yes"),
-            new Origin(root.get("host"), root.get("consistency"), root.get("freeze")));
+            new Origin(root.get("host"), root.get("consistency"), root.get("freeze")),
+            deviceFiles(library, version));
+  }
+
+  private static List<Attachment> deviceFiles(Library library, VersionDetails version)
+      throws IOException {
+    List<Attachment> files = new ArrayList<>();
+    for (ListedFile file : version.attachments()) {
+      String path = new String(file.path(), StandardCharsets.UTF_8);
+      if (path.matches(DEVICE_FILE) && files.size() < MAX_DEVICE_FILES) {
+        byte[] bytes = attachment(library, version, path.substring(1));
+        if (bytes != null) {
+          files.add(new Attachment(path.substring(1), bytes));
+        }
+      }
+    }
+    return files;
+  }
+
+  /** The name of the device file with the image in a CD-ROM drive. */
+  public static String cdrom(String target) {
+    return "cdrom-" + target + ".iso";
+  }
+
+  /** The contents of a device file; null if the backup lacks it. */
+  public byte @Nullable [] deviceFile(String name) {
+    return deviceFiles.stream()
+        .filter(file -> file.name().equals(name))
+        .map(Attachment::bytes)
+        .findFirst()
+        .orElse(null);
   }
 
   private static Disk disk(Xml disk) {
@@ -143,7 +179,7 @@ public record StoredMachine(
           .set("fingerprint", disk.fingerprint)
           .set("backing", disk.backing);
     }
-    List<Attachment> files = new ArrayList<>();
+    List<Attachment> files = new ArrayList<>(deviceFiles);
     files.add(new Attachment(DEFINITION, (definition + "\n").getBytes(StandardCharsets.UTF_8)));
     files.add(new Attachment(METADATA, (metadata + "\n").getBytes(StandardCharsets.UTF_8)));
     if (variables != null) {

@@ -32,6 +32,12 @@ public record Directories(String uri, Map<String, String> environment) {
     return of("/var/lib", "XDG_CONFIG_HOME", ".config").resolve("libvirt/qemu/nvram");
   }
 
+  /** The parent of each emulated TPM's directory. */
+  public Path tpms() {
+    return of("/var/lib", "XDG_CONFIG_HOME", ".config")
+        .resolve(areOfSystem() ? "libvirt/swtpm" : "libvirt/qemu/swtpm");
+  }
+
   /** The default directory for disk images. */
   public Path images() {
     return of("/var/lib", "XDG_DATA_HOME", ".local/share").resolve("libvirt/images");

@@ -63,8 +63,12 @@ public record Restore(
       NewDisks disks = new NewDisks(library, live, hypervisor, request.disks());
       Places places = disks.places(identity.name(), machine);
       boolean hasVariables = Variables.areUsedBy(domain);
+      NewDeviceFiles devices =
+          NewDeviceFiles.of(machine, domain, identity.uuid(), places, hypervisor.directories());
+      devices.check(virsh, findings);
       Definition.Storage storage =
-          new Definition.Storage(places.disks(), hasVariables ? places.variables() : null);
+          new Definition.Storage(
+              places.disks(), hasVariables ? places.variables() : null, devices.media());
       Definition definition =
           Definition.of(domain.toString(), identity, storage, host, request.trusted());
       networks.check(Xml.parse(definition.text()), findings);
@@ -77,6 +81,7 @@ public record Restore(
           variables.write(undo.createFile(places.variables()));
         }
       }
+      devices.write(undo, progress::note);
       Restored.Server server = disks.make(version, places, undo, progress);
       undo.keepAll();
 

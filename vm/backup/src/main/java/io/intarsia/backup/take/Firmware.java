@@ -20,9 +20,6 @@ final class Firmware {
   static byte @Nullable [] variables(Xml definition, Directories directories, Progress progress)
       throws IOException {
     String vm = definition.text("name");
-    if (definition.first("devices/tpm") != null) {
-      progress.note("the state of its TPM is not backed up; keep the guest's recovery keys");
-    }
     if (definition.all("devices/memory").stream()
         .anyMatch(m -> m.get("model").matches("nvdimm|virtio-pmem"))) {
       progress.note("its persistent memory is not backed up");

@@ -233,13 +233,15 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       Consistency consistency,
       Freeze.Outcome freeze)
       throws IOException {
+    Directories directories = new Directories(virsh.uri(), System.getenv());
     return new StoredMachine(
         definition,
         tracking.checkpoint(),
         tracking.storedDisks(),
-        Firmware.variables(state, new Directories(virsh.uri(), System.getenv()), progress),
+        Firmware.variables(state, directories, progress),
         autostart,
         new StoredMachine.Origin(
-            request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT)));
+            request.host(), consistency.key(), freeze.name().toLowerCase(Locale.ROOT)),
+        new DeviceFiles(virsh, directories, progress::note).read(state, Xml.parse(definition)));
   }
 }

@@ -24,8 +24,10 @@ public record Definition(
    *
    * @param disks by the targets of the stored disks
    * @param variables the file for the UEFI variables; null for a VM without any
+   * @param media the images of CD-ROM drives, by their targets
    */
-  public record Storage(Map<String, DiskSource> disks, @Nullable Path variables) {}
+  public record Storage(
+      Map<String, DiskSource> disks, @Nullable Path variables, Map<String, Path> media) {}
 
   /**
    * Rewrites a stored definition.
@@ -41,7 +43,7 @@ public record Definition(
     checkNamespaces(domain, access);
     identity.writeInto(domain);
     BootFiles.rewrite(domain, storage.variables(), access);
-    Disks.rewrite(domain, storage.disks(), access);
+    Disks.rewrite(domain, storage, access);
     List<String> down = NetworkCards.rewrite(domain, host, access);
     Devices.rewrite(domain, host, access);
     return new Definition(domain.toString(), access.granted(), access.notes(), down);

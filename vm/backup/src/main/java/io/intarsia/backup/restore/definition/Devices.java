@@ -76,9 +76,7 @@ final class Devices {
         }
       }
       case "tpm" -> {
-        if (device.get("backend", "type").equals("emulator")) {
-          access.note("the TPM state is not in the backup: the guest may ask for a recovery key");
-        } else {
+        if (!device.get("backend", "type").equals("emulator")) {
           return access.allowsExclusive(what);
         }
       }

@@ -1,6 +1,7 @@
 package io.intarsia.backup.restore.definition;
 
 import io.intarsia.backup.libvirt.Xml;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,12 +16,18 @@ final class Disks {
 
   private Disks() {}
 
-  static void rewrite(Xml domain, Map<String, DiskSource> sources, HostAccess access) {
-    Map<String, DiskSource> left = new TreeMap<>(sources);
+  static void rewrite(Xml domain, Definition.Storage storage, HostAccess access) {
+    Map<String, DiskSource> left = new TreeMap<>(storage.disks());
     for (Xml disk : domain.all("devices/disk")) {
       DiskSource source = left.remove(disk.get("target", "dev"));
+      Path medium = storage.media().get(disk.get("target", "dev"));
       if (source != null) {
         stored(disk, source, access);
+      } else if (medium != null && isDrive(disk)) {
+        leaveOut(disk);
+        disk.all("driver").forEach(driver -> driver.set("type", "raw"));
+        disk.add("source").set("file", medium.toString());
+        access.note(name(disk) + " was restored to " + medium);
       } else if (!disk.all("source").stream().allMatch(Disks::isEmpty) && !stays(disk, access)) {
         leaveOut(disk);
       }

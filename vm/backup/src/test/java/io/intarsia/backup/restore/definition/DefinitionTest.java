@@ -50,7 +50,8 @@ class DefinitionTest {
     Definition.Storage storage =
         new Definition.Storage(
             Map.of("sda", new DiskSource.File(Path.of("/new/web.qcow2"))),
-            stored.contains("<nvram") ? Path.of("/new/web.fd") : null);
+            stored.contains("<nvram") ? Path.of("/new/web.fd") : null,
+            Map.of());
     Identity identity = Identity.of(Xml.parse(stored), Xml.parse(stored), host, null);
     return Definition.of(stored, identity, storage, host, trusted);
   }

@@ -1,0 +1,91 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Tpm;
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.restore.host.Findings;
+import io.intarsia.library.error.LibraryException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the TPM state and the CD-ROM images of a restored VM. Only their owner can read them;
+ * libvirt hands them to the users of swtpm and QEMU whenever it starts the VM.
+ *
+ * @param media the new CD-ROM images, by the targets of their drives
+ */
+record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path> media) {
+
+  /** Chooses the paths. None of them is taken from the definition. */
+  static NewDeviceFiles of(
+      StoredMachine machine, Xml domain, String uuid, Places places, Directories directories) {
+    Path directory = places.copies() ? places.directory() : directories.images();
+    Map<String, Path> media = new TreeMap<>();
+    for (Xml drive : domain.all("devices/disk")) {
+      String target = drive.get("target", "dev");
+      if (drive.get("device").equals("cdrom")
+          && machine.deviceFile(StoredMachine.cdrom(target)) != null) {
+        String stem = places.stem() + "-" + target;
+        Path file = directory.resolve(stem + ".iso");
+        for (int n = 2; Files.exists(file, LinkOption.NOFOLLOW_LINKS); n++) {
+          file = directory.resolve(stem + "-" + n + ".iso");
+        }
+        media.put(target, file);
+      }
+    }
+    return new NewDeviceFiles(machine, Tpm.of(domain, uuid, directories), media);
+  }
+
+  void check(Virsh virsh, Findings findings) throws IOException {
+    if (tpm != null
+        && !tpm.secret().isEmpty()
+        && !virsh.run("secret-list").contains(tpm.secret())) {
+      findings
+          .obstacles()
+          .add("its TPM needs the libvirt secret " + tpm.secret() + " (use 'virsh secret-define')");
+    }
+  }
+
+  void write(Undo undo, Consumer<String> warnings) throws IOException {
+    for (Map.Entry<String, Path> each : media.entrySet()) {
+      byte[] image = machine.deviceFile(StoredMachine.cdrom(each.getKey()));
+      if (image != null) {
+        Files.write(undo.createFile(each.getValue()), image, StandardOpenOption.SYNC);
+      }
+    }
+    if (tpm != null) {
+      writeTpm(tpm, undo, warnings);
+    }
+  }
+
+  private void writeTpm(Tpm tpm, Undo undo, Consumer<String> warnings) throws IOException {
+    byte[] state = machine.deviceFile(tpm.attachment());
+    if (state == null) {
+      warnings.accept("the TPM state is not in the backup: the guest may ask for a recovery key");
+    } else if (!Files.exists(tpm.state())) {
+      try {
+        Files.write(undo.createFile(tpm.state()), state, StandardOpenOption.SYNC);
+      } catch (AccessDeniedException e) {
+        throw new LibraryException("only root can restore the TPM of a system VM; use sudo", e);
+      }
+    } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
+      warnings.accept(
+          "the VM uses the TPM state that an earlier VM with its UUID left in "
+              + tpm.state()
+              + "; to use the backup's instead, replace that file with the attachment "
+              + tpm.attachment()
+              + " while the VM is off");
+    }
+  }
+}
