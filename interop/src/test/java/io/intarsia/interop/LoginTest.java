@@ -60,10 +60,13 @@ class LoginTest {
   }
 
   @Test
-  void keysGoWhereSshdAcceptsThem() {
+  void keysGoWhereSshdAcceptsThem() throws IOException {
     cli.good("checkin", directory.resolve("disk.raw"), "keys");
-    cli.good("edit", "keys", "--ssh-key", "anna:" + key, "--ssh-key", "root:" + key);
-    assertThat(text("cat", "keys:/root/.ssh/authorized_keys")).isEqualTo("# mine\n" + KEY + "\n");
+    assertThat(
+            cli.run("edit", "keys", "--ssh-key", "anna:" + key, "--ssh-key", "root:" + key).err())
+        .containsOnlyOnce("kept the existing line");
+    assertThat(text("cat", "keys:/root/.ssh/authorized_keys"))
+        .isEqualTo("# mine\ncommand=\"exit 142\" " + KEY + "\n");
     assertThat(text("cat", "keys:" + host + "/.ssh/authorized_keys")).isEqualTo(KEY + "\n");
     hasModeAndOwner("keys", host + "/.ssh", "700 1000:100");
     hasModeAndOwner("keys", host + "/.ssh/authorized_keys", "600 1000:100");
@@ -72,6 +75,8 @@ class LoginTest {
     cli.refused("no user 'carl'", "edit", "keys", "--ssh-key", "carl:" + key);
     cli.refused(
         "public keys", "edit", "keys", "--ssh-key", "root:" + directory + "/tree/etc/shadow");
+    Path cut = Files.writeString(directory.resolve("cut.pub"), KEY.substring(0, 60));
+    cli.refused("complete OpenSSH", "edit", "keys", "--ssh-key", "anna:" + cut);
     assertThat(cli.json("versions", "keys")).hasSize(2);
     assertThat(host).isEmptyDirectory();
   }
@@ -91,5 +96,29 @@ class LoginTest {
     assertThat(cli.run("edit", "password", "--password", "root:sesame").err())
         .contains("cannot read the password")
         .doesNotContain("sesame");
+    Files.write(file, new byte[] {'p', (byte) 0xe4, 's'});
+    cli.refused("not UTF-8", "edit", "password", "--password", "root:" + file);
+  }
+
+  @Test
+  void aRetrySetsThePasswordButDoesNotRepeatTheCommand() throws IOException {
+    cli.good("checkin", directory.resolve("disk.raw"), "base");
+    cli.good("checkin", directory.resolve("disk.raw"), "retry", "--derived-from", "base");
+    for (String password : new String[] {"old", "new"}) {
+      Path file = Files.writeString(directory.resolve(password), password);
+      cli.good(
+          "edit",
+          "--derived-from",
+          "base",
+          "--retry",
+          "--password",
+          "root:" + file,
+          "--",
+          "mkdir",
+          "once");
+    }
+    String hash = text("cat", "retry:/etc/shadow").split(":", -1)[1];
+    assertThat(Tool.run("perl", "-e", "print crypt('new', shift)", hash).text().strip())
+        .isEqualTo(hash);
   }
 }

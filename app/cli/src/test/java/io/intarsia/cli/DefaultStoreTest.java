@@ -66,6 +66,14 @@ class DefaultStoreTest {
     assertThat(home.resolve(".intarsia")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"host.toml", ".config"})
+  void aBrokenLinkNeverSelectsAnotherStore(String link) throws IOException {
+    Files.createSymbolicLink(home.resolve(link), home.resolve("unmounted/file"));
+
+    assertThat(run("where").err()).contains(link + " is a broken symbolic link");
+  }
+
   @Test
   void checkinSaysWhereItCreatesTheStoreAndBackupCreatesNone() throws IOException {
     Path store = home.resolve("mnt/store");
@@ -74,6 +82,8 @@ class DefaultStoreTest {
 
     assertThat(run("backup", "--all", "--connect", "test:///default").err())
         .contains("no store in " + store);
+    assertThat(run("checkin", disk, "disk").err()).contains("mnt, which is missing");
+    Files.createDirectory(home.resolve("mnt"));
     assertThat(run("checkin", disk, "disk").err()).contains("created a store in " + store);
     assertThat(run("checkin", disk, "disk").err()).doesNotContain("created");
     assertThat(run("push", "disk", home + "/a b").err())

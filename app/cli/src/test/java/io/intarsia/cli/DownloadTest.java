@@ -3,15 +3,25 @@ package io.intarsia.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code checkin URL} and {@code refresh}. */
@@ -78,6 +88,50 @@ class DownloadTest {
       assertThat(mirror.requests).startsWith("/disk.img bytes=40000-").hasSize(seed);
       assertStored("a", seed);
     }
+  }
+
+  /** Sends no Content-Length, and breaks off the first response halfway. */
+  private static void serveWithoutLength(ServerSocket server, boolean hasRanges) {
+    for (int length = 32768; !server.isClosed(); length = 65536) {
+      try (Socket client = server.accept()) {
+        BufferedReader in =
+            new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+        List<String> request = in.lines().takeWhile(line -> !line.isEmpty()).toList();
+        boolean isProbe = hasRanges && request.contains("Range: bytes=0-0");
+        String status = isProbe ? "206 Partial\r\nContent-Range: bytes 0-0/65536" : "200 OK";
+        client
+            .getOutputStream()
+            .write(("HTTP/1.0 " + status + "\r\nETag: \"1\"\r\n\r\n").getBytes(UTF_8));
+        client.getOutputStream().write(disk(1), 0, isProbe ? 1 : length);
+      } catch (IOException e) {
+        // the client has hung up, or the test is over
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBreakWithoutContentLengthIsNotTakenForTheEnd(boolean hasRanges) throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
+      Thread.ofPlatform().daemon().start(() -> serveWithoutLength(server, hasRanges));
+      Run run = Run.good(home, "checkin", "http://127.0.0.1:" + server.getLocalPort() + "/d", "a");
+      assertThat(run.err().contains("may be incomplete")).isEqualTo(!hasRanges);
+      assertThat(refresh("a")).isEqualTo(hasRanges ? "unchanged" : "updated");
+      assertStored("a", 1);
+    }
+  }
+
+  @Test
+  void anUnrequestedEncodingIsDecodedOrNamed() throws Exception {
+    ByteArrayOutputStream list = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(list)) {
+      out.write(hash("SHA-256", 2).getBytes(UTF_8));
+    }
+    mirror.encoding = "gzip";
+    assertThat(failure("checkin", url, "a", "--checksums", mirror.put("/SUMS", list.toByteArray())))
+        .contains(hash("SHA-256", 2), "Content-Encoding: gzip");
+    mirror.encoding = "br";
+    assertThat(failure("checkin", url, "a")).contains("Content-Encoding br");
   }
 
   @Test

@@ -27,6 +27,9 @@ final class Mirror implements AutoCloseable {
   /** The status with which range requests are refused, or 0. */
   volatile int rangeStatus;
 
+  /** The Content-Encoding of all files, or "". */
+  volatile String encoding = "";
+
   Mirror() throws IOException {
     server.createContext("/", this::answer);
     server.start();
@@ -65,6 +68,9 @@ final class Mirror implements AutoCloseable {
                 ? Integer.parseInt(range.replaceAll("\\D", ""))
                 : 0;
         exchange.getResponseHeaders().set("ETag", tag);
+        if (!encoding.isEmpty()) {
+          exchange.getResponseHeaders().set("Content-Encoding", encoding);
+        }
         if (from > 0) {
           exchange
               .getResponseHeaders()

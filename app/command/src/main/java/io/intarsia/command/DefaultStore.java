@@ -4,6 +4,7 @@ import io.intarsia.bytes.WrittenText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +41,21 @@ record DefaultStore(Path location, @Nullable String source) {
       return found;
     }
     for (Path each : caller == null ? List.of(home) : List.of(home, caller)) {
-      if (Files.exists(each.resolve(NAME))) {
+      if (Files.exists(each.resolve(NAME), LinkOption.NOFOLLOW_LINKS)) {
         return inHome(each);
       }
     }
     found = ofHost(environment);
     return found == null ? inHome(home) : found;
+  }
+
+  /** Refuses to create a configured store on what may be a disk that is not mounted. */
+  void requireParent() throws IOException {
+    Path parent = location.getParent();
+    if (source != null && !source.startsWith("$") && parent != null && Files.notExists(parent)) {
+      throw new IOException(
+          source + " names a store in " + parent + ", which is missing; mount or create it");
+    }
   }
 
   static DefaultStore inHome(Path home) {
@@ -69,6 +79,11 @@ record DefaultStore(Path location, @Nullable String source) {
    */
   private static @Nullable DefaultStore read(Path file, @Nullable Path home) throws IOException {
     if (!Files.isRegularFile(file)) {
+      for (Path each = file; each != null && !Files.exists(each); each = each.getParent()) {
+        if (Files.isSymbolicLink(each)) {
+          throw new IOException(each + " is a broken symbolic link; repair it, or use --store");
+        }
+      }
       return null;
     }
     if (!Files.isReadable(file)) {

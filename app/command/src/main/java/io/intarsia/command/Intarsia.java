@@ -382,6 +382,7 @@ public final class Intarsia extends Command {
     }
     Path directory = storeDirectory();
     if (store.isAbsent() && !Store.exists(directory) && mayCreate(directory)) {
+      chosen().requireParent();
       if (keys().isConfigured()) {
         throw new KeyException(
             "no store found in "

@@ -28,7 +28,8 @@ final class StatsCommand extends LibraryCommand {
         "stats",
         "Show the size of the store and what takes the space.",
         "An image's exclusive bytes are data that no other image uses: removing the image and"
-            + " running 'gc' frees about that much. Data that several images use is divided among"
+            + " running 'gc' frees about that much, unless a live image is cloned from it."
+            + " Data that several images use is divided among"
             + " them as their shared bytes. Together with '(other)', which is metadata and data"
             + " that awaits 'gc', these add up to the size of the store.",
         "The saving is relative to storing every version as a sparse file.");

@@ -13,6 +13,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.live.LiveImages;
 import io.intarsia.maintain.edit.EditImage;
@@ -80,8 +81,8 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip each image whose newest version was created by"
-              + " the same command. Use this to retry only the images that failed.");
+          "When editing several images, skip each image whose newest version has this edit's"
+              + " message. Keys and passwords are always set again.");
 
   EditCommand(Intarsia program) {
     super(
@@ -228,7 +229,7 @@ final class EditCommand extends LibraryCommand {
     try (LiveImages images = new LiveImages(library)) {
       EditImage edit = new EditImage(library, images, program::note, gate::admit);
       if (isOfMany()) {
-        return gate.status(runMany(new EditMany(library, edit), request));
+        return gate.status(runMany(new EditMany(library, edit, this::mayResume), request));
       }
       CheckInResult result = edit.run(references().getFirst(), request, program.progress());
       if (result == null
@@ -240,6 +241,11 @@ final class EditCommand extends LibraryCommand {
     }
   }
 
+  /** A version that did not become the default may have failed its boot test. */
+  private boolean mayResume(VersionSummary version) {
+    return retry.get() && (version.isDefault() || !testBoot.get());
+  }
+
   private int runMany(EditMany edit, EditRequest request) throws IOException {
     ImageReference base = derivedFrom.orNull();
     List<ImageReference> images = references();
@@ -248,9 +254,6 @@ final class EditCommand extends LibraryCommand {
     }
     if (images.isEmpty()) {
       program.note("no matching images");
-    }
-    if (retry.get()) {
-      images = edit.notYetDone(images, request);
     }
     int[] status = {ExitStatus.DONE};
     EditMany.Listener damage =

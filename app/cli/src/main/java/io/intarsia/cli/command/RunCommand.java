@@ -9,12 +9,11 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.edit.SshKeys;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -128,7 +127,7 @@ final class RunCommand extends VmCommand {
         console.get(),
         (network.get() || noNetwork.get()) ? network.get() : null,
         ports.get(),
-        sshKey.isAbsent() ? List.of() : publicKeys(sshKey.get()),
+        sshKey.isAbsent() ? List.of() : SshKeys.publicKeys(sshKey.get()),
         userData.isAbsent() ? null : read(userData.get()),
         timeout(),
         !remove.get());
@@ -139,21 +138,6 @@ final class RunCommand extends VmCommand {
         .map(
             word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
         .collect(Collectors.joining(" "));
-  }
-
-  private static List<String> publicKeys(Path file) throws IOException {
-    List<String> keys = new ArrayList<>();
-    new String(read(file), StandardCharsets.UTF_8)
-        .lines()
-        .map(String::strip)
-        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-        .forEach(keys::add);
-    if (keys.isEmpty()
-        || !keys.stream().allMatch(key -> key.matches("(.* )?(ssh|ecdsa|sk)-\\S+\\s+AAAA.*"))) {
-      throw new LibraryException(
-          file + " is not an OpenSSH public key; specify a file such as ~/.ssh/id_ed25519.pub");
-    }
-    return keys;
   }
 
   /** Drops a byte order mark, behind which cloud-init would not recognize its format. */

@@ -41,7 +41,7 @@ record UrlCheckIn(Intarsia program, Library library) {
           new VerifiedDownload(network, source, scratch.directory(), program.progress());
       boolean isFinished = false;
       try {
-        Origin origin = download.run(known, options(request));
+        Origin origin = download.run(known, options(request), program::note);
         isFinished = true;
         return origin == null ? null : store(download.file(), request, origin, source);
       } finally {

@@ -14,6 +14,8 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,23 +53,26 @@ public record Checksum(String hex) {
   }
 
   /**
-   * Finds a file's strongest checksum in a list. An entry with a directory counts only if there is
-   * none without, and a list that consists of a bare checksum applies to any name.
+   * Finds a file's strongest checksum in a list. The entry that matches most of the URL's path
+   * wins, and a list that consists of a bare checksum applies to any path.
    */
-  static @Nullable Checksum find(String list, String name) throws LibraryException {
+  static @Nullable Checksum find(String list, String path) throws LibraryException {
     if (list.strip().matches(HASH)) {
       return new Checksum(list.strip().toLowerCase(Locale.ROOT));
     }
-    List<String> exact = new ArrayList<>();
-    List<String> elsewhere = new ArrayList<>();
+    String name = path.substring(path.lastIndexOf('/') + 1);
+    TreeMap<Integer, List<String>> byMatch = new TreeMap<>(Map.of(0, new ArrayList<>()));
     for (String line : list.lines().map(String::strip).toList()) {
       Matcher entry = (line.startsWith("SHA") ? BSD : GNU).matcher(line);
-      if (entry.matches() && ("/" + entry.group("name")).endsWith("/" + name)) {
-        boolean isExact = List.of(name, "./" + name).contains(entry.group("name"));
-        (isExact ? exact : elsewhere).add(entry.group("hash").toLowerCase(Locale.ROOT));
+      String listed = entry.matches() ? "/" + entry.group("name").replaceFirst("^\\.?/", "") : "";
+      if (listed.endsWith("/" + name)) {
+        byMatch
+            .computeIfAbsent(
+                ("/" + path).endsWith(listed) ? listed.length() : 0, _ -> new ArrayList<>())
+            .add(entry.group("hash").toLowerCase(Locale.ROOT));
       }
     }
-    List<String> found = exact.isEmpty() ? elsewhere : exact;
+    List<String> found = byMatch.lastEntry().getValue();
     if (found.stream().distinct().count() > found.stream().map(String::length).distinct().count()) {
       throw new LibraryException(
           "the checksum list has conflicting entries for " + name + "; use --sha256 instead");

@@ -32,6 +32,8 @@ final class Download {
   private String revision = "";
   private boolean wasAnswered;
   private boolean wasResumed;
+  private boolean mayBeTruncated;
+  private String encoding = "";
 
   Download(OutwardConnections network, WebAddress address, Path directory, Progress progress) {
     this.network = network;
@@ -55,6 +57,15 @@ final class Download {
 
   boolean wasResumed() {
     return wasResumed;
+  }
+
+  boolean mayBeTruncated() {
+    return mayBeTruncated;
+  }
+
+  /** The Content-Encoding, which is not undone: servers also use it to label .gz files. */
+  String encoding() {
+    return encoding;
   }
 
   void discard() throws IOException {
@@ -107,9 +118,35 @@ final class Download {
       if (!revision.isEmpty()) {
         Files.write(state, List.of(revision, validator(response), Long.toString(length)));
       }
+      encoding = response.header("Content-Encoding");
       receive(response, 0, length);
+      mayBeTruncated =
+          length < 0
+              && !response.header("Transfer-Encoding").equalsIgnoreCase("chunked")
+              && !confirmLength(validator(response));
+      revision = mayBeTruncated ? "" : revision;
       return true;
     }
+  }
+
+  /** Asks for the length of a body that ended with its connection; false if it stays unknown. */
+  private boolean confirmLength(String validator) throws IOException {
+    String length;
+    try (Response probe = Response.get(network, address, Map.of("Range", "bytes=0-0"))) {
+      length =
+          probe.status() == HttpURLConnection.HTTP_OK
+              ? probe.header("Content-Length")
+              : probe.header("Content-Range").replaceFirst(".*/", "");
+      if (!length.matches("\\d+") || !validator(probe).equals(validator)) {
+        return false;
+      }
+    } catch (BrokenException e) {
+      return false;
+    }
+    if (!length.equals(Long.toString(size()))) {
+      throw new BrokenException(address, "received " + size() + " of " + length + " bytes");
+    }
+    return true;
   }
 
   /** Returns false if the download must start over. */

@@ -8,6 +8,7 @@ import java.net.URL;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Set;
+import java.util.zip.GZIPInputStream;
 
 /**
  * The response to a GET request, after all redirects.
@@ -78,7 +79,11 @@ record Response(WebAddress address, int status, HttpURLConnection connection)
   }
 
   void requireOk() throws LibraryException {
+    String encoding = header("Content-Encoding");
     if (status == HttpURLConnection.HTTP_OK) {
+      if (encoding.matches("(?i)br|deflate|compress")) {
+        throw new LibraryException(address + " has the unsupported Content-Encoding " + encoding);
+      }
       return;
     }
     String reason =
@@ -101,6 +106,9 @@ record Response(WebAddress address, int status, HttpURLConnection connection)
     requireOk();
     byte[] body;
     try {
+      if (header("Content-Encoding").matches("(?i)(x-)?gzip")) {
+        return new GZIPInputStream(connection.getInputStream()).readNBytes(maxBytes + 1);
+      }
       body = connection.getInputStream().readNBytes(maxBytes + 1);
     } catch (IOException e) {
       throw new BrokenException(address, String.valueOf(e.getMessage()));

@@ -6,6 +6,7 @@ import io.intarsia.remote.client.OutwardConnections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Downloads an image and verifies it as its source demands. */
@@ -40,7 +41,8 @@ public final class VerifiedDownload {
    * @param known an earlier download from the same source, or null
    * @return null if the image is the same as {@code known}
    */
-  public @Nullable Origin run(@Nullable Origin known, String options) throws IOException {
+  public @Nullable Origin run(@Nullable Origin known, String options, Consumer<String> warnings)
+      throws IOException {
     Expected expected = expected();
     boolean isListed = source.checksums() != null;
     if (known != null && isListed && known.checksum().equals(expected.checksum)) {
@@ -64,13 +66,23 @@ public final class VerifiedDownload {
     if (expected.checksum != null && !actual.equals(expected.checksum)) {
       download.discard();
       throw new LibraryException(
-          "checksum mismatch: %s has the %s %s, but %s requires %s; nothing was stored"
+          "checksum mismatch: %s has the %s %s, but %s requires %s%s; nothing was stored"
               .formatted(
                   address,
                   actual.algorithm(),
                   actual.hex(),
                   isListed ? source.withoutSecrets().checksums() : "--sha256",
-                  expected.checksum.hex()));
+                  expected.checksum.hex(),
+                  download.encoding().isEmpty()
+                      ? ""
+                      : " (the server sent it with Content-Encoding: "
+                          + download.encoding()
+                          + ")"));
+    }
+    if (expected.checksum == null && download.mayBeTruncated()) {
+      warnings.accept(
+          address
+              + " may be incomplete: the server does not report its length; use --sha256 or --checksums to verify it");
     }
     return known != null && actual.equals(known.checksum())
         ? null
@@ -89,12 +101,12 @@ public final class VerifiedDownload {
       return new Expected(source.sha256() == null ? null : new Checksum(source.sha256()), null);
     }
     ChecksumList list = ChecksumList.read(network, location, source.keyring());
-    Checksum found = Checksum.find(list.text(), address.fileName());
+    Checksum found = Checksum.find(list.text(), address.uri().getPath());
     if (found == null) {
       // A name such as "latest" may redirect to the dated file that the list names.
       try (Response response = Response.get(network, address, Map.of())) {
         response.requireOk();
-        found = Checksum.find(list.text(), response.address().fileName());
+        found = Checksum.find(list.text(), response.address().uri().getPath());
       }
     }
     if (found == null) {

@@ -60,6 +60,8 @@ class ChecksumListTest {
             OTHER + "  x/a.img\n" + HASH + "  a.img\n" + OTHER + "  ba.img")) {
       assertThat(Checksum.find(list, "a.img")).as(list).isEqualTo(new Checksum(HASH));
     }
+    String nested = OTHER + "  ./net/gtk/a.img\n" + HASH + "  ./net/a.img\n" + OTHER + "  a.img";
+    assertThat(Checksum.find(nested, "/images/net/a.img")).isEqualTo(new Checksum(HASH));
     assertThat(Checksum.find("ab".repeat(16) + "  a.img", "a.img")).isNull();
     assertThatThrownBy(() -> Checksum.find(HASH + "  a\n" + OTHER + "  a", "a"))
         .hasMessageContaining("conflicting");

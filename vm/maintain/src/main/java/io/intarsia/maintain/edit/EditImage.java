@@ -105,7 +105,7 @@ public final class EditImage {
         }
       }
       for (Login login : request.logins()) {
-        login.addTo(mounted.root());
+        login.addTo(mounted.root(), notes);
       }
       if (!mounted.isChanged()) {
         return false;

@@ -1,6 +1,7 @@
 package io.intarsia.maintain.edit;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.ProvenanceNode;
@@ -12,9 +13,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Edits images in turn. A failure leaves that image unchanged and does not stop the rest. */
-public record EditMany(Library library, EditImage edit) {
+/**
+ * Edits images in turn. A failure leaves that image unchanged and does not stop the rest.
+ *
+ * @param mayResume whether a version may count as the result of an earlier attempt
+ */
+public record EditMany(Library library, EditImage edit, Predicate<VersionSummary> mayResume) {
   @FunctionalInterface
   public interface Listener {
     void edited(EditOutcome outcome) throws IOException;
@@ -55,17 +62,13 @@ public record EditMany(Library library, EditImage edit) {
     }
   }
 
-  /** The images whose newest version was not made by this request. */
-  public List<ImageReference> notYetDone(List<ImageReference> images, EditRequest request)
+  /** The newest version, if an earlier attempt at this request made it. */
+  private @Nullable ImageReference earlierResult(ImageReference image, EditRequest request)
       throws IOException {
-    List<ImageReference> left = new ArrayList<>();
-    for (ImageReference image : images) {
-      String newest = library.versions(image.name()).getLast().message();
-      if (!request.messageOrCommand().equals(newest)) {
-        left.add(image);
-      }
-    }
-    return left;
+    VersionSummary newest = library.versions(image.name()).getLast();
+    return mayResume.test(newest) && request.messageOrCommand().equals(newest.message())
+        ? new ImageReference(newest.image(), newest.version())
+        : null;
   }
 
   /** Edits each image, reporting each outcome at once, and returns the number of failures. */
@@ -76,7 +79,15 @@ public record EditMany(Library library, EditImage edit) {
     for (ImageReference image : images) {
       EditOutcome outcome;
       try {
-        outcome = new EditOutcome(image.name(), edit.run(image, request, progress), null);
+        ImageReference done = earlierResult(image, request);
+        if (done != null && request.logins().isEmpty()) {
+          continue;
+        }
+        CheckInResult result =
+            done == null
+                ? edit.run(image, request, progress)
+                : edit.run(done, request.onlyLogins(), progress);
+        outcome = new EditOutcome(image.name(), result, null);
       } catch (IOException | RuntimeException e) {
         if (Thread.currentThread().isInterrupted()) {
           throw e;

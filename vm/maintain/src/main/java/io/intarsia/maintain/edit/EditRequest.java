@@ -30,6 +30,12 @@ public record EditRequest(
     logins = List.copyOf(logins);
   }
 
+  /** What a retry must repeat, because a message does not identify keys and passwords. */
+  EditRequest onlyLogins() {
+    return new EditRequest(
+        null, List.of(), logins, inside, part, messageOrCommand(), keepDefault, keepsOutput);
+  }
+
   String messageOrCommand() {
     if (message != null) {
       return message;

@@ -4,11 +4,13 @@ import io.intarsia.bytes.WrittenText;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.maintain.mount.HostTool;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** A user's password, kept only as a salted SHA-512 crypt hash, which every Linux accepts. */
 public final class Password implements Login {
@@ -30,11 +32,13 @@ public final class Password implements Login {
     String password;
     try {
       password = WrittenText.firstLine(WrittenText.read(file));
-    } catch (IOException _) {
+    } catch (IOException e) {
       throw new LibraryException(
           "cannot read the password of '"
               + user
-              + "': --password takes the name of a text file that contains it");
+              + (e.getCause() instanceof CharacterCodingException
+                  ? "': the file is not UTF-8 text; save it as UTF-8"
+                  : "': --password takes the name of a text file that contains it"));
     }
     if (password.isEmpty() || password.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new LibraryException(
@@ -48,7 +52,7 @@ public final class Password implements Login {
   }
 
   @Override
-  public void addTo(Path root) throws IOException {
+  public void addTo(Path root, Consumer<String> warnings) throws IOException {
     GuestUser.find(root, user);
     long today = LocalDate.now(ZoneOffset.UTC).toEpochDay(); // so that it has not expired
     replace(GuestUser.file(root, "/etc/shadow"), hash, Long.toString(today));

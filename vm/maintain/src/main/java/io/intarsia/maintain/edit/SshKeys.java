@@ -6,12 +6,15 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import io.intarsia.bytes.WrittenText;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.maintain.mount.HostTool;
 import io.intarsia.maintain.mount.InsidePath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,25 +23,37 @@ public record SshKeys(String user, List<String> lines) implements Login {
   private static final Pattern KEY =
       Pattern.compile("(?:^|\\s)(?:ssh|ecdsa|sk)-\\S+\\s+(AAAA[A-Za-z0-9+/]{40,}=*)(?:\\s|$)");
 
+  /** Prints a line for each valid key. Its errors are ignored. */
+  private static final HostTool KEYGEN = new HostTool("ssh-keygen", "openssh-client", 255);
+
   private static final int PERMISSIONS = 0777;
   private static final int WRITABLE_BY_OTHERS = 0022;
   private static final int WRITABLE_BY_ALL = 0002;
 
-  /** Reads OpenSSH public keys. Errors never quote the file, which may be a private key. */
   public static SshKeys read(String user, Path file) throws IOException {
+    return new SshKeys(
+        user,
+        publicKeys(file).stream()
+            .map(line -> new String(line.getBytes(UTF_8), ISO_8859_1))
+            .toList());
+  }
+
+  /** Reads OpenSSH public keys. Errors never quote the file, which may be a private key. */
+  public static List<String> publicKeys(Path file) throws IOException {
     List<String> lines =
         WrittenText.read(file)
             .replace("\uFEFF", "")
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-            .map(line -> new String(line.getBytes(UTF_8), ISO_8859_1))
             .toList();
-    if (lines.isEmpty() || lines.stream().anyMatch(line -> key(line).isEmpty())) {
+    if (lines.isEmpty()
+        || lines.stream().anyMatch(line -> key(line).isEmpty())
+        || KEYGEN.run(String.join("\n", lines), "-lf", "-").lines().count() != lines.size()) {
       throw new LibraryException(
-          file + " must contain only OpenSSH public keys, like ~/.ssh/id_ed25519.pub");
+          file + " must contain only complete OpenSSH public keys, like ~/.ssh/id_ed25519.pub");
     }
-    return new SshKeys(user, lines);
+    return lines;
   }
 
   /** The key in a line, without options and comment; empty if there is none. */
@@ -48,7 +63,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
   }
 
   @Override
-  public void addTo(Path root) throws IOException {
+  public void addTo(Path root, Consumer<String> warnings) throws IOException {
     GuestUser account = GuestUser.find(root, user);
     Path directory = home(root, account).resolve(".ssh");
     if (Files.notExists(directory, NOFOLLOW_LINKS)) {
@@ -67,10 +82,17 @@ public record SshKeys(String user, List<String> lines) implements Login {
           account.home() + "/.ssh/authorized_keys in the image is a link or not a regular file");
     }
     List<String> all = GuestUser.lines(file);
-    // sshd uses the first line with a key, and cloud-init leaves lines that refuse root.
-    List<String> keys = lines.stream().map(SshKeys::key).toList();
-    all.removeIf(old -> keys.contains(key(old)) && !lines.contains(old));
-    lines.stream().filter(line -> !all.contains(line)).forEachOrdered(all::add);
+    for (String line : lines) {
+      Predicate<String> differs = old -> key(old).equals(key(line)) && !lines.contains(old);
+      all.removeIf(differs.and(old -> KEY.matcher(old.strip()).lookingAt())); // has no options
+      if (all.stream().anyMatch(differs)) {
+        warnings.accept(
+            "kept the existing line for a key of '%s', with its options such as from= or command=; to replace it, delete it with a command in the same edit"
+                .formatted(user));
+      } else if (!all.contains(line)) {
+        all.add(line);
+      }
+    }
     GuestUser.write(file, all);
     restrict(directory, account, 0700);
     restrict(file, account, 0600);
