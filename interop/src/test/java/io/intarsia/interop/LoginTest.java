@@ -66,7 +66,7 @@ class LoginTest {
             cli.run("edit", "keys", "--ssh-key", "anna:" + key, "--ssh-key", "root:" + key).err())
         .containsOnlyOnce("kept the existing line");
     assertThat(text("cat", "keys:/root/.ssh/authorized_keys"))
-        .isEqualTo("# mine\ncommand=\"exit 142\" " + KEY + "\n");
+        .isEqualTo("# mine\ncommand=\"exit 142\" " + KEY);
     assertThat(text("cat", "keys:" + host + "/.ssh/authorized_keys")).isEqualTo(KEY + "\n");
     hasModeAndOwner("keys", host + "/.ssh", "700 1000:100");
     hasModeAndOwner("keys", host + "/.ssh/authorized_keys", "600 1000:100");

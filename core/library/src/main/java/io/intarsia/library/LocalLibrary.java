@@ -52,6 +52,7 @@ import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.history.UserRename;
 import io.intarsia.library.history.VersionLists;
+import io.intarsia.library.history.VersionNotes;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.live.LiveRecords;
 import io.intarsia.library.live.StoreHosts;
@@ -145,7 +146,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
-final class LocalLibrary implements Library, SpaceService.Provider, RecoveryService.Provider {
+final class LocalLibrary implements Library, SpaceService.Provider, RecoveryService.Provider, VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 
@@ -349,6 +350,11 @@ final class LocalLibrary implements Library, SpaceService.Provider, RecoveryServ
       return workspace.read(
           catalog -> VersionLists.versions(workspace.rights(), catalog, name, marks));
     });
+  }
+
+  @Override
+  public List<String> notes(String name) throws IOException {
+    return workspaces.call(workspace -> VersionLists.notes(workspace, name));
   }
 
   @Override

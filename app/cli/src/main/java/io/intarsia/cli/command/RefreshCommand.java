@@ -13,6 +13,7 @@ import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.defaults.DefaultVersion;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.history.VersionNotes;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.download.Origin;
@@ -172,6 +173,9 @@ final class RefreshCommand extends LibraryCommand {
 
   private static @Nullable Downloaded lastDownload(Library library, String image)
       throws IOException {
+    if (library instanceof VersionNotes local && Origin.of(local.notes(image)) == null) {
+      return null;
+    }
     List<VersionSummary> versions = library.versions(image);
     for (VersionSummary version : versions.reversed()) {
       Origin origin = Origin.of(library.show(reference(version)).notes());

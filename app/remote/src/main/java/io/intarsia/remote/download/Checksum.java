@@ -66,10 +66,9 @@ public record Checksum(String hex) {
       Matcher entry = (line.startsWith("SHA") ? BSD : GNU).matcher(line);
       String listed = entry.matches() ? "/" + entry.group("name").replaceFirst("^\\.?/", "") : "";
       if (listed.endsWith("/" + name)) {
-        byMatch
-            .computeIfAbsent(
-                ("/" + path).endsWith(listed) ? listed.length() : 0, _ -> new ArrayList<>())
-            .add(entry.group("hash").toLowerCase(Locale.ROOT));
+        int match = ("/" + path).endsWith(listed) ? listed.length() : 0;
+        String hash = entry.group("hash").toLowerCase(Locale.ROOT);
+        byMatch.computeIfAbsent(match, _ -> new ArrayList<>()).add(hash);
       }
     }
     List<String> found = byMatch.lastEntry().getValue();

@@ -32,8 +32,7 @@ final class Download {
   private String revision = "";
   private boolean wasAnswered;
   private boolean wasResumed;
-  private boolean mayBeTruncated;
-  private String encoding = "";
+  private String caveat = "";
 
   Download(OutwardConnections network, WebAddress address, Path directory, Progress progress) {
     this.network = network;
@@ -59,13 +58,9 @@ final class Download {
     return wasResumed;
   }
 
-  boolean mayBeTruncated() {
-    return mayBeTruncated;
-  }
-
-  /** The Content-Encoding, which is not undone: servers also use it to label .gz files. */
-  String encoding() {
-    return encoding;
+  /** Why the file may differ from the one that was published; usually empty. */
+  String caveat() {
+    return caveat;
   }
 
   void discard() throws IOException {
@@ -118,35 +113,30 @@ final class Download {
       if (!revision.isEmpty()) {
         Files.write(state, List.of(revision, validator(response), Long.toString(length)));
       }
-      encoding = response.header("Content-Encoding");
       receive(response, 0, length);
-      mayBeTruncated =
-          length < 0
-              && !response.header("Transfer-Encoding").equalsIgnoreCase("chunked")
-              && !confirmLength(validator(response));
-      revision = mayBeTruncated ? "" : revision;
+      // The encoding is not undone, because servers also use it to label .gz files.
+      String encoding = response.header("Content-Encoding");
+      caveat = encoding.isEmpty() ? "" : "the server sent it with Content-Encoding: " + encoding;
+      boolean isChunked = response.header("Transfer-Encoding").equalsIgnoreCase("chunked");
+      if (length < 0 && !isChunked && !confirmLength(validator(response))) {
+        caveat = "it may be incomplete, because the server does not report its length";
+        revision = "";
+      }
       return true;
     }
   }
 
   /** Asks for the length of a body that ended with its connection; false if it stays unknown. */
   private boolean confirmLength(String validator) throws IOException {
-    String length;
     try (Response probe = Response.get(network, address, Map.of("Range", "bytes=0-0"))) {
-      length =
-          probe.status() == HttpURLConnection.HTTP_OK
-              ? probe.header("Content-Length")
-              : probe.header("Content-Range").replaceFirst(".*/", "");
-      if (!length.matches("\\d+") || !validator(probe).equals(validator)) {
-        return false;
+      String name = probe.status() == HttpURLConnection.HTTP_OK ? "Length" : "Range";
+      String length = probe.header("Content-" + name).replaceFirst(".*/", "");
+      boolean isKnown = length.matches("\\d+") && validator(probe).equals(validator);
+      if (isKnown && !length.equals(Long.toString(size()))) {
+        throw new BrokenException(address, "received " + size() + " of " + length + " bytes");
       }
-    } catch (BrokenException e) {
-      return false;
+      return isKnown;
     }
-    if (!length.equals(Long.toString(size()))) {
-      throw new BrokenException(address, "received " + size() + " of " + length + " bytes");
-    }
-    return true;
   }
 
   /** Returns false if the download must start over. */

@@ -73,16 +73,10 @@ public final class VerifiedDownload {
                   actual.hex(),
                   isListed ? source.withoutSecrets().checksums() : "--sha256",
                   expected.checksum.hex(),
-                  download.encoding().isEmpty()
-                      ? ""
-                      : " (the server sent it with Content-Encoding: "
-                          + download.encoding()
-                          + ")"));
+                  download.caveat().isEmpty() ? "" : " (" + download.caveat() + ")"));
     }
-    if (expected.checksum == null && download.mayBeTruncated()) {
-      warnings.accept(
-          address
-              + " may be incomplete: the server does not report its length; use --sha256 or --checksums to verify it");
+    if (expected.checksum == null && !download.caveat().isEmpty()) {
+      warnings.accept(address + " is unverified, and " + download.caveat());
     }
     return known != null && actual.equals(known.checksum())
         ? null

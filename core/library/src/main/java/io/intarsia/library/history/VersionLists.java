@@ -6,8 +6,10 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -109,6 +111,16 @@ public final class VersionLists {
       summaries.add(summary(rights, catalog, known, image, version, marks));
     }
     return summaries;
+  }
+
+  public static List<String> notes(Workspace workspace, String name) throws IOException {
+    List<String> notes = new ArrayList<>();
+    ImageRights rights = workspace.rights();
+    long id = workspace.read(catalog -> VersionFinder.image(rights, catalog, name)).id();
+    for (Version version : workspace.read(catalog -> catalog.versions(id, false))) {
+      notes.addAll(VersionRecordCodec.decode(workspace.readRecord(version.recordNumber())).notes());
+    }
+    return notes;
   }
 
   /** Versions that were made from some version of an image and belong to others. */

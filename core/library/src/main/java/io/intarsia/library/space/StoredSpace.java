@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Measures a store that this process accesses directly, and caches the result in it. */
 public final class StoredSpace implements SpaceService {
-  /** A store with an index of up to this size is measured in a fraction of a second. */
+  /** A store within both of these limits is measured in a fraction of a second. */
   private static final long SMALL_INDEX_BYTES = 1 << 20;
+
+  private static final int FEW_VERSIONS = 200;
 
   /** What a pack's table of contents takes for a chunk or object: its fingerprint and length. */
   private static final int TOC_ENTRY_BYTES = Fingerprint.LENGTH + Integer.BYTES;
@@ -54,6 +56,7 @@ public final class StoredSpace implements SpaceService {
       List<Root> roots = workspace.read(Catalog::roots);
       Measurement known = cached(workspace);
       if ((known == null || known.roots() != checksum(roots))
+          && roots.size() <= FEW_VERSIONS
           && location.host() == null
           && location.storedBytes("index/") <= smallIndexBytes) {
         known = measure(workspace, roots, Progress.none());

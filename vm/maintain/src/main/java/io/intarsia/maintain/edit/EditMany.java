@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Edits images in turn. A failure leaves that image unchanged and does not stop the rest.
@@ -62,15 +61,6 @@ public record EditMany(Library library, EditImage edit, Predicate<VersionSummary
     }
   }
 
-  /** The newest version, if an earlier attempt at this request made it. */
-  private @Nullable ImageReference earlierResult(ImageReference image, EditRequest request)
-      throws IOException {
-    VersionSummary newest = library.versions(image.name()).getLast();
-    return mayResume.test(newest) && request.messageOrCommand().equals(newest.message())
-        ? new ImageReference(newest.image(), newest.version())
-        : null;
-  }
-
   /** Edits each image, reporting each outcome at once, and returns the number of failures. */
   public int run(
       List<ImageReference> images, EditRequest request, Progress progress, Listener listener)
@@ -79,14 +69,14 @@ public record EditMany(Library library, EditImage edit, Predicate<VersionSummary
     for (ImageReference image : images) {
       EditOutcome outcome;
       try {
-        ImageReference done = earlierResult(image, request);
-        if (done != null && request.logins().isEmpty()) {
+        VersionSummary newest = library.versions(image.name()).getLast();
+        boolean done =
+            mayResume.test(newest) && request.messageOrCommand().equals(newest.message());
+        if (done && request.logins().isEmpty()) {
           continue;
         }
-        CheckInResult result =
-            done == null
-                ? edit.run(image, request, progress)
-                : edit.run(done, request.onlyLogins(), progress);
+        ImageReference from = done ? new ImageReference(newest.image(), newest.version()) : image;
+        CheckInResult result = edit.run(from, done ? request.onlyLogins() : request, progress);
         outcome = new EditOutcome(image.name(), result, null);
       } catch (IOException | RuntimeException e) {
         if (Thread.currentThread().isInterrupted()) {

@@ -31,11 +31,8 @@ public record SshKeys(String user, List<String> lines) implements Login {
   private static final int WRITABLE_BY_ALL = 0002;
 
   public static SshKeys read(String user, Path file) throws IOException {
-    return new SshKeys(
-        user,
-        publicKeys(file).stream()
-            .map(line -> new String(line.getBytes(UTF_8), ISO_8859_1))
-            .toList());
+    byte[] text = String.join("\n", publicKeys(file)).getBytes(UTF_8);
+    return new SshKeys(user, new String(text, ISO_8859_1).lines().toList());
   }
 
   /** Reads OpenSSH public keys. Errors never quote the file, which may be a private key. */
