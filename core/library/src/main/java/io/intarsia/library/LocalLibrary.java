@@ -146,7 +146,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
-final class LocalLibrary implements Library, SpaceService.Provider, RecoveryService.Provider, VersionNotes {
+final class LocalLibrary
+    implements Library, SpaceService.Provider, RecoveryService.Provider, VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
 

@@ -255,6 +255,9 @@ final class EditCommand extends LibraryCommand {
     if (images.isEmpty()) {
       program.note("no matching images");
     }
+    if (retry.get() && !message.isAbsent()) {
+      program.note("skipping images that already have this message, whichever command made them");
+    }
     int[] status = {ExitStatus.DONE};
     EditMany.Listener damage =
         outcome -> status[0] = Math.max(status[0], ExitStatus.of(outcome.result()));
