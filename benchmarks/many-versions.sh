@@ -22,6 +22,9 @@ measured() {
 measured list
 measured versions image3
 measured stats
+measured stats
+measured stats image3
+measured refresh --all
 measured gc --dry-run
 measured remove image1 --keep-last 300
 measured gc
