@@ -76,6 +76,10 @@ class SmallFramesTest {
     }
   }
 
+  private static PackId packOf(Store store, List<byte[]> chunks) throws IOException {
+    return store.reader().require(Samples.fingerprint(chunks.getFirst())).frame().pack();
+  }
+
   private void assertSound() throws IOException {
     assertThat(
             Verify.run(StoreLocation.of(directory), VerifyOptions.full(), (_, _) -> {}).damaged())
@@ -106,12 +110,15 @@ class SmallFramesTest {
     checkIn(third.subList(0, 10), second, true);
     checkIn(first.subList(20, 22), first, true);
     versions.remove(oldest);
+    boolean secondIsBase;
     try (Store store = Store.open(directory, Access.WRITE)) {
+      secondIsBase = packOf(store, second).compareTo(packOf(store, third)) < 0;
       assertThat(Gc.run(store, all).rewrittenPacks()).isGreaterThan(1);
     }
     assertSmall(first.subList(20, 22), PackLayout.STORED);
-    assertSmall(second.subList(0, 10), PackLayout.STORED);
-    assertSmall(third.subList(0, 10), PackLayout.PREFIXED);
+    // The version whose pack has the lower ID becomes the base, and pack IDs are random.
+    assertSmall((secondIsBase ? second : third).subList(0, 10), PackLayout.STORED);
+    assertSmall((secondIsBase ? third : second).subList(0, 10), PackLayout.PREFIXED);
     assertSound();
   }
 
