@@ -63,6 +63,7 @@ class UsageTest {
           "test-boot",
           "restore",
           "serve",
+          "serve-ssh",
           "node",
           "nodes",
           "login",
@@ -105,6 +106,7 @@ class UsageTest {
           "put",
           "login",
           "logout",
+          "serve-ssh",
           "demo",
           "completion",
           "help");

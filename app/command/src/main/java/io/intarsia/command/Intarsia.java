@@ -49,7 +49,7 @@ public final class Intarsia extends Command {
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
-                  "The store to use: a directory, a server's URL or socket, or a cluster file."
+                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, or a cluster file."
                       + " Default: $INTARSIA_STORE, a configured store or ~/.intarsia; see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));

@@ -2,14 +2,17 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,17 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag("--all", "Remove all versions of NAME, including the default version.");
   private final Supplier<Retention> retention = retentionOptions();
+  private final Argument<Boolean> byArrival =
+      flag(
+          "--by-arrival",
+          "Apply the --keep options to the times at which versions arrived in this store. Unlike"
+              + " creation times, these cannot be forged by whoever pushes them.");
+  private final Argument<Integer> withinDays =
+      option(
+          "--keep-within",
+          "DAYS",
+          Converters.number(1, "a number of days, at least 1"),
+          "With --by-arrival, keep all versions that arrived within DAYS days of the newest.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -40,10 +54,20 @@ final class RemoveCommand extends LibraryCommand {
   }
 
   private boolean keepsSome() {
-    return !retention.get().equals(Retention.NOTHING);
+    return !retention.get().equals(Retention.NOTHING) || !withinDays.isAbsent();
   }
 
   private RemoveResult remove(Library library) throws IOException {
+    if (byArrival.get()) {
+      String name = image.get().name();
+      List<Integer> expired =
+          new ArrivalRetention(retention.get(), withinDays.orElse(0))
+              .expired(library.versions(name), library.log(name, null));
+      for (int version : expired) {
+        library.remove(new ImageReference(name, version), dryRun.get());
+      }
+      return new RemoveResult(name, expired, dryRun.get());
+    }
     if (!all.get() && !keepsSome()) {
       return library.remove(image.get(), dryRun.get());
     }
@@ -95,6 +119,12 @@ final class RemoveCommand extends LibraryCommand {
 
   @Override
   protected void check() {
+    if (byArrival.get() ? !keepsSome() : !withinDays.isAbsent()) {
+      throw program.wrongUsage(
+          byArrival.get()
+              ? "--by-arrival requires a --keep option"
+              : "--keep-within requires --by-arrival");
+    }
     if (all.get() && keepsSome()) {
       throw program.wrongUsage("--all cannot be used with the --keep options");
     }

@@ -39,7 +39,7 @@ final class SavedTokens {
     String token = environment.getOrDefault("INTARSIA_TOKEN", "").replace("\uFEFF", "").strip();
     return access(
         address,
-        address.socket() != null
+        !address.isHttp()
             ? null
             : token.isEmpty() ? read().get(address.toString()) : requireToken(token));
   }

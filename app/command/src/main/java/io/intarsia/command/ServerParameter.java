@@ -14,7 +14,7 @@ final class ServerParameter {
   static ServerAddress read(String text) {
     try {
       ServerAddress address = ServerAddress.parse(text);
-      if (address != null && address.socket() == null) {
+      if (address != null && address.isHttp()) {
         return address;
       }
     } catch (LibraryException e) {

@@ -125,10 +125,7 @@ public final class LibraryServer implements AutoCloseable {
     LibraryServer started = new LibraryServer(socket);
     Server server = started.server;
     if (socket != null) {
-      UnixDomainServerConnector connector =
-          new UnixDomainServerConnector(server, 1, 1, new HttpConnectionFactory(configuration()));
-      connector.setUnixDomainPath(socket);
-      started.add(connector);
+      started.add(socket);
     }
     InetSocketAddress address = settings.address();
     if (address != null) {
@@ -196,6 +193,28 @@ public final class LibraryServer implements AutoCloseable {
     }
   }
 
+  /**
+   * Serves only remote calls, all on behalf of one user, whatever credentials they carry. Nothing
+   * runs in the background.
+   *
+   * @param socket must be in a private directory
+   */
+  public static LibraryServer startForUser(
+      Library library, Path socket, Principal user, Consumer<String> log) throws IOException {
+    LibraryServer started = new LibraryServer(socket);
+    started.add(socket);
+    started.calls = new CallHandler(new Entrance(library, _ -> user, log));
+    started.requests.setHandler(started.calls);
+    started.server.setHandler(started.requests);
+    try {
+      started.server.start();
+      return started;
+    } catch (Exception e) {
+      started.close();
+      throw new LibraryException("cannot listen on '" + socket + "': " + e.getMessage(), e);
+    }
+  }
+
   private static ServerConnector network(Server server, @Nullable SSLContext tls) {
     HttpConfiguration configuration = configuration();
     HttpConnectionFactory http = new HttpConnectionFactory(configuration);
@@ -207,6 +226,13 @@ public final class LibraryServer implements AutoCloseable {
     factory.setSslContext(tls);
     return new ServerConnector(
         server, 1, 1, new SslConnectionFactory(factory, http.getProtocol()), http);
+  }
+
+  private void add(Path path) {
+    UnixDomainServerConnector connector =
+        new UnixDomainServerConnector(server, 1, 1, new HttpConnectionFactory(configuration()));
+    connector.setUnixDomainPath(path);
+    add(connector);
   }
 
   private void add(AbstractConnector connector) {

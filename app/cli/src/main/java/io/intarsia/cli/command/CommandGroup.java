@@ -14,7 +14,9 @@ public enum CommandGroup {
   BACKUP("Back up VMs", "backup backups test-boot restore"),
   CHANGE("Modify images", "edit put refresh rebase outdated"),
   HISTORY("Names and history", "default rename describe label lock unlock provenance log"),
-  SHARE("Servers and users", "push pull login logout serve notify node nodes user token access"),
+  SHARE(
+      "Servers and users",
+      "push pull login logout serve serve-ssh notify node nodes user token access"),
   STORE(
       "Maintain the store",
       "init where config stats gc verify repair heal rebuild reindex optimize key"),

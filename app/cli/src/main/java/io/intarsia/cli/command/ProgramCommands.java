@@ -44,6 +44,7 @@ public final class ProgramCommands {
           .with("test-boot", TestBootCommand::new)
           .with("restore", RestoreCommand::new)
           .with("serve", ServeCommand::new)
+          .with("serve-ssh", ServeSshCommand::new)
           .with("notify", NotifyCommand::new)
           .with("node", NodeCommand::new)
           .with("nodes", NodesCommand::new)

@@ -26,12 +26,14 @@ import io.intarsia.library.transfer.Transfer;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.client.Retries;
 import io.intarsia.remote.client.ServerAddress;
+import io.intarsia.remote.ssh.SshAddress;
 import io.intarsia.remote.user.MirroredAccounts;
 import io.intarsia.server.glance.MirroredImages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
@@ -74,6 +76,7 @@ final class TransferCommand extends LibraryCommand {
           "intarsia push debian /backup/store",
           "intarsia push debian@3 /backup/store --as debian-12",
           "intarsia push --all /backup/store",
+          "intarsia push --all ssh://backup@vault.example.org/srv/off-site",
           "intarsia push debian https://images.example.org"
         },
         "Copy versions to another store.",
@@ -117,8 +120,14 @@ final class TransferCommand extends LibraryCommand {
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
       if (all.get()) {
+        AtomicBoolean isAppendOnly = new AtomicBoolean();
+        Runnable refused =
+            isPush && SshAddress.parse(store) != null ? () -> isAppendOnly.set(true) : null;
         List<String> kept =
-            Retries.whileBroken(() -> new PushAll(from, to, progress).run(results::add));
+            Retries.whileBroken(() -> new PushAll(from, to, progress, refused).run(results::add));
+        if (isAppendOnly.get()) {
+          program.hint("the SSH key is append-only: copied versions, but no image settings");
+        }
         if (!kept.isEmpty()) {
           program.note(
               "kept the owner, permissions and description set at the destination for: "

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.remote.ssh.Channel;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.FilterOutputStream;
@@ -41,6 +42,10 @@ final class Connection implements Closeable {
         new SocketOutput(Channels.newOutputStream(channel)),
         channel,
         null);
+  }
+
+  static Connection of(Channel channel) {
+    return new Connection(channel, channel.out(), channel, null);
   }
 
   static Connection of(Socket socket) throws IOException {

@@ -2,6 +2,8 @@ package io.intarsia.remote.client;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Turn;
+import io.intarsia.remote.ssh.SshAddress;
+import io.intarsia.remote.ssh.SshLogin;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -48,11 +50,14 @@ final class Connections implements AutoCloseable {
 
   private final ServerAccess access;
   private final Deque<Connection> idle = new ArrayDeque<>();
+  private final @Nullable SshLogin ssh;
   private @Nullable Trust trust;
   private volatile @Nullable Boolean supportsResumableCalls;
 
   Connections(ServerAccess access) {
     this.access = access;
+    SshAddress far = access.address().ssh();
+    this.ssh = far == null ? null : new SshLogin(far, access.sshCommand());
   }
 
   ServerAccess access() {
@@ -79,6 +84,9 @@ final class Connections implements AutoCloseable {
    * @throws LibraryException if the server is unreachable or not trusted
    */
   Connection take() throws IOException {
+    if (ssh != null) {
+      return Connection.of(ssh.open());
+    }
     Connection rested = rested();
     if (rested != null) {
       return rested;
@@ -105,9 +113,12 @@ final class Connections implements AutoCloseable {
     idle.addLast(connection);
   }
 
-  /** Closes idle connections. */
+  /** Closes idle connections, and logs out of SSH. */
   @Override
   public synchronized void close() throws IOException {
+    if (ssh != null) {
+      ssh.close();
+    }
     for (Connection each = idle.pollFirst(); each != null; each = idle.pollFirst()) {
       each.close();
     }

@@ -22,6 +22,9 @@ final class DuplexExchange implements Exchange {
     this.request = new ChunkedOutput(connection.out());
     this.response = new ResponseBody(connection.in(), connections.access().address());
     this.wire = new Wire(response, request, Long.MAX_VALUE);
+    if (connections.access().address().socket() == null) {
+      wire.compressWhen(response::acceptsZstd);
+    }
   }
 
   /**

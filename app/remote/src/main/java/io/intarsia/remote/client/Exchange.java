@@ -7,14 +7,14 @@ import java.io.IOException;
 /** The transport for the messages of one call. */
 interface Exchange extends AutoCloseable {
   /**
-   * Starts a call. Over a network, where there may be proxies, the call is resumable. Unix sockets
-   * and servers without resumable calls use a single full-duplex request.
+   * Starts a call. Over a network, where there may be proxies, the call is resumable. Unix sockets,
+   * SSH and servers without resumable calls use a single full-duplex request.
    *
    * @throws io.intarsia.library.error.LibraryException if no server is listening
    */
   static Exchange begin(Connections connections, Operation operation) throws IOException {
     boolean isOneWay = !operation.isConversation() && !operation.sendsBytes();
-    return connections.access().address().socket() == null
+    return connections.access().address().isHttp()
             && (isOneWay || ResumableExchange.isSupportedBy(connections))
         ? new ResumableExchange(connections, operation)
         : DuplexExchange.begin(connections, operation);

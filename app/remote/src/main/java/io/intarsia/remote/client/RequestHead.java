@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.remote.protocol.Operation;
+import io.intarsia.remote.protocol.Wire;
 import java.nio.charset.StandardCharsets;
 
 /** The head of an HTTP request that calls an operation (RFC 9112). */
@@ -26,7 +27,10 @@ final class RequestHead {
     if (access.token() != null) {
       head.append("\r\nAuthorization: Bearer ").append(access.token());
     }
-    if (address.socket() != null) {
+    if (address.ssh() != null) {
+      head.append("\r\n" + Wire.ACCEPTS_HEADER + ": " + Wire.ZSTD);
+    }
+    if (!address.isHttp()) {
       head.append("\r\nConnection: close");
     }
     for (String header : more) {

@@ -13,7 +13,7 @@ final class ResponseBody extends BulkInputStream {
 
   private final BufferedInputStream in;
   private final ServerAddress address;
-  private @Nullable ResponseHead head;
+  private volatile @Nullable ResponseHead head;
   private boolean chunked;
 
   /** Bytes left in the chunk or body; unbounded if the body ends when the connection closes. */
@@ -43,6 +43,12 @@ final class ResponseBody extends BulkInputStream {
       left = chunked ? 0 : length == null ? Long.MAX_VALUE : length;
     }
     return known;
+  }
+
+  /** Whether a head has arrived that allows compression. Does not wait. */
+  boolean acceptsZstd() {
+    ResponseHead known = head;
+    return known != null && known.acceptsZstd();
   }
 
   @Override

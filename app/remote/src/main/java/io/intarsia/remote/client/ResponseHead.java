@@ -3,6 +3,7 @@ package io.intarsia.remote.client;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Turn;
+import io.intarsia.remote.protocol.Wire;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +57,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   }
 
   private static String otherScheme(ServerAddress address) {
-    return address.tls() || address.socket() != null ? "" : "; try https://";
+    return address.tls() || !address.isHttp() ? "" : "; try https://";
   }
 
   static String line(InputStream in) throws IOException {
@@ -147,6 +148,11 @@ record ResponseHead(int status, Map<String, String> headers) {
       }
     }
     return null;
+  }
+
+  /** Whether the server understands compressed data messages. */
+  boolean acceptsZstd() {
+    return Wire.ZSTD.equals(headers.get(Wire.ACCEPTS_HEADER.toLowerCase(Locale.ROOT)));
   }
 
   boolean isBusy() {

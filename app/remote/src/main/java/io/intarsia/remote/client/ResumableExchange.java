@@ -42,6 +42,7 @@ final class ResumableExchange implements Exchange {
   ResumableExchange(Connections connections, Operation operation) {
     this.connections = connections;
     this.operation = operation;
+    wire.compressWhen(() -> head != null && head.acceptsZstd());
   }
 
   /**

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param scratch a directory for chunking images locally before new data is sent; null to let the
  *     server read the images
  * @param proxy null for a direct connection
+ * @param sshCommand the shell command that starts ssh
  */
 public record ServerAccess(
     ServerAddress address,
@@ -21,27 +22,34 @@ public record ServerAccess(
     @Nullable Path authorities,
     boolean allowsPlain,
     @Nullable Path scratch,
-    @Nullable WebProxy proxy) {
+    @Nullable WebProxy proxy,
+    String sshCommand) {
+
+  public ServerAccess(
+      ServerAddress address,
+      @Nullable String token,
+      @Nullable Path authorities,
+      boolean allowsPlain,
+      @Nullable Path scratch,
+      @Nullable WebProxy proxy) {
+    this(address, token, authorities, allowsPlain, scratch, proxy, "ssh");
+  }
 
   public static ServerAccess ofSocket(Path socket) {
     return new ServerAccess(ServerAddress.ofSocket(socket), null, null, false, null, null);
   }
 
   /**
-   * Returns a copy that uses the proxy set in the environment.
+   * Returns a copy that uses the proxy and the ssh command set in the environment.
    *
    * @throws LibraryException if the proxy URL is invalid
    */
   public ServerAccess through(Map<String, String> environment) throws LibraryException {
-    return address.socket() != null
-        ? this
-        : new ServerAccess(
-            address,
-            token,
-            authorities,
-            allowsPlain,
-            scratch,
-            WebProxy.of(environment, address.tls(), address.host()));
+    WebProxy web =
+        address.isHttp() ? WebProxy.of(environment, address.tls(), address.host()) : null;
+    String ssh = environment.getOrDefault("INTARSIA_SSH_COMMAND", "").strip();
+    return new ServerAccess(
+        address, token, authorities, allowsPlain, scratch, web, ssh.isEmpty() ? sshCommand : ssh);
   }
 
   /** Whether requests go to a proxy untunnelled, and so need an absolute target. */

@@ -1,6 +1,7 @@
 package io.intarsia.remote.client;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.remote.ssh.SshAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -9,28 +10,43 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a server listens: a local Unix socket or an HTTP URL.
+ * Where a server listens: a local Unix socket, an HTTP URL or the far side of an SSH login.
  *
  * @param socket the Unix socket; null for HTTP
  * @param tls whether the connection is encrypted
  * @param host a host name or IP address, without brackets; "localhost" for a socket
  * @param prefix the path prefix that a reverse proxy adds, such as "/images"; or ""
+ * @param ssh the store to reach over SSH, or null
  */
 public record ServerAddress(
-    @Nullable Path socket, boolean tls, String host, int port, String prefix) {
+    @Nullable Path socket,
+    boolean tls,
+    String host,
+    int port,
+    String prefix,
+    @Nullable SshAddress ssh) {
   private static final String SOCKET = "unix:";
   private static final Pattern HTTP = Pattern.compile("(?i)(https?):/+(.*)");
   private static final int HTTPS_PORT = 443;
   private static final int HTTP_PORT = 80;
   private static final int LARGEST_PORT = 65_535;
 
+  public ServerAddress(@Nullable Path socket, boolean tls, String host, int port, String prefix) {
+    this(socket, tls, host, port, prefix, null);
+  }
+
+  /** Whether the server is reached over TCP, with a token and possibly through proxies. */
+  public boolean isHttp() {
+    return socket == null && ssh == null;
+  }
+
   public static ServerAddress ofSocket(Path socket) {
     return new ServerAddress(socket.toAbsolutePath(), false, "localhost", HTTP_PORT, "");
   }
 
   /**
-   * Parses {@code unix:PATH} or {@code http[s]://HOST[:PORT][/PREFIX]}. A single slash after the
-   * colon is accepted, because file paths collapse double slashes.
+   * Parses {@code unix:PATH}, an {@link SshAddress} or {@code http[s]://HOST[:PORT][/PREFIX]}. A
+   * single slash after the colon is accepted, because file paths collapse double slashes.
    *
    * @return null if the text has none of these schemes, such as a directory name
    * @throws LibraryException if it has such a scheme but is malformed
@@ -38,6 +54,10 @@ public record ServerAddress(
   public static @Nullable ServerAddress parse(String text) throws LibraryException {
     if (text.startsWith(SOCKET)) {
       return ofSocket(Path.of(text.substring(SOCKET.length())));
+    }
+    SshAddress ssh = SshAddress.parse(text);
+    if (ssh != null) {
+      return new ServerAddress(null, false, "localhost", HTTP_PORT, "", ssh);
     }
     var parts = HTTP.matcher(text);
     if (!parts.matches()) {
@@ -80,6 +100,9 @@ public record ServerAddress(
   /** The form that {@code --store} accepts. */
   @Override
   public String toString() {
+    if (ssh != null) {
+      return ssh.toString();
+    }
     return socket == null ? (tls ? "https://" : "http://") + authority() + prefix : SOCKET + socket;
   }
 }

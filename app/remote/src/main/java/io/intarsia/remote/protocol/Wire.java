@@ -1,11 +1,16 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.store.frame.FrameCodec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -27,7 +32,15 @@ public final class Wire {
   /** Message kind: binary data follows. */
   public static final String DATA = "data";
 
+  /** Message kind: compressed data follows. Receivers see it as {@link #DATA}. */
+  public static final String ZSTD = "zstd";
+
+  /** The header in which a peer says that it understands {@link #ZSTD} messages. */
+  public static final String ACCEPTS_HEADER = "Intarsia-Accepts";
+
   static final int MAX_DATA = 1 << 20;
+
+  private static final int MIN_COMPRESSED = 512;
 
   private static final int BUFFER_BYTES = 1 << 16;
   private static final int MAX_DEPTH = 1 << 20;
@@ -48,6 +61,16 @@ public final class Wire {
   private final OutputStream out;
   private @Nullable JsonParser message;
   private boolean used;
+  private BooleanSupplier compresses = () -> false;
+  private boolean isCompressed;
+
+  /** The unread part of a compressed message. */
+  private @Nullable ByteBuffer expanded;
+
+  /** Loads zstd only when it is needed. */
+  private static final class Zstd {
+    static final FrameCodec CODEC = new FrameCodec(1);
+  }
 
   /**
    * @param longestMessage the maximum length of an incoming message, excluding its binary data
@@ -55,6 +78,11 @@ public final class Wire {
   public Wire(InputStream in, OutputStream out, long longestMessage) {
     this.in = new LineInput(in, longestMessage);
     this.out = new BufferedOutputStream(out, BUFFER_BYTES);
+  }
+
+  /** Compresses the data that is sent while the condition holds. */
+  public synchronized void compressWhen(BooleanSupplier peerAccepts) {
+    compresses = peerAccepts;
   }
 
   /** Sends a message. It may be buffered until the next {@link #flush}. */
@@ -77,10 +105,25 @@ public final class Wire {
     int at = 0;
     do {
       int part = Math.min(MAX_DATA, length - at);
-      out.write(("{\"" + DATA + "\":" + part + "}\n").getBytes(StandardCharsets.US_ASCII));
-      out.write(bytes, offset + at, part);
+      if (part < MIN_COMPRESSED
+          || !compresses.getAsBoolean()
+          || !sendCompressed(Arrays.copyOfRange(bytes, offset + at, offset + at + part))) {
+        out.write(("{\"" + DATA + "\":" + part + "}\n").getBytes(StandardCharsets.US_ASCII));
+        out.write(bytes, offset + at, part);
+      }
       at += part;
     } while (at < length);
+  }
+
+  /** Sends nothing and returns false if the bytes are incompressible. */
+  private boolean sendCompressed(byte[] plain) throws IOException {
+    byte[] frame = new byte[plain.length + plain.length / 128 + 128]; // at least zstd's bound
+    int length = Zstd.CODEC.compress(plain, plain.length, frame);
+    if (length > 0) {
+      send(ZSTD, List.of(length, plain.length));
+      out.write(frame, 0, length);
+    }
+    return length > 0;
   }
 
   /** Whether anything was sent. */
@@ -108,7 +151,9 @@ public final class Wire {
           || line.nextToken() != JsonToken.PROPERTY_NAME) {
         throw new MalformedMessageException("a message is not a JSON object");
       }
-      return line.currentName();
+      isCompressed = ZSTD.equals(line.currentName());
+      expanded = null;
+      return isCompressed ? DATA : line.currentName();
     } catch (JacksonException e) {
       throw failure(e);
     }
@@ -152,7 +197,22 @@ public final class Wire {
 
   /** The number of bytes that follow a {@link #DATA} message. */
   public int dataLength() throws IOException {
-    Object length = value(int.class);
+    if (!isCompressed) {
+      return length(value(int.class));
+    }
+    @Nullable Object[] lengths = values(int.class, int.class);
+    byte[] frame = new byte[length(lengths[0])];
+    byte[] plain = new byte[length(lengths[1])];
+    in.bytes(frame, 0, frame.length);
+    if (Zstd.CODEC.decompress(frame, 0, frame.length, plain, plain.length) != plain.length) {
+      throw new MalformedMessageException("invalid compressed data");
+    }
+    expanded = ByteBuffer.wrap(plain);
+    return plain.length;
+  }
+
+  /** Validates a length from the current line, and skips the rest of that line. */
+  private int length(@Nullable Object length) throws IOException {
     if (!(length instanceof Integer number) || number < 0 || number > MAX_DATA) {
       throw new MalformedMessageException("invalid data length " + length);
     }
@@ -166,7 +226,11 @@ public final class Wire {
    * Reads the bytes of a data message after {@link #dataLength}. The caller must read all of them.
    */
   public void data(byte[] target, int offset, int length) throws IOException {
-    in.bytes(target, offset, length);
+    if (expanded == null) {
+      in.bytes(target, offset, length);
+    } else {
+      expanded.get(target, offset, length);
+    }
   }
 
   /** Copies the bytes of the current {@link #DATA} message. */

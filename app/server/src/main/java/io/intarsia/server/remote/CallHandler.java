@@ -60,6 +60,7 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       return false;
     }
     response.getHeaders().put(Operation.PROTOCOL_HEADER, Operation.PROTOCOL);
+    response.getHeaders().put(Wire.ACCEPTS_HEADER, Wire.ZSTD);
     Operation operation = Operations.named(path.substring(PREFIX.length()));
     if (operation == null) {
       return false;
@@ -84,6 +85,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
     Answer answer = new Answer(response);
     InputStream body = Content.Source.asInputStream(request);
     Wire wire = new Wire(body, answer, MAX_MESSAGE);
+    boolean acceptsZstd = request.getHeaders().contains(Wire.ACCEPTS_HEADER, Wire.ZSTD);
+    wire.compressWhen(() -> acceptsZstd);
     answer.sentBy(wire);
     try {
       entrance.enter(

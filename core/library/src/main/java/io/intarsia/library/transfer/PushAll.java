@@ -1,6 +1,7 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Mirrors all images of a store, with their details, to another store. Images that exist only at
@@ -20,8 +22,12 @@ import java.util.stream.Collectors;
  *
  * @param from the sender
  * @param to the receiver, opened for an administrator
+ * @param refused told when the receiver accepts versions but not details; null to fail instead
  */
-public record PushAll(Transfer from, Transfer to, Progress progress) {
+public record PushAll(Transfer from, Transfer to, Progress progress, @Nullable Runnable refused) {
+  public PushAll(Transfer from, Transfer to, Progress progress) {
+    this(from, to, progress, null);
+  }
 
   /** Told of each version that went over. */
   @FunctionalInterface
@@ -55,7 +61,7 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
         }
       }
       if (other != null && other.locked() && !isComplete) {
-        to.adopt(other.unlocked().withoutVersions(), false);
+        adopt(other.unlocked().withoutVersions(), false);
       }
     }
     missing.sort(Comparator.comparingLong(each -> each.version.order()));
@@ -65,7 +71,7 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
       ImageReference version = new ImageReference(name, next.version.number());
       listener.sent(new PushVersion(from, to, progress).run(version, null));
       if (!there.containsKey(name) && made.add(name)) {
-        to.adopt(next.image.unlocked().withoutVersions(), true);
+        adopt(next.image.unlocked().withoutVersions(), true);
       }
     }
     return say(images);
@@ -78,12 +84,24 @@ public record PushAll(Transfer from, Transfer to, Progress progress) {
       MirroredImage wanted = image.withoutVersions();
       MirroredImage other = now.get(image.name());
       if (other == null || !wanted.equals(other.withoutVersions())) {
-        if (!to.adopt(wanted, false)) {
+        if (!adopt(wanted, false)) {
           kept.add(image.name());
         }
       }
     }
     return kept;
+  }
+
+  private boolean adopt(MirroredImage image, boolean isNew) throws IOException {
+    try {
+      return to.adopt(image, isNew);
+    } catch (NotAllowedException e) {
+      if (refused == null) {
+        throw e;
+      }
+      refused.run();
+      return true;
+    }
   }
 
   private Map<String, MirroredImage> there() throws IOException {

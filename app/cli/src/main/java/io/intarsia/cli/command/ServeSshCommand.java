@@ -1,0 +1,79 @@
+package io.intarsia.cli.command;
+
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.cli.terminal.Signals;
+import io.intarsia.command.ExitStatus;
+import io.intarsia.command.Intarsia;
+import io.intarsia.command.LibraryCommand;
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Streams;
+import io.intarsia.library.Library;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.MoreHeapException;
+import io.intarsia.library.rights.AtMost;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.remote.ssh.SshAddress;
+import io.intarsia.remote.ssh.SshRelay;
+import io.intarsia.server.LibraryServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/** The far side of an {@code ssh://} store. */
+final class ServeSshCommand extends LibraryCommand {
+  private final Argument<Boolean> appendOnly =
+      flag(
+          "--append-only",
+          "Allow only reading images and adding versions, like a token created with --write.");
+
+  ServeSshCommand(Intarsia program) {
+    super(
+        program,
+        "serve-ssh",
+        "Serve the store to one ssh:// client.",
+        "Clients start this command through ssh; it uses standard input and output. As a forced"
+            + " command in authorized_keys, it restricts a key to one store.");
+    withoutJson();
+    examples("intarsia --store /srv/off-site serve-ssh --append-only");
+  }
+
+  @Override
+  protected void check() {
+    program.refuseJson("serve-ssh uses a binary protocol");
+    if (program.streams().outIsTerminal()) {
+      throw program.wrongUsage("serve-ssh is started by a client; use --store ssh://HOST/PATH");
+    }
+  }
+
+  /** With a forced command, the client's own command is only compared, never used. */
+  @Override
+  protected Library open() throws IOException {
+    Path store = program.storeDirectory();
+    String command = program.streams().environment().get("SSH_ORIGINAL_COMMAND");
+    if (command != null) {
+      String asked = SshAddress.storeOf(command);
+      if (asked == null || !Path.of(asked).toAbsolutePath().normalize().equals(store)) {
+        throw new LibraryException("this SSH key is restricted to the store " + store);
+      }
+    }
+    return super.open();
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect the client
+    library.list(); // fails before the greeting if the store's key is missing
+    AtMost limit = appendOnly.get() ? new AtMost(AccessRight.WRITE, Set.of()) : AtMost.ALL;
+    Principal user = new Principal(Principal.ofProcess().name(), Set.of(), true, limit);
+    Streams streams = program.streams();
+    Path directory = Files.createTempDirectory("intarsia-ssh-"); // only its owner can enter it
+    Path socket = directory.resolve("socket");
+    try (LibraryServer _ = LibraryServer.startForUser(library, socket, user, program::note)) {
+      Signals.await(() -> SshRelay.run(streams.in(), streams.out(), socket));
+    } finally {
+      Files.deleteIfExists(directory);
+    }
+    return ExitStatus.DONE;
+  }
+}

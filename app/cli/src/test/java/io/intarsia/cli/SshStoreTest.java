@@ -1,0 +1,98 @@
+package io.intarsia.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.intarsia.command.terminal.Streams;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Named pipes stand in for ssh here; interop/ssh.sh uses a real sshd. */
+class SshStoreTest {
+  @TempDir Path home;
+
+  @BeforeEach
+  void createStores() throws Exception {
+    Files.writeString(home.resolve("disk"), "compressible....".repeat(1 << 16));
+    Run.good(home, "checkin", home + "/disk", "vm");
+    Run.good(home, "--store", vault(), "init");
+  }
+
+  private String vault() {
+    return home + "/vault";
+  }
+
+  /** Runs a client against the forced command of an append-only key. */
+  private Run client(String... args) throws Exception {
+    Path pipes = Files.createTempDirectory(home, "login");
+    assertThat(new ProcessBuilder("mkfifo", pipes + "/up", pipes + "/down").start().waitFor())
+        .isZero();
+    FutureTask<Integer> far =
+        new FutureTask<>(() -> {
+          try (InputStream in = new FileInputStream(pipes + "/up");
+              PrintStream err = new PrintStream(pipes + "/err", StandardCharsets.UTF_8);
+              OutputStream out = new FileOutputStream(pipes + "/down")) {
+            String asked = Files.readString(pipes.resolve("asked"));
+            return Main.run(
+                new String[] {"--store", vault(), "serve-ssh", "--append-only"},
+                new Streams(in, out, err, false, false, Map.of("SSH_ORIGINAL_COMMAND", asked)));
+          }
+        });
+    Thread.ofPlatform().daemon().start(far);
+    String ssh =
+        """
+        f() { cd '%s'; printf %%s "$4" >asked; exec 3<&0; tee ../sent <&3 >up 2>&- & tee ../received <down; cat err >&2; }; f\
+        """
+            .formatted(pipes);
+    Run run = Run.in(Map.of("HOME", home.toString(), "INTARSIA_SSH_COMMAND", ssh), false, args);
+    far.get();
+    return run;
+  }
+
+  @Test
+  void appendOnlyKeyAddsAndReadsButRemovesNothing() throws Exception {
+    String url = "ssh://localhost" + vault();
+    Run.good(home, "describe", "vm", "not copied");
+    Run push = client("push", "--all", url);
+    assertThat(push.status()).as(push.err()).isZero();
+    assertThat(push.err()).contains("append-only");
+    assertThat(client("--store", url, "remove", "vm@1").err()).contains("does not allow");
+    assertThat(client("--store", url + "2", "list").err()).contains("restricted to the store");
+
+    assertThat(client("--store", url, "checkout", "vm", home + "/back").status()).isZero();
+    assertThat(home.resolve("back")).hasSameBinaryContentAs(home.resolve("disk"));
+    assertThat(Files.size(home.resolve("received"))).isLessThan(100_000);
+
+    assertThat(client("--store", url, "checkin", "--keep-file", home + "/disk", "vm").status())
+        .isZero();
+    assertThat(Files.size(home.resolve("sent"))).isLessThan(100_000);
+    assertThat(
+            Run.good(
+                    home,
+                    "--store",
+                    vault(),
+                    "remove",
+                    "vm",
+                    "--by-arrival",
+                    "--keep-daily",
+                    "1",
+                    "--keep-within",
+                    "1")
+                .text())
+        .isEmpty();
+    assertThat(
+            Run.good(home, "--store", vault(), "remove", "vm", "--by-arrival", "--keep-last", "1")
+                .text())
+        .isEqualTo("removed vm@1\n");
+  }
+}

@@ -1,0 +1,166 @@
+package io.intarsia.remote.ssh;
+
+import io.intarsia.remote.protocol.MalformedMessageException;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Carries concurrent {@link Channel}s over one pair of streams. The receiving thread never waits
+ * for a channel's reader, so a stalled call does not block the others. Thread-safe.
+ */
+final class Multiplexer {
+  /** The server's first output; frames follow. */
+  static final String GREETING = "intarsia-ssh 1\n";
+
+  static final int MAX_FRAME_BYTES = 1 << 17;
+
+  static final byte PING = 0;
+  static final byte OPEN = 1;
+  static final byte DATA = 2;
+  static final byte CREDIT = 3;
+  static final byte CLOSE = 4;
+
+  private static final int HEADER_BYTES = 9;
+  private static final int MAX_CHANNELS = 128;
+  private static final int PING_SECONDS = 15;
+  private static final int MAX_SILENT_PINGS = 12;
+
+  private final OutputStream out;
+  private final Map<Integer, Channel> channels = new ConcurrentHashMap<>();
+  private final AtomicInteger lastId = new AtomicInteger();
+  private final AtomicInteger silentPings = new AtomicInteger();
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  /**
+   * @param accept takes each channel that the peer opens; must not block
+   */
+  Multiplexer(InputStream in, OutputStream out, Consumer<Channel> accept) {
+    this.out = out;
+    DataInputStream frames = new DataInputStream(new BufferedInputStream(in));
+    Thread.ofPlatform().daemon().name("ssh frames").start(() -> receive(frames, accept));
+    Thread.ofPlatform().daemon().name("ssh pings").start(this::watch);
+  }
+
+  Channel open() throws IOException {
+    int id = lastId.incrementAndGet();
+    Channel channel = add(id);
+    send(OPEN, id, 0);
+    return channel;
+  }
+
+  private Channel add(int id) {
+    Channel channel = new Channel(this, id);
+    channels.put(id, channel);
+    return channel;
+  }
+
+  void forget(int id) {
+    channels.remove(id);
+  }
+
+  void send(byte kind, int id, int count) throws SocketException {
+    send(ByteBuffer.allocate(HEADER_BYTES).put(kind).putInt(id).putInt(count));
+  }
+
+  void sendData(int id, byte[] bytes, int offset, int length) throws SocketException {
+    ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + length);
+    send(frame.put(DATA).putInt(id).putInt(length).put(bytes, offset, length));
+  }
+
+  private void send(ByteBuffer frame) throws SocketException {
+    try {
+      if (!hasEnded()) {
+        synchronized (out) {
+          out.write(frame.array(), frame.arrayOffset(), frame.position());
+          out.flush();
+        }
+        return;
+      }
+    } catch (IOException e) {
+      end();
+    }
+    throw lost();
+  }
+
+  static SocketException lost() {
+    return new SocketException("the SSH connection was lost");
+  }
+
+  private void receive(DataInputStream in, Consumer<Channel> accept) {
+    try {
+      while (!hasEnded()) {
+        byte kind = in.readByte();
+        int id = in.readInt();
+        int count = in.readInt();
+        silentPings.set(0);
+        if (count < 0 || count > (kind == DATA ? MAX_FRAME_BYTES : Channel.WINDOW_BYTES)) {
+          throw new MalformedMessageException("invalid frame length");
+        }
+        byte[] data = new byte[kind == DATA ? count : 0];
+        in.readFully(data);
+        Channel channel = channels.get(id);
+        if (channel != null) {
+          channel.receive(kind, count, data);
+        } else if (kind == OPEN && channels.size() < MAX_CHANNELS) {
+          accept.accept(add(id));
+        } else if (kind == OPEN) {
+          throw new MalformedMessageException("too many channels");
+        }
+      }
+    } catch (IOException e) {
+      // Each channel reports the loss to its user.
+    } finally {
+      end();
+    }
+  }
+
+  /** Detects a peer that has vanished, which neither ssh nor sshd does quickly by default. */
+  private void watch() {
+    Semaphore mayPing = new Semaphore(1);
+    try {
+      while (!ended.await(PING_SECONDS, TimeUnit.SECONDS)
+          && silentPings.incrementAndGet() <= MAX_SILENT_PINGS) {
+        if (mayPing.tryAcquire()) { // on its own thread, because writing to a dead peer blocks
+          Thread.ofPlatform().daemon().start(() -> ping(mayPing));
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    end();
+  }
+
+  private void ping(Semaphore done) {
+    try {
+      send(PING, 0, 0);
+      done.release();
+    } catch (SocketException e) {
+      // already ended
+    }
+  }
+
+  void end() {
+    ended.countDown();
+    channels.values().forEach(Channel::wake);
+  }
+
+  boolean hasEnded() {
+    return ended.getCount() == 0;
+  }
+
+  void awaitEnd() throws InterruptedException {
+    ended.await();
+  }
+}
