@@ -15,6 +15,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -85,6 +86,10 @@ final class Invocation {
 
   private static @Nullable String reason(ParameterException e) {
     if (e.getCause() instanceof TypeConversionException) {
+      List<String> before = e.getCommandLine().getUnmatchedArguments();
+      if (!before.isEmpty()) {
+        return unknown(before.getFirst(), e.getCommandLine()); // this may just be its value
+      }
       ArgSpec argument = e.getArgSpec();
       return argument != null && argument.type().isEnum()
           ? "invalid value '%s': expected one of %s"

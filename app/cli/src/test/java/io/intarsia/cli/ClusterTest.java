@@ -172,6 +172,9 @@ class ClusterTest {
     run(one, key, "commit", "vm");
     assertDisk(other, key, "web@2");
     run(other, key, "remove", "web@1");
+    run(one, key, "undelete", "web@1");
+    run(other, key, "verify", "web@1");
+    run(other, key, "remove", "web@1");
     run(other, key, "gc");
     assertDisk(one, key, "web@2");
     throughServer(other, key);

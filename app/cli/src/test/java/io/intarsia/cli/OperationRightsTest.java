@@ -527,6 +527,14 @@ class OperationRightsTest {
         });
     of(
         OWNER,
+        "RecoveryService.undelete(ImageReference,Progress)",
+        user -> {
+          ImageReference removed = new ImageReference("secret", newVersion());
+          administrator.remove(removed, false);
+          RecoveryService.of(user.library).undelete(removed, SILENT);
+        });
+    of(
+        OWNER,
         "Library.remove(ImageReference,boolean)",
         user -> user.library.remove(new ImageReference("secret", newVersion()), false));
     of(

@@ -78,6 +78,7 @@ class UsageTest {
           "default",
           "rename",
           "remove",
+          "undelete",
           "lock",
           "unlock",
           "reindex",

@@ -46,6 +46,7 @@ public abstract class LibraryCommand extends Command {
           "default",
           "rename",
           "remove",
+          "undelete",
           "lock",
           "unlock",
           "reindex",

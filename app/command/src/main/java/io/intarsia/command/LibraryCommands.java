@@ -42,6 +42,7 @@ public final class LibraryCommands {
           .with("default", DefaultCommand::new)
           .with("rename", RenameCommand::new)
           .with("remove", RemoveCommand::new)
+          .with("undelete", UndeleteCommand::new)
           .with("lock", LockCommand::new)
           .with("unlock", UnlockCommand::new)
           .with("reindex", ReindexCommand::new)

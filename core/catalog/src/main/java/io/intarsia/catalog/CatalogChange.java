@@ -87,6 +87,9 @@ public sealed interface CatalogChange {
     }
   }
 
+  /** A removed version is present again. */
+  record VersionUndeleted(VersionId id) implements CatalogChange {}
+
   /** A known image gets a name that no image has. */
   record ImageRenamed(long imageId, String newName) implements CatalogChange {}
 

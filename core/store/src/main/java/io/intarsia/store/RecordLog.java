@@ -25,6 +25,9 @@ public interface RecordLog {
   /** The format of live image records that name a host. */
   int HOST_VERSION = 6;
 
+  /** The format of records that undelete a version. */
+  int UNDELETE_VERSION = 7;
+
   /** Number of the newest record; 0 if there is none. Lists the directory of records. */
   long last() throws IOException;
 

@@ -66,6 +66,7 @@ public final class ProgramCommands {
               "default",
               "rename",
               "remove",
+              "undelete",
               "lock",
               "unlock",
               "reindex",

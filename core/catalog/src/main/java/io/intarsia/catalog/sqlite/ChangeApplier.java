@@ -16,6 +16,7 @@ import io.intarsia.catalog.CatalogChange.OwnerChanged;
 import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.CatalogChange.VersionRemoved;
 import io.intarsia.catalog.CatalogChange.VersionReplaced;
+import io.intarsia.catalog.CatalogChange.VersionUndeleted;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.ChangeRefusedException;
 import io.intarsia.catalog.Image;
@@ -53,6 +54,7 @@ record ChangeApplier(Database database) {
       case VersionAdded added -> add(recordNumber, added);
       case VersionReplaced replaced -> replace(recordNumber, replaced);
       case VersionRemoved removed -> remove(removed);
+      case VersionUndeleted undeleted -> undelete(undeleted.id());
       case ImageRenamed renamed -> rename(renamed);
       case DefaultSet set -> setDefault(set);
       case ImageLocked locked -> lock(locked);
@@ -150,6 +152,14 @@ record ChangeApplier(Database database) {
     if (chosen != null && chosen == old.id().number()) {
       Images.clearDefault(database, old.id().imageId());
     }
+  }
+
+  private void undelete(VersionId id) throws CatalogException {
+    Version old = Versions.find(database, id);
+    if (old == null || old.present()) {
+      throw refused("version " + id.number() + " of image " + id.imageId() + " is not removed");
+    }
+    write(old, old.manifest(), old.sizes(), old.manifestRecordNumber(), null);
   }
 
   private void write(

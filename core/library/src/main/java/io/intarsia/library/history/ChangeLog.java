@@ -164,6 +164,7 @@ public final class ChangeLog {
       case CatalogChange.VersionAdded added -> of("checkin", added.id(), added.message());
       case CatalogChange.VersionReplaced replaced -> of("reindex", replaced.id(), null);
       case CatalogChange.VersionRemoved removed -> of("remove", removed.id(), null);
+      case CatalogChange.VersionUndeleted undeleted -> of("undelete", undeleted.id(), null);
       case CatalogChange.ImageRenamed renamed -> {
         String old = names.get(renamed.imageId());
         String from = old == null ? "" : "from " + old + " ";

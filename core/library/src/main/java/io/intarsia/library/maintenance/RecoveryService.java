@@ -24,4 +24,7 @@ public interface RecoveryService {
    * only the permission to read the image.
    */
   Verified verify(ImageReference version, Progress progress) throws IOException;
+
+  /** Brings back a removed version whose data is intact, and returns its name and number. */
+  ImageReference undelete(ImageReference version, Progress progress) throws IOException;
 }

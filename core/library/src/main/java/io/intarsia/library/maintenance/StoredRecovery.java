@@ -1,5 +1,6 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.library.history.Undelete;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspaces;
@@ -10,5 +11,10 @@ public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
   @Override
   public Verified verify(ImageReference version, Progress progress) throws IOException {
     return workspaces.call(workspace -> new VerifyVersion(workspace, progress).run(version));
+  }
+
+  @Override
+  public ImageReference undelete(ImageReference version, Progress progress) throws IOException {
+    return workspaces.call(workspace -> new Undelete(workspace, progress).run(version));
   }
 }

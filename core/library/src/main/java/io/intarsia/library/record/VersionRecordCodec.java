@@ -29,6 +29,9 @@ public final class VersionRecordCodec {
   /** Before all else: the record says which host has a live image. */
   private static final int OF_HOST = 17;
 
+  /** Before all else: the record undeletes a version. */
+  private static final int OF_UNDELETE = 20;
+
   private static final int ADDED = 1;
   private static final int REPLACED = 2;
   private static final int REMOVED = 3;
@@ -46,6 +49,7 @@ public final class VersionRecordCodec {
   private static final int LOCKED_BY = 15;
   private static final int LIVE_CREATED_ON_HOST = 18;
   private static final int LIVE_TAKEN_OVER = 19;
+  private static final int UNDELETED = 21;
   private static final int MAX_FILE_SYSTEMS = 1 << 16;
 
   /** The rest is only in the sum: a record has a bounded size. */
@@ -61,6 +65,8 @@ public final class VersionRecordCodec {
       body.u8(FILE_KEPT);
     } else if (namesHost(entry.change())) {
       body.u8(OF_HOST);
+    } else if (entry.change() instanceof CatalogChange.VersionUndeleted) {
+      body.u8(OF_UNDELETE);
     }
     RecordAuthor author = entry.author();
     if (author != null) {
@@ -85,6 +91,7 @@ public final class VersionRecordCodec {
         writeId(body.u8(REMOVED), removed.id());
         body.varint(removed.at().toEpochMilli());
       }
+      case CatalogChange.VersionUndeleted undeleted -> writeId(body.u8(UNDELETED), undeleted.id());
       case CatalogChange.ImageRenamed renamed -> {
         body.u8(RENAMED).varint(renamed.imageId());
         Texts.write(body, renamed.newName());
@@ -137,6 +144,9 @@ public final class VersionRecordCodec {
   /** The format version for a payload: the oldest that supports its kind. */
   public static int version(byte[] payload) {
     int first = payload.length == 0 ? ADDED : payload[0];
+    if (first == OF_UNDELETE) {
+      return RecordLog.UNDELETE_VERSION;
+    }
     if (first == OF_HOST) {
       return RecordLog.HOST_VERSION;
     }
@@ -155,7 +165,7 @@ public final class VersionRecordCodec {
       BodyReader body = new BodyReader(bytes);
       int before = body.u8();
       boolean keepsFile = before == FILE_KEPT;
-      int first = keepsFile || before == OF_HOST ? body.u8() : before;
+      int first = keepsFile || before == OF_HOST || before == OF_UNDELETE ? body.u8() : before;
       RecordAuthor author =
           first == AUTHORED ? new RecordAuthor(Texts.read(body), readTime(body)) : null;
       int kind = author == null ? first : body.u8();
@@ -170,6 +180,7 @@ public final class VersionRecordCodec {
                     readSizes(body),
                     readFileSystems(body));
             case REMOVED -> new CatalogChange.VersionRemoved(readId(body), readTime(body));
+            case UNDELETED -> new CatalogChange.VersionUndeleted(readId(body));
             case RENAMED ->
                 new CatalogChange.ImageRenamed(body.varint(Long.MAX_VALUE), Texts.read(body));
             case DEFAULT_SET -> {

@@ -1,0 +1,42 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.library.Library;
+import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+import java.util.Objects;
+
+final class UndeleteCommand extends LibraryCommand {
+  private final Argument<ImageReference> image =
+      parameter(
+          "NAME[@V]",
+          Converters::image,
+          "The image and version. Without @V, the version that was removed last is used.");
+
+  UndeleteCommand(Intarsia program) {
+    super(
+        program,
+        "undelete",
+        "Bring back a removed version.",
+        "Verifies the version's data and restores it under its old number. This works until gc"
+            + " has freed the data. Run 'intarsia list"
+            + " --removed' to see the removed versions.");
+    examples("intarsia undelete debian@1", "intarsia undelete debian");
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    ImageReference back = RecoveryService.of(library).undelete(image.get(), program.progress());
+    int number = Objects.requireNonNull(back.version());
+    printIfJson(json -> json.object().put("image", back.name()).put("version", number).endObject());
+    if (!program.json()) {
+      try (TextOutput text = report(true)) {
+        text.line("undeleted " + back);
+      }
+    }
+    return ExitStatus.DONE;
+  }
+}

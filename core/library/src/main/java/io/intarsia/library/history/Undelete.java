@@ -1,0 +1,130 @@
+package io.intarsia.library.history;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.progress.Position;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.ChunkReader;
+import io.intarsia.store.Inserter;
+import io.intarsia.store.Store;
+import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.object.StoredObject;
+import io.intarsia.store.verify.LossWalk;
+import io.intarsia.store.verify.RootCheck;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Brings back a removed version. To gc this is a check-in of the same data: it references what is
+ * in live packs, stores again what is only in retired ones, and starts over if gc interferes.
+ */
+public record Undelete(Workspace workspace, Progress progress) {
+  /** Returns the name and number of the version. */
+  public ImageReference run(ImageReference reference) throws IOException {
+    workspace.requireWritable();
+    workspace.reopenStore(); // an older session may not know what gc has freed
+    Version version = find(workspace.soundCatalog(), reference);
+    ImageReference exact = new ImageReference(reference.name(), (int) version.id().number());
+    return workspace.storing(_ -> {
+      Store store = workspace.store();
+      Fingerprint manifest = Fingerprint.read(version.manifest(), 0);
+      requireIntact(store, manifest, version, exact);
+      try (Inserter inserter = store.inserter()) {
+        keep(store.reader(), inserter, manifest);
+        inserter.seal();
+        workspace.commit(
+            inserter,
+            catalog -> {
+              Version now = find(catalog, exact);
+              if (!now.id().equals(version.id())
+                  || !Arrays.equals(now.manifest(), version.manifest())) {
+                throw new LibraryException(exact + " has changed in the meantime; try again");
+              }
+              return VersionRecord.of(new CatalogChange.VersionUndeleted(now.id()));
+            });
+      }
+      return exact;
+    });
+  }
+
+  /** A bare name selects the version that was removed last, and a date the newest up to then. */
+  private Version find(Catalog catalog, ImageReference reference) throws IOException {
+    Image image = VersionFinder.known(workspace.rights(), catalog, reference.name());
+    workspace.rights().requireRemoval(image);
+    Integer number = reference.version();
+    LocalDate lastDay = Objects.requireNonNullElse(reference.lastDay(), LocalDate.MAX);
+    Comparator<Version> byNumber = Comparator.comparingLong(each -> each.id().number());
+    Comparator<Version> byRemoval =
+        Comparator.comparing(each -> Objects.requireNonNull(each.removedAt()));
+    return catalog.versions(image.id(), true).stream()
+        .filter(each -> !each.present() && (number == null || number == each.id().number()))
+        .filter(each -> !LocalDate.ofInstant(each.created(), ZoneOffset.UTC).isAfter(lastDay))
+        .max(reference.hasVersion() ? byNumber : byRemoval.thenComparing(byNumber))
+        .orElseThrow(() ->
+            new NoSuchVersionException(
+                ("no removed version matches '%s'; run 'intarsia list --removed' to list them"
+                        + " under the current names of their images")
+                    .formatted(reference)));
+  }
+
+  private void requireIntact(
+      Store store, Fingerprint manifest, Version version, ImageReference name) throws IOException {
+    if (LossWalk.of(store, Set.of()).walk(manifest)) {
+      throw new LibraryException(
+          "cannot undelete " + name + ": some of its data has been freed by gc or is lost");
+    }
+    try (Position position = new Position(progress, "verifying " + name)) {
+      RootCheck.Findings read =
+          RootCheck.run(store, manifest, version.sizes().dataBytes(), position);
+      read.suspects().forEach(store.parts().packs()::suspect);
+      IOException failure = read.failure();
+      if (failure != null) {
+        throw failure;
+      }
+    }
+  }
+
+  /** An object in a live pack implies that everything below it is kept too. */
+  private static void keep(ChunkReader reader, Inserter inserter, Fingerprint manifest)
+      throws IOException {
+    ArrayDeque<Fingerprint> todo = new ArrayDeque<>(List.of(manifest));
+    while (!todo.isEmpty()) {
+      if (inserter.reference(todo.getFirst())) {
+        todo.pop();
+        continue;
+      }
+      StoredObject object = reader.readObject(todo.getFirst());
+      int before = todo.size();
+      for (Fingerprint below : object.objectRefs().reversed()) {
+        if (!inserter.reference(below)) {
+          todo.push(below);
+        }
+      }
+      if (todo.size() == before) {
+        for (Fingerprint chunk : object.chunkRefs()) {
+          if (!inserter.reference(chunk)) {
+            byte[] bytes = reader.readChunk(chunk);
+            inserter.putChunk(chunk, bytes, 0, bytes.length);
+          }
+        }
+        inserter.putObject(object);
+        todo.pop();
+      }
+    }
+  }
+}
