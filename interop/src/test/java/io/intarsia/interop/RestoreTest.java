@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,45 @@ class RestoreTest {
       assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
           .contains("pc-q35-", "host-model", "<rng");
       assertSame(work.resolve("my-web-vda.qcow2"), system);
+    }
+  }
+
+  @Test
+  void anInterruptedRollbackBlocksTheVmUntilItIsCompleted() throws IOException {
+    Cli cli = Cli.create(work.resolve("store"));
+    Path base = disk("base.qcow2", 1);
+    Path system = work.resolve("system.qcow2");
+    Tool.run("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", base, system);
+    try (Libvirt libvirt = Libvirt.start()) {
+      libvirt.define("web", system);
+      libvirt.virsh("autostart", "web");
+      String definition = libvirt.virsh("dumpxml", "web");
+      run(cli, libvirt, "backup", "web", "--checkpoint");
+      Tool.run("qemu-io", "-c", "write -P 2 4k 8k", "-c", "write -P 2 3M 4k", system);
+      Path changed = work.resolve("changed.raw");
+      Tool.run("qemu-img", "convert", system, changed);
+
+      Path broken = Files.createDirectory(work.resolve("bin")).resolve("qemu-nbd");
+      Files.copy(Path.of("/bin/false"), broken, StandardCopyOption.COPY_ATTRIBUTES);
+      List<String> environment = new ArrayList<>(libvirt.environment());
+      environment.add("PATH=" + broken.getParent() + ":" + System.getenv("PATH"));
+      assertThat(Cli.end(cli.start(environment, "restore", "web", "--replace")).status()).isOne();
+      assertThat(libvirt.tryVirsh("start", "web").text()).contains("unfinished-rollback");
+      assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEmpty();
+
+      // By UUID, the newer safety backup would match too.
+      JsonNode done = run(cli, libvirt, "restore", libvirt.virsh("domuuid", "web"), "--replace");
+      assertThat(done.get("safetyBackup").asString()).isEqualTo("web-before-restore@1");
+      assertThat(done.at("/disks/0/writtenBytes").asInt()).isEqualTo(12 << 10);
+      assertSame(system, disk("original.qcow2", 1));
+      assertSame(base, work.resolve("original.qcow2"));
+      assertThat(libvirt.virsh("dumpxml", "web")).isEqualTo(definition);
+      assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
+
+      run(cli, libvirt, "restore", "web-before-restore", "--move-to", work.toString());
+      assertThat(libvirt.virsh("domblklist", "--inactive", "web-restored")).contains("vda.qcow2");
+      assertSame(work.resolve("web-restored-vda.qcow2"), changed);
+      assertThat(run(cli, libvirt, "live")).isEmpty();
     }
   }
 

@@ -273,6 +273,8 @@ class JsonDocumentsTest {
     run("test-boot", 1, "test-boot", "disk", "--output", home.resolve("boot").toString());
     RestoreCommandTest.addBackup(home, "web", 0);
     run("restore", 0, "restore", "web", "--copy=" + home, "--no-start", RestoreCommandTest.LIBVIRT);
+    Files.write(home.resolve("web.raw"), new byte[512]);
+    run("restore --replace", 0, RestoreCommandTest.replace(home, ""));
   }
 
   private void runOnCluster(String disk) throws IOException {

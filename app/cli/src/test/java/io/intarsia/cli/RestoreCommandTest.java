@@ -3,6 +3,7 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
@@ -35,6 +36,25 @@ class RestoreCommandTest {
   /** Adds a backup of a VM with one disk and UEFI variables to the store in a home directory. */
   static void addBackup(Path home, String image, int variablesMebibytes) throws IOException {
     addBackup(home, image, "web", uuid(1), variablesMebibytes);
+  }
+
+  /** The command that rolls back a stopped VM whose disk is {@code web.raw}, among other VMs. */
+  static String[] replace(Path home, String otherVms) throws IOException {
+    String web = stoppedVm("web", 1, home.resolve("web.raw"));
+    Path host = Files.writeString(home.resolve("host.xml"), "<node>" + web + otherVms + "</node>");
+    return new String[] {
+      "restore", "web", "--replace", "--no-safety-backup", "--connect=test://" + host
+    };
+  }
+
+  private static String stoppedVm(String name, int number, Path disk) {
+    return """
+    <domain type='test' xmlns:test='http://libvirt.org/schemas/domain/test/1.0'>
+    <name>%s</name><uuid>%s</uuid><memory>8192</memory><os><type>hvm</type></os>
+    <devices><disk><driver name='qemu' type='%s'/><source file='%s'/><target dev='vda'/></disk>
+    </devices><test:runstate>5</test:runstate></domain>
+    """
+        .formatted(name, uuid(number), disk.toString().replaceAll(".*\\.", ""), disk);
   }
 
   private static String uuid(int number) {
@@ -89,6 +109,17 @@ class RestoreCommandTest {
     try (Stream<Path> files = Files.list(home)) {
       assertThat(files).containsExactly(home.resolve(".intarsia"));
     }
+  }
+
+  @Test
+  void replaceRefusesTheBackingFileOfAnotherVm() throws IOException {
+    Path disk = Files.writeString(home.resolve("web.raw"), "x".repeat(512));
+    Path clone = home.resolve("clone.qcow2");
+    Virsh.qemuImg("create", "-f", "qcow2", "-F", "raw", "-b", "web.raw", clone.toString());
+    Run run = Run.at(home, replace(home, stoppedVm("clone", 2, clone)));
+    assertThat(run.status()).isOne();
+    assertThat(run.err()).contains("is used by vda of clone");
+    assertThat(disk).hasContent("x".repeat(512));
   }
 
   @Test

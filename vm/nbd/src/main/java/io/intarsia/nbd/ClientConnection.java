@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientConnection implements Closeable {
   private static final int CONNECT_MILLIS = 30_000;
+  private static final byte[] NO_DATA = {};
 
   private final ReplyWatchdog watch;
   private final DataInputStream in;
@@ -109,17 +110,22 @@ final class ClientConnection implements Closeable {
   }
 
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
-    ask(Protocol.CMD_READ, new ClientRequest(offset, length, target, targetOffset));
+    ask(Protocol.CMD_READ, new ClientRequest(offset, length, target, targetOffset), NO_DATA);
+  }
+
+  int send(int command, long offset, byte[] data) throws IOException {
+    ask(command, new ClientRequest(offset, data.length, null, 0), data);
+    return data.length;
   }
 
   /** Queries the block status in each context. A reply may cover more or less than the range. */
   Map<Integer, List<Extent>> extents(long offset, int length) throws IOException {
     ClientRequest request = new ClientRequest(offset, length, null, 0);
-    ask(Protocol.CMD_BLOCK_STATUS, request);
+    ask(Protocol.CMD_BLOCK_STATUS, request, NO_DATA);
     return request.extents();
   }
 
-  private void ask(int command, ClientRequest request) throws IOException {
+  private void ask(int command, ClientRequest request, byte[] data) throws IOException {
     long cookie = cookies.incrementAndGet();
     pending.put(cookie, request);
     try {
@@ -130,6 +136,7 @@ final class ClientConnection implements Closeable {
         out.writeLong(cookie);
         out.writeLong(request.offset());
         out.writeInt(request.length());
+        out.write(data);
         out.flush();
       }
     } catch (IOException e) {

@@ -34,7 +34,7 @@ final class ClientRequest {
   /** A range of the disk, and the flags that a context has for it. */
   record Extent(long start, long end, int flags) {}
 
-  /** The target is null for a block status request. */
+  /** The target is null except for a read. */
   ClientRequest(long offset, int length, byte @Nullable [] target, int targetOffset) {
     this.offset = offset;
     this.length = length;
@@ -112,9 +112,10 @@ final class ClientRequest {
       throw new IOException("it is shutting down"); // and waits until its clients have left
     }
     String reason = text.isEmpty() ? "error " + error : text;
+    String verb = target == null ? "access" : "read";
     problem =
         new LibraryException(
-            "the NBD server cannot read the disk at byte " + offset + ": " + reason);
+            "the NBD server cannot " + verb + " the disk at byte " + offset + ": " + reason);
   }
 
   /** Ends the wait after the last reply. */

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** A read-only NBD client disk that pipelines sequential reads and skips holes. Thread-safe. */
+/** An NBD client disk that pipelines sequential reads and skips holes. Thread-safe. */
 public final class RemoteDisk implements ByteSource, NearDisk {
   private final NbdAddress address;
   private final ReconnectingClient server;
@@ -142,6 +142,15 @@ public final class RemoteDisk implements ByteSource, NearDisk {
           connection.read(offset, target, at, length);
           return length;
         }));
+  }
+
+  /** Writes to a writable {@linkplain #openSnapshot snapshot}. Later reads may not see the data. */
+  public void write(long offset, byte[] data) throws IOException {
+    server.answer(connection -> connection.send(Protocol.CMD_WRITE, offset, data));
+  }
+
+  public void flush() throws IOException {
+    server.answer(connection -> connection.send(Protocol.CMD_FLUSH, 0, new byte[0]));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restore;
 import io.intarsia.backup.restore.RestoreRequest;
 import io.intarsia.backup.restore.Restored;
@@ -12,6 +13,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 final class RestoreCommand extends LibraryCommand {
   private static final String KEY_COMMAND = "INTARSIA_KEY_COMMAND";
@@ -44,6 +48,18 @@ final class RestoreCommand extends LibraryCommand {
           Path.class,
           "Write the disks to this directory as qcow2 files, so that the VM does not depend on the"
               + " store.");
+  private final Argument<Path> moveTo =
+      option("--move-to", "DIR", Path.class, "Start the VM, then move its disks to files here.");
+  private final Argument<Boolean> replace =
+      flag("--replace", "Roll the existing, stopped VM back in place. Run it again to resume.");
+  private final Argument<List<String>> disk =
+      options(
+          described("--disk", "TARGET", "With --replace, write only this disk. Repeatable.")
+              .auxiliaryTypes(String.class));
+  private final Argument<Boolean> noSafetyBackup =
+      flag("--no-safety-backup", "With --replace, do not back up the current disks first.");
+  private final Argument<Boolean> yes =
+      flag("--yes", "With --replace, write to block devices and shared storage without asking.");
   private final Argument<String> name =
       option(
           "--name",
@@ -91,18 +107,30 @@ final class RestoreCommand extends LibraryCommand {
             + " status is 1.");
     examples(
         "intarsia restore web",
+        "intarsia restore web --move-to /var/lib/libvirt/images",
+        "intarsia restore web@3 --replace --disk vdc",
         "intarsia restore web@2026-12-01 --name web-old --no-start",
         "intarsia restore web --copy /var/lib/libvirt/images --network br0=default");
   }
 
   @Override
   protected void check() {
+    boolean isNew = !Stream.of(copy, moveTo, name, definition).allMatch(Argument::isAbsent);
+    if (replace.get() && (isNew || !network.get().isEmpty() || trust.get())) {
+      throw program.wrongUsage("--replace cannot be combined with the options for a new VM");
+    }
+    if (!replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get())) {
+      throw program.wrongUsage("--disk, --no-safety-backup and --yes require --replace");
+    }
+    if (!moveTo.isAbsent() && (!copy.isAbsent() || noStart.get())) {
+      throw program.wrongUsage("--move-to cannot be combined with --copy or --no-start");
+    }
     if (!name.isAbsent()
         && !name.get().matches("[^/\\p{Cntrl}\\s]([^/\\p{Cntrl}]*[^/\\p{Cntrl}\\s])?")) {
       throw program.wrongUsage(
           "--name must be one line, without '/' and without leading or trailing spaces");
     }
-    if (copy.isAbsent() && program.server() != null) {
+    if (copy.isAbsent() && !replace.get() && program.server() != null) {
       throw program.wrongUsage(
           "live images cannot be used when restoring from a server; use --copy DIR to restore"
               + " to files");
@@ -122,6 +150,9 @@ final class RestoreCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     Signals.needTime();
     Virsh virsh = connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
+    if (replace.get()) {
+      return replace(library, virsh);
+    }
     RestoreRequest.Disks disks =
         copy.isAbsent() ? server(library) : new RestoreRequest.Copies(copy.get());
     RestoreRequest request =
@@ -131,6 +162,7 @@ final class RestoreCommand extends LibraryCommand {
             definition.isAbsent() ? null : Files.readString(definition.get()),
             networks,
             disks,
+            moveTo.orNull(),
             !noStart.get(),
             trust.get());
     Restored restored =
@@ -143,6 +175,31 @@ final class RestoreCommand extends LibraryCommand {
       return ExitStatus.FAILED;
     }
     return ExitStatus.DONE;
+  }
+
+  private int replace(Library library, Virsh virsh) throws IOException {
+    Replace.Result result =
+        new Replace(
+                library,
+                virsh,
+                disk.get(),
+                !noSafetyBackup.get(),
+                this::confirm,
+                program.progress())
+            .run(backup.get(), program.streams().environment());
+    printResult(json -> RestoreReport.json(result, json), text -> RestoreReport.text(result, text));
+    return ExitStatus.DONE;
+  }
+
+  private boolean confirm(Path shared) {
+    return yes.get()
+        || Optional.ofNullable(System.console())
+            .filter(Console::isTerminal)
+            .map(console ->
+                console.readLine(
+                    "Other hosts may use %s. Is the VM off on all of them? [y/N] ", shared))
+            .filter(answer -> answer.strip().matches("(?i)y|yes"))
+            .isPresent();
   }
 
   /** How a process without a terminal opens this store. */

@@ -1,11 +1,13 @@
 package io.intarsia.cli.command;
 
+import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restored;
 import io.intarsia.backup.restore.definition.DiskSource;
 import io.intarsia.backup.restore.definition.Identity;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
+import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,6 +101,29 @@ record RestoreReport(Restored restored, String uri) {
     }
     for (String line : lines) {
       text.line(MessageLine.printable(line)); // the names come from the store
+    }
+  }
+
+  static void json(Replace.Result result, JsonOutput json) {
+    json.object().put("image", result.version().name());
+    json.put("version", Objects.requireNonNull(result.version().version()));
+    json.put("vm", result.vm().name()).put("uuid", result.vm().uuid());
+    json.put("safetyBackup", result.safetyBackup().isEmpty() ? null : result.safetyBackup());
+    json.array("disks");
+    for (Replace.Disk disk : result.disks()) {
+      json.object().put("target", disk.target()).put("path", disk.path().toString());
+      json.put("writtenBytes", disk.writtenBytes()).endObject();
+    }
+    json.endArray().endObject();
+  }
+
+  static void text(Replace.Result result, TextOutput text) throws IOException {
+    text.line(result.vm().name() + " was rolled back to " + result.version() + "; it is shut off");
+    for (Replace.Disk disk : result.disks()) {
+      text.line("  " + disk.target() + ": " + Sizes.text(disk.writtenBytes()) + " written");
+    }
+    if (!result.safetyBackup().isEmpty()) {
+      text.line("To undo this, run: intarsia restore " + result.safetyBackup() + " --replace");
     }
   }
 

@@ -72,8 +72,14 @@ public record Virsh(String uri) {
    * @throws LibvirtException if the image cannot be opened
    */
   public static Json qcow2Info(String path) throws IOException {
-    List<String> command = List.of("qemu-img", "info", "-U", "--output=json", "-f", "qcow2", path);
-    return Json.parse(execute(command, "", "qemu-img info"));
+    return Json.parse(qemuImg("info", "-U", "--output=json", "-f", "qcow2", path));
+  }
+
+  /** Like {@link #run}, for {@code qemu-img}. */
+  public static String qemuImg(String... words) throws IOException {
+    List<String> command = new ArrayList<>(List.of("qemu-img"));
+    command.addAll(List.of(words));
+    return execute(command, "", "qemu-img " + words[0]);
   }
 
   private static String execute(List<String> command, String document, String name)

@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.backup.take.ImageName;
@@ -108,10 +109,13 @@ record KnownVms(
         || !LocalDate.ofInstant(Instant.parse(version.created()), ZoneOffset.UTC).isAfter(lastDay);
   }
 
-  /** Null if the version is not a backup of a VM. */
+  /** Null if the version is not a backup of a VM, or is a safety backup that was not named. */
   private @Nullable Xml definition(VersionSummary version) throws IOException {
     ImageReference reference = new ImageReference(version.image(), version.version());
     StoredMachine machine = StoredMachine.of(library, library.show(reference));
-    return machine == null ? null : Xml.parse(machine.definition());
+    Xml domain = machine == null ? null : Xml.parse(machine.definition());
+    return domain == null || (PendingRollback.of(domain) != null && !version.image().equals(word))
+        ? null
+        : domain;
   }
 }

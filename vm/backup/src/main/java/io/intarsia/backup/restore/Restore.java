@@ -1,5 +1,6 @@
 package io.intarsia.backup.restore;
 
+import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.LibvirtException;
 import io.intarsia.backup.libvirt.Virsh;
@@ -38,16 +39,12 @@ public record Restore(
     VersionDetails details = new BackupFinder(library, progress::note).find(request.backup());
     ImageReference version =
         new ImageReference(details.summary().image(), details.summary().version());
-    StoredMachine machine = StoredMachine.of(library, details);
-    if (machine == null) {
-      throw new LibraryException(
-          version
-              + " is not a backup of a VM, so it has no definition; use 'intarsia checkout' or"
-              + " 'intarsia clone' to get its disks");
-    }
+    StoredMachine machine = machine(library, details);
     Hypervisor hypervisor = new Hypervisor(virsh, environment);
     Host host = hypervisor.host();
     Xml domain = Xml.parse(Objects.requireNonNullElse(request.definition(), machine.definition()));
+    Xml rollback = PendingRollback.of(domain); // a safety backup has one
+    PendingRollback.set(domain, null);
     Identity identity = Identity.of(Xml.parse(machine.definition()), domain, host, request.name());
     Findings findings = new Findings();
     Variables variables = Variables.of(machine);
@@ -59,9 +56,13 @@ public record Restore(
       findings.obstacles().add("SELinux denies QEMU access to live images (use --copy DIR)");
     }
     try (LiveService live = LiveService.of(library);
-        Undo undo = new Undo(progress::note)) {
+        Undo undo = new Undo(progress::note);
+        Undo diskUndo = new Undo(progress::note)) {
       NewDisks disks = new NewDisks(library, live, hypervisor, request.disks());
       Places places = disks.places(identity.name(), machine);
+      if (request.moveTo() != null) {
+        undo.createDirectories(request.moveTo().toAbsolutePath());
+      }
       boolean hasVariables = Variables.areUsedBy(domain);
       NewDeviceFiles devices =
           NewDeviceFiles.of(machine, domain, identity.uuid(), places, hypervisor.directories());
@@ -82,16 +83,26 @@ public record Restore(
         }
       }
       devices.write(undo, progress::note);
-      Restored.Server server = disks.make(version, places, undo, progress);
+      Restored.Server server = disks.make(version, places, diskUndo, progress);
+      Undo diskRemoval = diskUndo.keepAll();
       undo.keepAll();
 
-      boolean autostart = machine.autostart() && enableAutostart(identity, findings);
+      boolean autostart =
+          (rollback == null ? machine.autostart() : rollback.get("autostart").equals("true"))
+              && enableAutostart(identity, findings);
       String error = request.start() ? start(identity) : null;
       boolean started = request.start() && error == null;
       if (!started && isLive && hypervisor.lacksAppArmorRule()) {
         progress.note(
             "AppArmor may deny QEMU access to live images; see docs/guides/restore.md for the"
                 + " required rule");
+      }
+      if (started && server != null && request.moveTo() != null) {
+        RestoreRequest.Copies copies = new RestoreRequest.Copies(request.moveTo());
+        places = new NewDisks(library, live, hypervisor, copies).places(identity.name(), machine);
+        new DiskMove(virsh, identity.uuid(), progress).run(places.disks(), server);
+        diskRemoval.close();
+        server = null;
       }
       List<String> notes =
           Stream.concat(findings.changes().stream(), definition.notes().stream()).toList();
@@ -106,6 +117,17 @@ public record Restore(
           started,
           error);
     }
+  }
+
+  static StoredMachine machine(Library library, VersionDetails version) throws IOException {
+    StoredMachine machine = StoredMachine.of(library, version);
+    if (machine == null) {
+      throw new LibraryException(
+          new ImageReference(version.summary().image(), version.summary().version())
+              + " is not a backup of a VM, so it has no definition; use 'intarsia checkout' or"
+              + " 'intarsia clone' to get its disks");
+    }
+    return machine;
   }
 
   /** They are fatal only if the VM is to be started. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the new VM's name; null for the stored one, or a free one beside the original
  * @param definition libvirt XML to use instead of the stored definition, or null
  * @param networks new networks or bridges by the names of those that they replace
+ * @param moveTo the directory to move live images to once the VM runs, or null
  * @param trusted whether the VM may use all host resources that its definition names
  */
 public record RestoreRequest(
@@ -20,6 +21,7 @@ public record RestoreRequest(
     @Nullable String definition,
     Map<String, String> networks,
     Disks disks,
+    @Nullable Path moveTo,
     boolean start,
     boolean trusted) {
 

@@ -41,7 +41,7 @@ final class Undo implements AutoCloseable {
   }
 
   /** QEMU's user must be able to traverse these directories, regardless of the umask. */
-  private void createDirectories(Path directory) throws IOException {
+  void createDirectories(Path directory) throws IOException {
     Path parent = directory.getParent();
     if (parent != null && !Files.isDirectory(directory)) {
       createDirectories(parent);
@@ -51,8 +51,12 @@ final class Undo implements AutoCloseable {
     }
   }
 
-  void keepAll() {
+  /** Keeps everything, unless the result is closed. */
+  Undo keepAll() {
+    Undo later = new Undo(warnings);
+    later.made.addAll(made);
     made.clear();
+    return later;
   }
 
   @Override

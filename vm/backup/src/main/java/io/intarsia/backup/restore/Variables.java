@@ -1,12 +1,18 @@
 package io.intarsia.backup.restore;
 
 import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.take.Firmware;
 import io.intarsia.library.error.LibraryException;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 
 /**
  * The UEFI variables in a backup.
@@ -35,13 +41,33 @@ record Variables(StoredMachine machine, long size) {
             && !domain.get("os/loader", "type").equals("rom"));
   }
 
+  /** Overwrites the variables of an existing VM, if its firmware can use the stored ones. */
+  void replace(Xml domain, Directories directories, Consumer<String> warnings) throws IOException {
+    String name = Firmware.variablesFile(domain, directories);
+    if (name.isEmpty()) {
+      return;
+    }
+    Path file = Path.of(name);
+    Xml stored = Xml.parse(machine.definition());
+    String format = domain.get("os/nvram", "format").replace("raw", "");
+    if (size == 0
+        || !format.equals(stored.get("os/nvram", "format").replace("raw", ""))
+        || Files.notExists(file)
+        || (format.isEmpty() && Files.size(file) != size)) {
+      warnings.accept(
+          "the UEFI variables are left unchanged: the VM has no file that fits the backup");
+      return;
+    }
+    write(file);
+  }
+
   void write(Path file) throws IOException {
     try (InputStream in = machine.openVariables();
-        FileOutputStream out = new FileOutputStream(file.toFile())) {
+        FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
       if (in != null) {
-        in.transferTo(out);
+        in.transferTo(Channels.newOutputStream(out));
       }
-      out.getFD().sync();
+      out.truncate(size).force(true); // truncating first would change the size if interrupted
     }
   }
 }

@@ -21,7 +21,7 @@ import java.util.UUID;
  *     hold all of the disk's data, on local file systems
  * @param written their identity, size and mtime
  */
-record DiskFiles(List<Path> files, String fingerprint, String written) {
+public record DiskFiles(List<Path> files, String fingerprint, String written) {
   /** File systems that only this host writes to, and that keep a reliable ctime. */
   private static final Set<String> LOCAL =
       Set.of(
@@ -40,7 +40,7 @@ record DiskFiles(List<Path> files, String fingerprint, String written) {
 
   private static final String WRITE_ATTRIBUTES = "unix:dev,ino,size,lastModifiedTime";
 
-  static boolean isLocal(Path file) {
+  public static boolean isLocal(Path file) {
     try {
       return LOCAL.contains(Files.getFileStore(file).type());
     } catch (IOException e) {

@@ -13,23 +13,17 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a VM keeps outside of its disks. */
-final class Firmware {
+public final class Firmware {
   private Firmware() {}
 
   /** The compressed UEFI variables, or null. Warns about state that is not backed up. */
   static byte @Nullable [] variables(Xml definition, Directories directories, Progress progress)
       throws IOException {
-    String vm = definition.text("name");
     if (definition.all("devices/memory").stream()
         .anyMatch(m -> m.get("model").matches("nvdimm|virtio-pmem"))) {
       progress.note("its persistent memory is not backed up");
     }
-    String source = definition.get("os/nvram/source", "file");
-    String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
-    if (path.isEmpty() && definition.get("os", "firmware").equals("efi")) {
-      // libvirt before 9.2 names the file that it chose only while the VM runs.
-      path = directories.variables().resolve(vm + "_VARS.fd").toString();
-    }
+    String path = variablesFile(definition, directories);
     // libvirt creates the file when the VM first starts.
     if (path.isEmpty() || Files.notExists(Path.of(path))) {
       return null;
@@ -43,5 +37,16 @@ final class Firmware {
       return null;
     }
     return bytes.toByteArray();
+  }
+
+  /** The path of the UEFI variable store; empty if the VM has none. */
+  public static String variablesFile(Xml definition, Directories directories) {
+    String source = definition.get("os/nvram/source", "file");
+    String path = source.isEmpty() ? definition.text("os/nvram").strip() : source;
+    if (path.isEmpty() && definition.get("os", "firmware").equals("efi")) {
+      // libvirt before 9.2 names the file that it chose only while the VM runs.
+      path = directories.variables().resolve(definition.text("name") + "_VARS.fd").toString();
+    }
+    return path;
   }
 }

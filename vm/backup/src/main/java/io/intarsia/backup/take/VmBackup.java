@@ -1,5 +1,6 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.libvirt.Batch;
 import io.intarsia.backup.libvirt.Directories;
@@ -34,6 +35,10 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
   public @Nullable BackupResult run() throws IOException {
     Vm vm = request.vm();
     Xml state = Xml.parse(virsh.run("dumpxml", vm.uuid()));
+    if (PendingRollback.of(state) != null
+        && !SafetyBackup.image(library, vm).equals(request.image())) {
+      throw new LibraryException("its rollback is unfinished; run 'restore --replace' again");
+    }
     List<VmDisk> disks = VmDisk.of(virsh, selectDisks(state));
     if (disks.isEmpty()) {
       return null;

@@ -1,0 +1,46 @@
+package io.intarsia.backup;
+
+import io.intarsia.backup.libvirt.Xml;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record of an unfinished {@code restore --replace} in a VM's definition, and the argument that
+ * keeps QEMU from starting meanwhile. docs/internals/formats/backup.md lists its attributes.
+ */
+public final class PendingRollback {
+  private static final String BLOCKER = "-unfinished-rollback-run-intarsia-restore-replace-again";
+  private static final String QEMU = "http://libvirt.org/schemas/domain/qemu/1.0";
+
+  private PendingRollback() {}
+
+  public static Xml create() throws IOException {
+    return Xml.parse("<intarsia:rollback xmlns:intarsia='urn:intarsia:rollback:1'/>");
+  }
+
+  public static @Nullable Xml of(Xml domain) {
+    return domain.first("metadata/intarsia:rollback");
+  }
+
+  /** Replaces the record in a definition; null removes it. */
+  public static void set(Xml domain, @Nullable Xml record) throws IOException {
+    domain.all("metadata/intarsia:rollback").forEach(Xml::remove);
+    domain.all("qemu:commandline/qemu:arg").stream()
+        .filter(argument -> argument.get("value").equals(BLOCKER))
+        .forEach(Xml::remove);
+    domain.children().stream()
+        .filter(
+            each -> each.name().matches("metadata|qemu:commandline") && each.children().isEmpty())
+        .forEach(Xml::remove);
+    if (record != null) {
+      domain.all("metadata").stream()
+          .findFirst()
+          .orElseGet(() -> domain.add("metadata"))
+          .add(record);
+      String blocker =
+          "<q:commandline xmlns:q='%s'><q:arg value='%s'/></q:commandline>"
+              .formatted(QEMU, BLOCKER);
+      domain.add(Xml.parse(blocker));
+    }
+  }
+}

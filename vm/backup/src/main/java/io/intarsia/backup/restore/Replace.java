@@ -1,0 +1,185 @@
+package io.intarsia.backup.restore;
+
+import io.intarsia.backup.PendingRollback;
+import io.intarsia.backup.StoredMachine;
+import io.intarsia.backup.libvirt.Directories;
+import io.intarsia.backup.libvirt.Virsh;
+import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.backup.take.DiskFiles;
+import io.intarsia.backup.take.SafetyBackup;
+import io.intarsia.backup.take.Vm;
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkout.OutputGuard;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.VersionDetails;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rolls a stopped VM back in place. From before the safety backup until all writes are durable, a
+ * {@link PendingRollback} keeps the VM from starting and tells the next run what is left to do.
+ *
+ * @param wanted the targets of the disks to write; empty for the whole VM
+ * @param mayWriteShared asks the user about a disk that another host may be using
+ */
+public record Replace(
+    Library library,
+    Virsh virsh,
+    List<String> wanted,
+    boolean safetyBackup,
+    Predicate<Path> mayWriteShared,
+    Progress progress) {
+  private static final int BUSY_SECONDS = 30;
+
+  /** {@code safetyBackup} is the version that undoes the rollback, or empty. */
+  public record Result(ImageReference version, Vm vm, List<Disk> disks, String safetyBackup) {}
+
+  public record Disk(String target, Path path, long writtenBytes) {}
+
+  public Result run(String backup, Map<String, String> environment) throws IOException {
+    Directories directories = new Hypervisor(virsh, environment).directories();
+    VersionDetails target = new BackupFinder(library, progress::note).find(backup);
+    Vm vm = Vm.find(virsh, Xml.parse(Restore.machine(library, target).definition()).text("uuid"));
+    Path work = Files.createDirectories(directories.sockets().resolve("intarsia-" + vm.uuid()));
+    Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwx------"));
+    try (RandomAccessFile lock = new RandomAccessFile(work.resolve("lock").toFile(), "rw")) {
+      if (lock.getChannel().tryLock() == null) {
+        throw new LibraryException("another process is rolling back " + vm.name());
+      }
+      requireStopped(vm);
+      Xml domain = definition(vm);
+      Xml record = PendingRollback.of(domain);
+      if (record == null) {
+        record = PendingRollback.create().set("id", UUID.randomUUID().toString());
+        record.set("disks", String.join(" ", wanted)).set("whole", "" + wanted.isEmpty());
+        record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
+      } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
+        throw new LibraryException(
+            "a rollback of other disks is unfinished; omit --disk to complete it");
+      } else if (backup.equals(record.get("argument"))
+          || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
+        target = library.show(ImageReference.parse(record.get("version")));
+      }
+      record.set("argument", backup).set("image", target.summary().image());
+      record.set("version", target.summary().id());
+      return write(vm, domain, record, target, work.resolve("nbd"), directories);
+    }
+  }
+
+  private Result write(
+      Vm vm, Xml domain, Xml record, VersionDetails target, Path socket, Directories directories)
+      throws IOException {
+    ImageReference version =
+        new ImageReference(target.summary().image(), target.summary().version());
+    StoredMachine machine = Restore.machine(library, target);
+    List<String> stored = machine.disks().stream().map(StoredMachine.Disk::target).toList();
+    Map<String, HostImage> images =
+        new ReplacedDisks(virsh, domain, progress::note).choose(stored, disks(record));
+    List<ImagePatch> patches = new ArrayList<>();
+    for (Map.Entry<String, HostImage> each : images.entrySet()) {
+      Path path = each.getValue().path();
+      awaitUnused(path, PendingRollback.of(domain) == null ? 1 : BUSY_SECONDS);
+      long size = target.disks().get(stored.indexOf(each.getKey())).virtualBytes();
+      patches.add(new ImagePatch(each.getValue(), size, progress));
+      patches.getLast().needsResize(); // fails before anything is changed
+      if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
+        throw new LibraryException(
+            "other hosts may use " + path + "; if the VM runs on none of them, use --yes");
+      }
+    }
+    define(vm, record.set("disks", String.join(" ", images.keySet())));
+    virsh.run("autostart", "--disable", vm.uuid());
+    if (record.get("writing").isEmpty()) {
+      try (Undo undo = new Undo(progress::note)) {
+        undo.add("the record of the rollback", () -> release(vm, record));
+        requireStopped(vm); // it may have been started before the record was in place
+        if (safetyBackup) {
+          undo.add(
+              "",
+              () -> progress.note("no disk was written; for a broken one, use --no-safety-backup"));
+          record.set(
+              "safety",
+              SafetyBackup.take(library, virsh, vm, record.get("id"), disks(record), progress));
+        }
+        undo.keepAll();
+      }
+      define(vm, record.set("writing", "true"));
+    }
+    List<Disk> written = new ArrayList<>();
+    try (Undo undo = new Undo(progress::note)) {
+      undo.add("", () -> progress.note("the VM cannot start until you run this command again"));
+      for (String disk : images.keySet()) {
+        ImagePatch patch = patches.get(written.size());
+        awaitUnused(patch.image().path(), BUSY_SECONDS);
+        try (ByteSource source = library.openDisk(version, stored.indexOf(disk))) {
+          written.add(new Disk(disk, patch.image().path(), patch.write(source, socket)));
+        }
+      }
+      if (record.get("whole").equals("true")) {
+        Variables.of(machine).replace(domain, directories, progress::note);
+      }
+      release(vm, record);
+      undo.keepAll();
+    }
+    if (domain.first("devices/tpm") != null) {
+      progress.note("the TPM keeps its current state; the guest may ask for a recovery key");
+    }
+    return new Result(version, vm, written, record.get("safety"));
+  }
+
+  private static List<String> disks(Xml record) {
+    return record.get("disks").isEmpty() ? List.of() : List.of(record.get("disks").split(" ", -1));
+  }
+
+  private void requireStopped(Vm vm) throws IOException {
+    if (!virsh.lists(vm.uuid(), "--state-shutoff")) {
+      throw new LibraryException(vm.name() + " is running; shut it down first");
+    }
+    if (virsh.lists(vm.uuid(), "--with-managed-save")) {
+      throw new LibraryException(
+          vm.name() + " has a saved state; discard it with 'virsh managedsave-remove'");
+    }
+  }
+
+  /** The QEMU of the safety backup or of a killed run may still be exiting. */
+  private static void awaitUnused(Path path, int seconds) throws IOException {
+    try {
+      OutputGuard.requireUnused(path); // waits for a second
+    } catch (LibraryException e) {
+      if (seconds == 1) {
+        throw e;
+      }
+      awaitUnused(path, seconds - 1);
+    }
+  }
+
+  private void release(Vm vm, Xml record) throws IOException {
+    if (record.get("autostart").equals("true")) {
+      virsh.run("autostart", vm.uuid());
+    }
+    define(vm, null);
+  }
+
+  private Xml definition(Vm vm) throws IOException {
+    return Xml.parse(virsh.run("dumpxml", "--inactive", "--security-info", vm.uuid()));
+  }
+
+  private void define(Vm vm, @Nullable Xml record) throws IOException {
+    Xml domain = definition(vm);
+    PendingRollback.set(domain, record);
+    virsh.send(domain.toString(), "define", Virsh.DOCUMENT);
+  }
+}
