@@ -219,7 +219,7 @@ class JsonDocumentsTest {
     run("list --removed", 0, "list", "--removed");
     run("versions --removed", 0, "versions", "other", "--removed");
     run("undelete", 0, "undelete", "other@2");
-    run("remove", 0, "remove", "other@2");
+    run("remove", 0, "remove", "other@2", "--purge");
     run("log", 0, "log");
     run("gc", 0, "gc", "--dry-run");
     run("optimize", 0, "optimize");

@@ -535,6 +535,10 @@ class OperationRightsTest {
         });
     of(
         OWNER,
+        "RecoveryService.purge(String,List)",
+        user -> RecoveryService.of(user.library).purge("secret", List.of()));
+    of(
+        OWNER,
         "Library.remove(ImageReference,boolean)",
         user -> user.library.remove(new ImageReference("secret", newVersion()), false));
     of(

@@ -3,10 +3,13 @@ package io.intarsia.cli;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.VersionId;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.record.VersionRecord;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.PackId;
@@ -17,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -93,9 +97,10 @@ class UndeleteTest {
   }
 
   @Test
-  void aFreedVersionStaysRemoved() {
+  void aFreedVersionStaysRemovedAndDoesNotStopGcUnderALongerRetention() {
     good("remove", "web@1");
     good("gc");
+    good("config", "undelete.days", "7");
     assertRefused("web@1", "freed by gc");
     assertIntact("web", 2);
   }
@@ -108,6 +113,40 @@ class UndeleteTest {
     }
     assertRefused("web@2", "missing");
     assertThat(good("list", "--removed")).contains("web");
+  }
+
+  @Test
+  void gcKeepsRemovedVersionsUntilTheyArePurged() {
+    good("config", "undelete.days", "7");
+    good("remove", "web@1", "--purge");
+    good("undelete", "web@1");
+    good("remove", "web", "--all");
+    good("remove", "web@2", "--purge");
+    good("rebuild", "catalog");
+    good("optimize");
+    assertRefused("web@2", "freed by gc");
+    good("undelete", "web@1");
+    assertIntact("web", 1);
+    good("remove", "web", "--all", "--purge");
+    good("gc");
+    assertRefused("web@1", "freed by gc");
+    assertThat(good("log")).contains("purge").doesNotContain("label");
+  }
+
+  @Test
+  void gcFreesRemovedVersionsOnceTheirDaysHavePassed() throws IOException {
+    good("config", "undelete.days", "7");
+    try (Workspace workspace = new Workspace(store)) {
+      for (int number = 1; number <= 2; number++) {
+        var removed =
+            new CatalogChange.VersionRemoved(
+                new VersionId(1, number), workspace.now().minus(Duration.ofDays(4 + 2 * number)));
+        workspace.commit(null, _ -> VersionRecord.of(removed));
+      }
+    }
+    good("gc");
+    assertRefused("web@2", "freed by gc");
+    good("undelete", "web@1");
   }
 
   /** The packs are retired as by a gc that has not rewritten them yet, and then go. */

@@ -7,12 +7,17 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ArrivalRetention;
+import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.history.Retention;
+import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.maintenance.GcResult;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +38,11 @@ final class RemoveCommand extends LibraryCommand {
           "DAYS",
           Converters.number(1, "a number of days, at least 1"),
           "With --by-arrival, keep all versions that arrived within DAYS days of the newest.");
+  private final Argument<Boolean> purge =
+      flag(
+          "--purge",
+          "Let the next gc free the data, regardless of the undelete.days setting. With @V or"
+              + " --all, this also applies to versions that are already removed.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -45,7 +55,7 @@ final class RemoveCommand extends LibraryCommand {
             + " --keep options define a retention policy: every version that none of them keeps is"
             + " removed.",
         "Run 'gc' afterwards to free the space, or enable the gc.auto setting to run it"
-            + " automatically. Version numbers are never reused.");
+            + " automatically. Until then, 'undelete' brings a version back. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",
@@ -74,9 +84,31 @@ final class RemoveCommand extends LibraryCommand {
     return library.removeAllBut(image.get().name(), retention.get(), dryRun.get());
   }
 
+  private RemoveResult purge(Library library) throws IOException {
+    String name = image.get().name();
+    Integer number = image.get().version();
+    Set<Integer> numbers = new TreeSet<>();
+    if (all.get() || number != null) {
+      library.removed(name).stream()
+          .map(VersionSummary::version)
+          .filter(each -> number == null || number.equals(each))
+          .forEach(numbers::add);
+    }
+    if (numbers.isEmpty()
+        || (all.get() && library.list().stream().map(ImageSummary::name).anyMatch(name::equals))) {
+      RemoveResult removed = remove(library);
+      name = removed.image();
+      numbers.addAll(removed.versions());
+    }
+    if (!dryRun.get()) {
+      RecoveryService.of(library).purge(name, List.copyOf(numbers));
+    }
+    return new RemoveResult(name, List.copyOf(numbers), dryRun.get());
+  }
+
   @Override
   protected int run(Library library) throws IOException {
-    RemoveResult result = remove(library);
+    RemoveResult result = purge.get() ? purge(library) : remove(library);
     GcResult gc = dryRun.get() ? forecast(library, result) : gcIfDue(library);
     if (program.json()) {
       try (JsonOutput json = json()) {

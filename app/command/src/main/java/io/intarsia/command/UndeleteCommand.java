@@ -22,7 +22,7 @@ final class UndeleteCommand extends LibraryCommand {
         "undelete",
         "Bring back a removed version.",
         "Verifies the version's data and restores it under its old number. This works until gc"
-            + " has freed the data. Run 'intarsia list"
+            + " has freed the data, which the undelete.days setting can delay. Run 'intarsia list"
             + " --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }

@@ -8,8 +8,9 @@ package io.intarsia.store;
  *     share of the live bytes, 0 to 1000
  * @param auto dead share of the store at which a removal triggers gc, 1 to 100; 0 for never
  * @param keepDays how long a cluster retains deleted blobs for its database backups, 0 to 3650
+ * @param undeleteDays how long gc keeps the data of removed versions, 0 to 3650
  */
-public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
+public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int undeleteDays) {
   private static final int MAX_KEEP_DAYS = 3650;
 
   public static final GcPolicy DEFAULT = new GcPolicy(50, 3, 0, 14);
@@ -34,6 +35,15 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
       throw new IllegalArgumentException(
           "deleted files can be kept for 0 to " + MAX_KEEP_DAYS + " days, not " + keepDays);
     }
+    if (undeleteDays < 0 || undeleteDays > MAX_KEEP_DAYS) {
+      throw new IllegalArgumentException(
+          "removed versions can be kept for 0 to " + MAX_KEEP_DAYS + " days, not " + undeleteDays);
+    }
+  }
+
+  /** Does not keep removed versions. */
+  public GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
+    this(rewriteBelow, slack, auto, keepDays, 0);
   }
 
   /** Uses the default retention of deleted objects. */

@@ -17,9 +17,14 @@ final class StoreSettingsFile {
 
   private static final String MAGIC = "INTSETT\n";
   private static final int VERSION = 1;
+
+  /** Used only while removed versions are kept, which the gc of older releases would free. */
+  private static final int UNDELETE_VERSION = 2;
+
   private static final int UNMEASURED = 10;
   private static final int ACCESS_OF_ALL = 11;
   private static final int KEEP_DAYS = 12;
+  private static final int UNDELETE_DAYS = 14;
   private static final int FRAME_SIZE = 16;
   private static final int LEVEL = 20;
   private static final int PACK_SIZE = 24;
@@ -44,7 +49,8 @@ final class StoreSettingsFile {
 
   static byte[] encode(StoreSettings settings) {
     byte[] bytes = new byte[LENGTH];
-    Magic.put(bytes, MAGIC, VERSION);
+    Magic.put(bytes, MAGIC, settings.gc().undeleteDays() == 0 ? VERSION : UNDELETE_VERSION);
+    LittleEndian.put16(bytes, UNDELETE_DAYS, settings.gc().undeleteDays());
     bytes[UNMEASURED] = (byte) (settings.heals() ? 0 : 1);
     bytes[ACCESS_OF_ALL] = (byte) settings.accessOfAll();
     int keepDays = settings.gc().keepDays();
@@ -68,7 +74,8 @@ final class StoreSettingsFile {
       throw damaged("it has " + bytes.length + " bytes, not " + LENGTH);
     }
     try {
-      Magic.check(KEY, bytes, MAGIC, VERSION, CHECKSUM);
+      int version = Math.clamp(Magic.version(bytes), VERSION, UNDELETE_VERSION);
+      Magic.check(KEY, bytes, MAGIC, version, CHECKSUM);
       StoreOptions options =
           new StoreOptions(
               header.chunkSize(),
@@ -81,7 +88,8 @@ final class StoreSettingsFile {
               LittleEndian.u16(bytes, REWRITE_BELOW),
               LittleEndian.u16(bytes, SLACK),
               LittleEndian.u16(bytes, AUTO),
-              keepDays == 0 ? GcPolicy.DEFAULT.keepDays() : keepDays - 1);
+              keepDays == 0 ? GcPolicy.DEFAULT.keepDays() : keepDays - 1,
+              LittleEndian.u16(bytes, UNDELETE_DAYS));
       return new StoreSettings(
           options,
           gc,

@@ -63,7 +63,7 @@ class SettingsTest {
         .startsWith('I', 'N', 'T', 'S', 'E', 'T', 'T', '\n', 1, 0)
         .containsSubsequence(0, 0, 16, 0, 3, 0, 0, 0, 0, 0, 0, 4, 0, 0, 0, 0, 50, 0, 3, 0, 0, 0);
     byte[] newer = bytes.clone();
-    newer[8] = 2;
+    newer[8] = 3;
     LittleEndian.put64(newer, 40, TwinCrc.of(newer, 0, 40));
     Files.write(directory.resolve("settings"), newer);
     assertThatThrownBy(this::settings).isInstanceOf(TooNewException.class);

@@ -21,6 +21,7 @@ public enum Setting {
   GC_AUTO("gc.auto", "run gc after a removal once this much data is unused", Unit.PERCENT_OR_OFF),
   GC_KEEP_DAYS(
       "gc.keep-days", "days that a cluster retains deleted files for backups", Unit.NUMBER),
+  UNDELETE_DAYS("undelete.days", "days that gc keeps removed versions", Unit.NUMBER),
   ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS);
 
   private final String key;
@@ -70,6 +71,7 @@ public enum Setting {
       case GC_SLACK -> settings.gc().slack();
       case GC_AUTO -> settings.gc().auto();
       case GC_KEEP_DAYS -> settings.gc().keepDays();
+      case UNDELETE_DAYS -> settings.gc().undeleteDays();
       case ACCESS_DEFAULT -> settings.accessOfAll();
     };
   }
@@ -113,7 +115,8 @@ public enum Setting {
             this == GC_REWRITE_BELOW ? small : gc.rewriteBelow(),
             this == GC_SLACK ? small : gc.slack(),
             this == GC_AUTO ? small : gc.auto(),
-            this == GC_KEEP_DAYS ? small : gc.keepDays());
+            this == GC_KEEP_DAYS ? small : gc.keepDays(),
+            this == UNDELETE_DAYS ? small : gc.undeleteDays());
     boolean checksFrames = this == FRAME_CHECK ? number != 0 : settings.checksFrames();
     boolean heals = this == HEALING ? number != 0 : settings.heals();
     int accessOfAll = this == ACCESS_DEFAULT ? small : settings.accessOfAll();

@@ -154,6 +154,7 @@ public final class Operations {
           Operation.of(SpaceService.class, "space-measure", "measure", Progress.class),
           recovery("verify-version", "verify", ImageReference.class, Progress.class),
           recovery("undelete", "undelete", ImageReference.class, Progress.class),
+          recovery("purge", "purge", String.class, List.class),
           accounts("users", "accounts"),
           accounts("user-add", "addAccount", Account.class, String.class),
           accounts("user-change", "changeAccount", Account.class),

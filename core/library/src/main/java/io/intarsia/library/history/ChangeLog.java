@@ -142,7 +142,15 @@ public final class ChangeLog {
   }
 
   private void add(long number, VersionRecord entry, @Nullable Instant time) throws IOException {
-    Event event = event(number, entry.change());
+    List<VersionId> purged = RemovedVersions.purged(entry);
+    purged.forEach(version -> add(number, entry, time, of("purge", version, null)));
+    if (purged.isEmpty()) {
+      add(number, entry, time, event(number, entry.change()));
+    }
+  }
+
+  private void add(
+      long number, VersionRecord entry, @Nullable Instant time, @Nullable Event event) {
     if (event != null) {
       entries.add(
           new LogEntry(

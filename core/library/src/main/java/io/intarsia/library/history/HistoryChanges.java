@@ -143,7 +143,10 @@ public final class HistoryChanges {
    * prerequisites such as unlocking.
    */
   static void commit(Workspace workspace, Change change) throws IOException {
-    Workspace.RecordMaker maker = catalog -> VersionRecord.of(change.make(catalog));
+    commitRecord(workspace, catalog -> VersionRecord.of(change.make(catalog)));
+  }
+
+  static void commitRecord(Workspace workspace, Workspace.RecordMaker maker) throws IOException {
     try {
       workspace.commit(null, maker);
     } catch (StoreFullException e) {

@@ -3,6 +3,7 @@ package io.intarsia.library.maintenance;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
+import java.util.List;
 
 /** Keeps single versions recoverable. */
 public interface RecoveryService {
@@ -27,4 +28,7 @@ public interface RecoveryService {
 
   /** Brings back a removed version whose data is intact, and returns its name and number. */
   ImageReference undelete(ImageReference version, Progress progress) throws IOException;
+
+  /** Lets the next gc free removed versions, regardless of {@code undelete.days}. */
+  void purge(String name, List<Integer> versions) throws IOException;
 }

@@ -1,10 +1,12 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
+import java.util.List;
 
 /** The {@link RecoveryService} of a store that this process accesses directly. */
 public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
@@ -16,5 +18,10 @@ public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
   @Override
   public ImageReference undelete(ImageReference version, Progress progress) throws IOException {
     return workspaces.call(workspace -> new Undelete(workspace, progress).run(version));
+  }
+
+  @Override
+  public void purge(String name, List<Integer> versions) throws IOException {
+    workspaces.run(workspace -> new RemovedVersions(workspace).purge(name, versions));
   }
 }

@@ -4,22 +4,27 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
 import io.intarsia.catalog.Root;
+import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.gc.RootsSource;
+import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The roots for garbage collection as of the newest record: the manifests of all existing versions
- * and of the versions that back live images.
+ * The roots for garbage collection as of the newest record: the manifests of all existing versions,
+ * of the versions that back live images, and of removed versions that are retained and complete.
  */
 final class VersionRoots implements RootsSource {
   private final Workspace workspace;
   private final Set<VersionId> without;
+  private @Nullable LossWalk losses;
 
   VersionRoots(Workspace workspace) {
     this(workspace, Set.of());
@@ -47,6 +52,18 @@ final class VersionRoots implements RootsSource {
       LiveBase base = live.base();
       if (base != null) {
         manifests.add(Fingerprint.read(base.manifest(), 0));
+      }
+    }
+    for (Version removed : new RemovedVersions(workspace).retained(catalog)) {
+      Fingerprint manifest = Fingerprint.read(removed.manifest(), 0);
+      if (losses == null) {
+        losses = LossWalk.of(workspace.store(), Set.of());
+      }
+      // An incomplete one would stop gc. It was damaged, or freed under a shorter retention.
+      if (!without.contains(removed.id())
+          && !manifests.contains(manifest)
+          && !losses.walk(manifest)) {
+        manifests.add(manifest);
       }
     }
     return new Roots(List.copyOf(manifests), lastRecord);

@@ -1,0 +1,107 @@
+package io.intarsia.library.history;
+
+import io.intarsia.catalog.Catalog;
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.record.VersionRecord;
+import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.Store;
+import io.intarsia.store.StoreSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+
+/**
+ * The removed versions that {@code undelete.days} protects from gc. A purge ends that protection;
+ * its record is specified in docs/internals/formats/record.md.
+ */
+public record RemovedVersions(Workspace workspace) {
+  private static final String PURGE = "purge ";
+  private static final int PURGES_PER_RECORD = 10_000;
+
+  /** The versions that were removed recently enough and have not been purged since. */
+  public List<Version> retained(Catalog catalog) throws IOException {
+    Store store = workspace.store();
+    // a server may have opened the store before the setting was changed
+    StoreSettings settings =
+        store.damages().isEmpty()
+            ? StoreSettings.read(store.parts().blobs(), Store.header(store.location()))
+            : store.settings();
+    int days = settings.gc().undeleteDays();
+    if (days == 0) {
+      return List.of();
+    }
+    Instant since = workspace.now().minus(Duration.ofDays(days));
+    Map<VersionId, Version> recent = new HashMap<>();
+    for (Image image : catalog.images()) {
+      for (Version version : catalog.versions(image.id(), true)) {
+        Instant removed = version.removedAt();
+        if (removed != null && removed.isAfter(since) && !ImageRights.isOfService(image.name())) {
+          recent.put(version.id(), version);
+        }
+      }
+    }
+    List<Version> retained = new ArrayList<>();
+    for (long number = catalog.lastRecord(); number > 0 && !recent.isEmpty(); number--) {
+      byte[] kept = catalog.record(number);
+      VersionRecord entry =
+          VersionRecordCodec.decode(kept == null ? workspace.records().read(number) : kept);
+      purged(entry).forEach(recent::remove);
+      if (entry.change() instanceof CatalogChange.VersionRemoved removed
+          && recent.containsKey(removed.id())) {
+        retained.add(recent.remove(removed.id()));
+      }
+    }
+    return retained;
+  }
+
+  /** Lets the next gc free removed versions of an image. */
+  public void purge(String name, List<Integer> numbers) throws IOException {
+    removable(workspace.soundCatalog(), name);
+    for (var some : numbers.stream().gather(Gatherers.windowFixed(PURGES_PER_RECORD)).toList()) {
+      HistoryChanges.commitRecord(
+          workspace,
+          catalog -> {
+            long image = removable(catalog, name).id();
+            for (int number : some) {
+              Version version = number < 1 ? null : catalog.version(new VersionId(image, number));
+              if (version == null || version.present()) {
+                throw new LibraryException(name + "@" + number + " is not a removed version");
+              }
+            }
+            List<String> notes = some.stream().map(number -> PURGE + number).toList();
+            CatalogChange nothing = new CatalogChange.ImageLabeled(image, List.of());
+            return new VersionRecord(nothing, List.of(), notes, 0, List.of());
+          });
+    }
+  }
+
+  private Image removable(Catalog catalog, String name) throws IOException {
+    Image image = VersionFinder.known(workspace.rights(), catalog, name);
+    workspace.rights().requireRemoval(image);
+    return image;
+  }
+
+  /** The versions that a record purges. */
+  static List<VersionId> purged(VersionRecord entry) {
+    if (!(entry.change() instanceof CatalogChange.ImageLabeled labeled)) {
+      return List.of();
+    }
+    return entry.notes().stream()
+        .filter(note -> note.matches(PURGE + "[1-9][0-9]{0,9}"))
+        .map(note ->
+            new VersionId(labeled.imageId(), Long.parseLong(note.substring(PURGE.length()))))
+        .toList();
+  }
+}
