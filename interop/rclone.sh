@@ -13,6 +13,7 @@ mapfile -t steps < <(grep '^rclone .*\$store' "$root/docs/guides/off-site.md")
 restores() { # VERSION FILE
   rm -rf restored out.raw
   rclone copy "$mirror" restored
+  mkdir -p restored/{packs,index,records,sessions,locks,tmp}
   "$program" -q --store restored checkout "$1" out.raw
   cmp "$2" out.raw
 }

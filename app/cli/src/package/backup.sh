@@ -51,7 +51,7 @@ intarsia backup --all "$@" || status=$?
 
 # Run gc even after a failure, because the store may be full. Skip servers: tokens rarely have permission to run gc.
 case ${INTARSIA_BACKUP_GC:-no},$INTARSIA_STORE in
-yes,http://* | yes,https://*) ;;
+yes,http://* | yes,https://* | yes,ssh://*) ;;
 yes,*) intarsia gc || status=$? ;;
 esac
 exit "$status"

@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -49,8 +48,8 @@ final class Multiplexer {
   Multiplexer(InputStream in, OutputStream out, Consumer<Channel> accept) {
     this.out = out;
     DataInputStream frames = new DataInputStream(new BufferedInputStream(in));
-    Thread.ofPlatform().daemon().name("ssh frames").start(() -> receive(frames, accept));
-    Thread.ofPlatform().daemon().name("ssh pings").start(this::watch);
+    start(() -> receive(frames, accept));
+    start(this::watch);
   }
 
   Channel open() throws IOException {
@@ -98,7 +97,7 @@ final class Multiplexer {
     return new SocketException("the SSH connection was lost");
   }
 
-  private void receive(DataInputStream in, Consumer<Channel> accept) {
+  private void receive(DataInputStream in, Consumer<Channel> accept) throws IOException {
     try {
       while (!hasEnded()) {
         byte kind = in.readByte();
@@ -119,36 +118,36 @@ final class Multiplexer {
           throw new MalformedMessageException("too many channels");
         }
       }
-    } catch (IOException e) {
-      // Each channel reports the loss to its user.
     } finally {
       end();
     }
   }
 
   /** Detects a peer that has vanished, which neither ssh nor sshd does quickly by default. */
-  private void watch() {
-    Semaphore mayPing = new Semaphore(1);
-    try {
-      while (!ended.await(PING_SECONDS, TimeUnit.SECONDS)
-          && silentPings.incrementAndGet() <= MAX_SILENT_PINGS) {
-        if (mayPing.tryAcquire()) { // on its own thread, because writing to a dead peer blocks
-          Thread.ofPlatform().daemon().start(() -> ping(mayPing));
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void watch() throws InterruptedException {
+    while (!ended.await(PING_SECONDS, TimeUnit.SECONDS)
+        && silentPings.incrementAndGet() <= MAX_SILENT_PINGS) {
+      start(() -> send(PING, 0, 0)); // writing to a dead peer blocks
     }
     end();
   }
 
-  private void ping(Semaphore done) {
-    try {
-      send(PING, 0, 0);
-      done.release();
-    } catch (SocketException e) {
-      // already ended
-    }
+  interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  /** Not on a virtual thread, because I/O on a pipe blocks the carrier thread. */
+  static void start(Task task) {
+    Thread.ofPlatform()
+        .daemon()
+        .name("ssh")
+        .start(() -> {
+          try {
+            task.run();
+          } catch (IOException | InterruptedException e) {
+            // The connection has ended, which each channel reports to its user.
+          }
+        });
   }
 
   void end() {

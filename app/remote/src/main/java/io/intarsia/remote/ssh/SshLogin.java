@@ -3,29 +3,26 @@ package io.intarsia.remote.ssh;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Runs ssh when the first channel is needed, and again after it has ended. Thread-safe. */
 public final class SshLogin implements AutoCloseable {
   private static final int MAX_BANNER_BYTES = 1 << 16;
-  private static final int MAX_ERROR_BYTES = 1 << 12;
   private static final int SSH_FAILED = 255;
   private static final int NOT_FOUND = 127;
-  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final SshAddress address;
   private final String command;
   private @Nullable Multiplexer current;
 
-  /** Stops the current login's process once that login has ended. */
-  private @Nullable Thread reaper;
+  private @Nullable Process process;
 
   /**
    * @param command a shell command that accepts the arguments of ssh
@@ -43,6 +40,7 @@ public final class SshLogin implements AutoCloseable {
    */
   public synchronized Channel open() throws IOException {
     if (current == null || current.hasEnded()) {
+      close();
       current = logIn();
     }
     return current.open();
@@ -52,20 +50,20 @@ public final class SshLogin implements AutoCloseable {
     List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", command + " \"$@\"", "ssh"));
     words.addAll(address.arguments());
     Process ssh = new ProcessBuilder(words).start();
-    AtomicReference<String> errors = new AtomicReference<>("");
-    Thread listener = Thread.ofPlatform().daemon().start(() -> collect(ssh, errors));
     if (!awaitGreeting(ssh.getInputStream())) {
       stop(ssh);
-      join(listener);
-      throw failure(
-          ssh.isAlive() ? SSH_FAILED : ssh.exitValue(), String.valueOf(errors.get()).strip());
+      throw failure(ssh);
     }
+    Multiplexer.start(() -> ssh.getErrorStream().transferTo(OutputStream.nullOutputStream()));
     Multiplexer login = new Multiplexer(ssh.getInputStream(), ssh.getOutputStream(), _ -> {});
-    reaper = Thread.ofPlatform().daemon().start(() -> reap(login, ssh));
+    process = ssh;
     return login;
   }
 
-  private IOException failure(int status, String errors) {
+  private IOException failure(Process ssh) throws IOException {
+    InputStream err = ssh.getErrorStream();
+    String errors = new String(err.readNBytes(err.available()), StandardCharsets.UTF_8).strip();
+    int status = ssh.isAlive() ? SSH_FAILED : ssh.exitValue();
     String message =
         "cannot open "
             + address
@@ -91,32 +89,11 @@ public final class SshLogin implements AutoCloseable {
     return false;
   }
 
-  private static void collect(Process ssh, AtomicReference<String> errors) {
-    byte[] part = new byte[MAX_ERROR_BYTES];
-    try (InputStream in = ssh.getErrorStream()) {
-      for (int n = in.read(part); n >= 0; n = in.read(part)) {
-        String all = errors.get() + new String(part, 0, n, StandardCharsets.UTF_8);
-        errors.set(all.substring(Math.max(0, all.length() - MAX_ERROR_BYTES)));
-      }
-    } catch (IOException e) {
-      // ssh has exited
-    }
-  }
-
-  private static void reap(Multiplexer login, Process ssh) {
-    try {
-      login.awaitEnd();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    stop(ssh);
-  }
-
   /** The end of its input lets the far side finish. Closing blocks if the network is dead. */
   private static void stop(Process ssh) {
-    Thread.ofPlatform().daemon().start(() -> closeInput(ssh));
+    Multiplexer.start(() -> ssh.getOutputStream().close());
     try {
-      if (ssh.waitFor(EXIT_TIMEOUT.toSeconds() / 2, TimeUnit.SECONDS)) {
+      if (ssh.waitFor(EXIT_TIMEOUT)) {
         return;
       }
     } catch (InterruptedException e) {
@@ -126,27 +103,11 @@ public final class SshLogin implements AutoCloseable {
     ssh.toHandle().destroy();
   }
 
-  private static void closeInput(Process ssh) {
-    try {
-      ssh.getOutputStream().close();
-    } catch (IOException e) {
-      // ssh has exited
-    }
-  }
-
-  private static void join(Thread thread) {
-    try {
-      thread.join(EXIT_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   @Override
   public synchronized void close() {
-    if (current != null && reaper != null) {
+    if (current != null && process != null) {
       current.end();
-      join(reaper);
+      stop(process);
     }
   }
 }

@@ -18,7 +18,8 @@ public final class SshRelay {
       throws IOException, InterruptedException {
     out.write(Multiplexer.GREETING.getBytes(StandardCharsets.US_ASCII));
     out.flush();
-    Multiplexer client = new Multiplexer(in, out, channel -> start(() -> relay(channel, socket)));
+    Multiplexer client =
+        new Multiplexer(in, out, channel -> Multiplexer.start(() -> relay(channel, socket)));
     try {
       client.awaitEnd();
     } finally {
@@ -28,7 +29,7 @@ public final class SshRelay {
 
   private static void relay(Channel channel, Path socket) {
     try (SocketChannel server = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
-      start(() -> {
+      Multiplexer.start(() -> {
         try (channel) {
           copy(Channels.newInputStream(server), channel.out());
         }
@@ -50,10 +51,5 @@ public final class SshRelay {
     } catch (IOException e) {
       // One side has closed the connection, and the other learns that from the end of its stream.
     }
-  }
-
-  /** Not virtual: writing to standard output blocks the carrier thread. */
-  private static void start(Runnable work) {
-    Thread.ofPlatform().daemon().name("ssh relay").start(work);
   }
 }
