@@ -673,9 +673,14 @@ class OperationRightsTest {
         user -> user.live.createEmpty("live" + ++made, 4096));
     of(
         READER,
-        "LiveImages.createTemporary(String,ImageReference)",
+        "LiveImages.createTemporary(String,ImageReference,Integer,Long)",
+        user -> user.images().createTemporary("temporary", SECRET, null, null).close());
+    of(
+        READER,
+        "LiveImages.createTemporary(String,ImageReference,Long)",
         user -> {
-          try (TemporaryImage temporary = user.images().createTemporary("temporary", SECRET)) {
+          try (TemporaryImage temporary =
+              user.images().createTemporary("temporary", SECRET, null)) {
             assertThat(temporary.name()).isNotEmpty();
           }
         });

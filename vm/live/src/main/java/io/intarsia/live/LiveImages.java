@@ -123,12 +123,9 @@ public final class LiveImages implements LiveService {
   /**
    * Creates a live image of a single-disk version, using {@code name} as a prefix. If this process
    * dies, the next call discards it.
+   *
+   * @param size of the disk in bytes; null keeps the version's size
    */
-  public TemporaryImage createTemporary(String name, ImageReference base) throws IOException {
-    return createTemporary(name, base, null);
-  }
-
-  /** Like the other form, with a disk of {@code size} bytes unless that is null. */
   public TemporaryImage createTemporary(String name, ImageReference base, @Nullable Long size)
       throws IOException {
     int disks = library.show(base).disks().size();

@@ -108,7 +108,7 @@ public record Rebase(Library library, LiveImages images) {
       Progress progress)
       throws IOException {
     ImageReference ours = trees.ours();
-    try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours)) {
+    try (TemporaryImage live = images.createTemporary("rebase-" + ours.name(), ours, null)) {
       List<PackageChange> packages = List.of();
       try (MountedImage mounted = MountedImage.open(library, images, live.name())) {
         GuestPackages.divert(mounted, choice.diversions());
