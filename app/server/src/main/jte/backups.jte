@@ -1,3 +1,4 @@
+@import io.intarsia.library.backup.BackupCheck
 @import io.intarsia.library.backup.BackupStatus
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.Frame
@@ -21,7 +22,8 @@
 <th scope="row" class="name">${Shown.name(vm.vm())}</th>
 <td class="name host" data-label="on">${Shown.name(vm.host())}</td>
 <td class="nowrap"><span class="${vm.state(oldest) == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${vm.state(oldest).name().toLowerCase(Locale.ROOT)}</span></td>
-<td class="name">@if(vm.lastGood() != null)<a href="${Address.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}">${vm.lastGood().image() + "@" + vm.lastGood().version()}</a> <span class="nowrap">${Shown.time(vm.lastGood().time().toString())}</span>@if(vm.consistency() != null) <span class="badge">${Shown.name(vm.consistency())}</span>@endif@endif</td>
+<td class="name">@if(vm.lastGood() != null)<a href="${Address.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}">${vm.lastGood().image() + "@" + vm.lastGood().version()}</a> <span class="nowrap">${Shown.time(vm.lastGood().time().toString())}</span>@if(vm.consistency() != null) <span class="badge">${Shown.name(vm.consistency())}</span>@endif@endif
+@for(BackupCheck check : vm.checks())<div class="muted">${BackupCheck.text(check.kind())}: ${BackupCheck.text(check.outcome())}, <span class="nowrap">${Shown.time(check.time().toString())}</span></div>@endfor</td>
 <td class="${vm.failed() || !vm.warnings().isEmpty() ? "name wide" : "name wide muted"}">@if(vm.lastError() != null)<span class="nowrap">${Shown.time(vm.lastError().time().toString())}</span> ${Shown.name(vm.lastError().text())}@endif@for(String warning : vm.warnings())<div>Warning: ${Shown.name(warning)}</div>@endfor</td>
 </tr>
 @endfor

@@ -355,6 +355,27 @@ class BackupTest {
     assertThat(cli.json("versions", "all-good")).hasSize(1);
   }
 
+  @Test
+  void hooksSurroundEachBackupAndAMistakenSettingRemovesNothing() throws IOException {
+    String vm = "hook $(exit 1)";
+    libvirt.define(vm, disk("hook.raw"));
+    libvirt.virsh("start", "--paused", vm);
+    Path log = work.resolve("log");
+    String post = "--post-command=echo \"$INTARSIA_VM $INTARSIA_RESULT\" | tee -a " + log;
+    assertThat(resident.run(cli, "backup", vm, "--pre-command=false", post).status()).isOne();
+    assertThat(backUp(vm, "--pre-command=true", post).path("version").asInt()).isOne();
+    assertThat(Files.readAllLines(log)).containsExactly(vm + " failed", vm + " ok");
+
+    for (String mistake : List.of(vm + ":keep-lats=9", "hock:keep-last=9")) {
+      Cli.Outcome outcome = resident.run(cli, "backup", vm, "--keep-last=1", "--set", mistake);
+      assertThat(outcome.status()).isOne();
+      assertThat(outcome.err()).contains(mistake);
+    }
+    JsonNode own = backUp(vm, "--keep-last=1", "--set", vm + ":keep-last=3,checkpoint=no");
+    assertThat(own.path("removed").toString()).isEqualTo("[1]");
+    assertThat(bitmapsInMemory(vm)).isZero();
+  }
+
   private Path disk(String name) {
     Path file = work.resolve(name);
     Tool.run("qemu-img", "create", "-q", "-f", name.replaceAll(".*\\.", ""), file, "16M");

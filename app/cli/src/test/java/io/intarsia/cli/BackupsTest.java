@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,92 @@ class BackupsTest {
               new BackupAttempt(
                   "my vm", uuid, "kvm1", "web", version, error, List.of("no TPM"), "frozen"));
     }
+  }
+
+  private void backUp(int version) throws IOException {
+    byte[] bytes = new byte[4096];
+    bytes[0] = (byte) version;
+    Run.good(home, "checkin", Files.write(home.resolve("disk"), bytes).toString(), "web");
+    report(version, null);
+  }
+
+  private void booted(String image, int version, Outcome outcome) throws IOException {
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library
+          .backups()
+          .record(
+              image,
+              new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, "why"));
+    }
+  }
+
+  @Test
+  void aFailedBootNeedsAttentionUntilABackupAtLeastAsNewPasses() throws IOException {
+    backUp(1);
+    backUp(2);
+    booted("web", 2, Outcome.FAILED);
+    backUp(3);
+    booted("web", 1, Outcome.PASSED);
+    booted("web", 3, Outcome.UNKNOWN);
+    Run failed = Run.at(home, "backups");
+    assertThat(failed.status()).isOne();
+    assertThat(failed.text()).contains("unbootable", "failed 0h ago");
+
+    booted("web", 3, Outcome.PASSED);
+    assertThat(Run.good(home, "backups").text()).contains("passed 0h ago");
+  }
+
+  @Test
+  void bootTestsRotate() throws IOException {
+    backUp(1);
+    Run.good(home, "checkin", home.resolve("disk").toString(), "db");
+    try (Library library = Libraries.open(home.resolve(".intarsia"))) {
+      library
+          .backups()
+          .report(new BackupAttempt("db", new UUID(0, 2).toString(), "kvm1", "db", 1, null));
+    }
+    assertThat(Run.good(home, "backups", "--next-to-boot", "1%").text()).isEqualTo("db@1\n");
+    booted("db", 1, Outcome.UNKNOWN);
+    assertThat(Run.good(home, "backups", "--next-to-boot", "1%").text()).isEqualTo("web@1\n");
+    booted("db", 1, Outcome.FAILED);
+    assertThat(Run.good(home, "backups", "--next-to-boot", "1%").text()).isEqualTo("web@1\ndb@1\n");
+  }
+
+  @Test
+  void aSampleDoesNotCountAsAVerification() throws IOException {
+    backUp(1);
+    Run.good(home, "verify", "--sample", "50%");
+    assertThat(Run.good(home, "--json", "backups").text()).contains("\"checks\":[]");
+    Run.good(home, "verify");
+    assertThat(Run.good(home, "--json", "backups").text())
+        .contains("\"verified\",\"version\":1", "\"result\":\"passed\"");
+    backUp(2);
+    Run.good(home, "verify", "web");
+    assertThat(Run.good(home, "--json", "backups").text()).contains("\"verified\",\"version\":2");
+  }
+
+  @Test
+  void theOffsiteCopyHasItsOwnRetention() throws IOException {
+    String far = home.resolve("far").toString();
+    Run.good(home, "--store", far, "init");
+    backUp(1);
+    backUp(2);
+    assertThat(Run.good(home, "push", "--backups", far, "--keep-last", "1").text())
+        .contains("pushed web@1", "pushed web@2");
+    assertThat(Run.good(home, "push", "--backups", far).text())
+        .isEqualTo("web@2 is already present\n");
+
+    // The stores have no version in common any more.
+    backUp(3);
+    Run.good(home, "remove", "web@2");
+    assertThat(Run.good(home, "push", "--backups", far).text())
+        .contains("pushed web@3")
+        .doesNotContain("web@1");
+
+    backUp(4);
+    Run.good(home, "--store", far, "lock", "web");
+    assertThat(Run.at(home, "push", "--backups", far).status()).isOne();
+    assertThat(Run.good(home, "--json", "backups").text()).contains("\"offsite\",\"version\":3");
   }
 
   @Test

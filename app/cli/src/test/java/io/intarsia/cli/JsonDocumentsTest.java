@@ -246,6 +246,7 @@ class JsonDocumentsTest {
           .backups()
           .report(new BackupAttempt("b", new UUID(0, 2) + "", "host", "b", null, "full"));
     }
+    Run.good(home, "verify");
     run("backups", 1, "backups");
     try (Socket unheard = new Socket()) {
       unheard.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

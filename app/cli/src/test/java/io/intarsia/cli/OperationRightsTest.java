@@ -18,6 +18,7 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.CacheRequest;
 import io.intarsia.library.cache.Contents;
@@ -83,6 +84,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -407,6 +409,12 @@ class OperationRightsTest {
           administrator.backups().report(attempt);
           return user.library.backups().list();
         });
+    BackupCheck check =
+        new BackupCheck(BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.FAILED, "");
+    of(
+        STRANGER,
+        "BackupRecords.record(String,BackupCheck)",
+        user -> user.library.backups().record("secret", check));
     of(
         OWNER,
         "BackupRecords.forget(String)",

@@ -7,9 +7,13 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 final class BackupsCommand extends LibraryCommand {
@@ -21,6 +25,13 @@ final class BackupsCommand extends LibraryCommand {
           "The maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
       option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
+  private final Argument<Double> next =
+      option(
+          "--next-to-boot",
+          "P",
+          VerifyCommand::percentage,
+          "Print NAME@V of the last good backup for the P percent of the VMs whose boot test is"
+              + " oldest, and for each VM whose test failed.");
 
   BackupsCommand(Intarsia program) {
     super(
@@ -29,7 +40,7 @@ final class BackupsCommand extends LibraryCommand {
         "List the backup status of each VM.",
         "Shows each VM's last good backup, last error and warnings. A removed or damaged"
             + " version does not count as good. The exit status is 1 if any VM's latest backup"
-            + " failed, if any VM has no recent good backup, or if no VM has been backed up.");
+            + " or boot test failed, if any VM has no recent good backup, or if no VM has been backed up.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 
@@ -38,11 +49,38 @@ final class BackupsCommand extends LibraryCommand {
     if (!forget.isAbsent() && !maxAge.isAbsent()) {
       throw program.wrongUsage("--max-age cannot be used with --forget");
     }
+    if (!next.isAbsent() && (!forget.isAbsent() || !maxAge.isAbsent() || program.json())) {
+      throw program.wrongUsage("--next-to-boot cannot be used with --forget, --max-age or --json");
+    }
   }
 
   @Override
   protected int run(Library library) throws IOException {
+    if (!next.isAbsent()) {
+      return printNext(library.backups().list());
+    }
     return forget.isAbsent() ? list(library.backups().list()) : forget(library, forget.get());
+  }
+
+  /** Failed VMs come on top of the share, so that they do not hold up the rotation. */
+  private int printNext(List<BackupStatus> all) throws IOException {
+    List<BackupStatus> vms = new ArrayList<>(all);
+    vms.removeIf(vm -> vm.lastGood() == null);
+    vms.sort(
+        Comparator.comparing(vm -> {
+          BackupCheck boot = vm.check(BackupCheck.Kind.BOOTED);
+          return boot == null ? Instant.MIN : boot.time();
+        }));
+    long share = (long) Math.ceil(vms.size() * next.get() / 100);
+    try (TextOutput text = text()) {
+      for (BackupStatus vm : vms) {
+        BackupStatus.GoodBackup good = vm.lastGood();
+        if (good != null && (vm.bootFailed() || share-- > 0)) {
+          text.line(MessageLine.of(good.image()) + "@" + good.version());
+        }
+      }
+    }
+    return ExitStatus.DONE;
   }
 
   private int list(List<BackupStatus> vms) throws IOException {

@@ -14,7 +14,6 @@ import io.intarsia.library.checkin.CheckIn;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.LibraryException;
-import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.LocalPath;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.RemoteLibrary;
@@ -172,7 +171,7 @@ public final class Intarsia extends Command {
   }
 
   /** Receives the progress and the warnings of a long operation. */
-  public Progress progress() {
+  public Messages progress() {
     return messages();
   }
 

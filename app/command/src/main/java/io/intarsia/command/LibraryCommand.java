@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
@@ -91,6 +92,11 @@ public abstract class LibraryCommand extends Command {
     return flag(
         "--keep-default",
         "Do not make the new version the default. Use 'intarsia default' to switch to it later.");
+  }
+
+  protected final Argument<RateLimit> rateOption(String verb) {
+    String help = verb + " at most RATE bytes per second, such as 20MB.";
+    return option("--limit-rate", "RATE", Converters::rate, help);
   }
 
   /** Declares the retention options, which yield {@link Retention#NOTHING} if none is given. */

@@ -90,7 +90,7 @@ final class VerifyCommand extends LibraryCommand {
   }
 
   /** Parses {@code 10} or {@code 10%}. */
-  private static double percentage(String text) {
+  static double percentage(String text) {
     try {
       double percent =
           Double.parseDouble(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);

@@ -740,10 +740,16 @@ final class LocalLibrary
   @Override
   public VerifyResult verify(VerifyRequest request, Progress progress) throws IOException {
     workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      workspace.close();
-      return new VerifyLibrary(workspace, progress).run(request);
-    });
+    Instant start = Instant.now();
+    VerifyResult result =
+        workspaces.callAlone(workspace -> {
+          workspace.close();
+          return new VerifyLibrary(workspace, progress).run(request);
+        });
+    if (request.percent() == 100) {
+      new StoredBackups(workspaces).recordAll(result, start, progress);
+    }
+    return result;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PackedRanges;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.Ranges;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.bytes.ReadAhead;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.NearDisk;
@@ -24,6 +25,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
   private final PackedRanges wanted;
   private final ReadAhead fetched;
   private final LongAdder readBytes = new LongAdder();
+  private volatile RateLimit limit = RateLimit.NONE;
 
   private RemoteDisk(NbdAddress address, ReconnectingClient server, RemoteMap map) {
     this.address = address;
@@ -78,6 +80,10 @@ public final class RemoteDisk implements ByteSource, NearDisk {
   /** The dirty ranges of the bitmap; the whole disk without one. */
   public ChangedRanges changes() {
     return ChangedRanges.of(map.dirty(), size());
+  }
+
+  public void limit(RateLimit rate) {
+    limit = rate;
   }
 
   /** Bytes of the disk that the server has sent so far. */
@@ -137,6 +143,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
   }
 
   private void receive(long offset, byte[] target, int at, int length) throws IOException {
+    limit.acquire(length);
     readBytes.add(
         server.answer(connection -> {
           connection.read(offset, target, at, length);

@@ -7,6 +7,7 @@ import io.intarsia.backup.take.BackupResult;
 import io.intarsia.backup.take.ImageName;
 import io.intarsia.backup.take.Vm;
 import io.intarsia.backup.take.VmBackup;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -63,6 +64,16 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> noFreeze =
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
+  private final Argument<List<String>> set =
+      options(
+          described("--set", "VM:KEY=VALUE", "Override options for one VM. Repeatable.")
+              .auxiliaryTypes(String.class));
+  private final Argument<String> pre =
+      option("--pre-command", "COMMAND", "Run a shell command before the backup of $INTARSIA_VM.");
+  private final Argument<String> post =
+      option("--post-command", "COMMAND", "Run a shell command after it, even if it failed.");
+  private final Argument<RateLimit> limit = rateOption("Read");
+  private final Argument<Boolean> log = flag("--log-disks", "Log each disk before reading it.");
   private final Argument<String> connect =
       option(
           "--connect",
@@ -71,6 +82,7 @@ final class BackupCommand extends LibraryCommand {
 
   private final List<String> unmatched = new ArrayList<>();
   private List<Vm> chosen = List.of();
+  private boolean misconfigured;
 
   BackupCommand(Intarsia program) {
     super(
@@ -85,6 +97,7 @@ final class BackupCommand extends LibraryCommand {
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",
+        "sudo intarsia backup --all --set db:freeze=no,checkpoint=yes,keep-daily=30",
         "sudo intarsia backup --all --exclude test --exclude db:vdb");
   }
 
@@ -123,8 +136,23 @@ final class BackupCommand extends LibraryCommand {
     return program.openOrCreateDefault();
   }
 
-  private static String vmOf(String disk) {
+  static String vmOf(String disk) {
     return disk.substring(0, Math.max(0, disk.lastIndexOf(':')));
+  }
+
+  /** A mistake must neither stop the backups nor remove those that the setting was to keep. */
+  private void checkSettings(Library library) throws IOException {
+    List<Vm> known = new ArrayList<>(Vm.all(virsh()));
+    library.backups().list().forEach(migrated -> known.add(new Vm(migrated.uuid(), migrated.vm())));
+    for (String word : set.get()) {
+      boolean valid = VmSettings.isValid(word);
+      if (!valid || known.stream().noneMatch(each -> each.is(vmOf(word)))) {
+        String why = valid ? " does not match any VM" : " has an invalid key or value";
+        unmatched.add("--set " + word + why + "; no old backups are removed until it is corrected");
+        program.note(unmatched.getLast());
+        misconfigured = true;
+      }
+    }
   }
 
   private Set<String> excludedDisks(Vm of) {
@@ -142,10 +170,17 @@ final class BackupCommand extends LibraryCommand {
     if (chosen.isEmpty()) {
       program.note(virsh().uri() + " has no VM to back up");
     }
+    if (!set.get().isEmpty()) {
+      checkSettings(library);
+    }
     String host = virsh().run("hostname");
     List<BackupReport> reports = new ArrayList<>();
     for (Vm each : chosen) {
-      BackupReport report = recorded(library, backUp(library, each, host), host);
+      if (VmSettings.of(each, set.get()).isOn("skip", false)) {
+        continue;
+      }
+      BackupReport report =
+          recorded(library, hooks().around(each, () -> backUp(library, each, host)), host);
       reports.add(report);
       if (!program.json()) {
         try (TextOutput text = text()) {
@@ -159,9 +194,13 @@ final class BackupCommand extends LibraryCommand {
     print(
         reports,
         reports.stream().allMatch(each -> each.removed().isEmpty()) ? null : gcIfDue(library));
-    return reports.stream().allMatch(each -> each.error() == null)
+    return !misconfigured && reports.stream().allMatch(each -> each.error() == null)
         ? ExitStatus.DONE
         : ExitStatus.FAILED;
+  }
+
+  private BackupHooks hooks() {
+    return new BackupHooks(pre.orNull(), post.orNull(), program.streams().environment());
   }
 
   /** A VM that fails does not stop the others. */
@@ -171,6 +210,8 @@ final class BackupCommand extends LibraryCommand {
     BackupResult result = null;
     try {
       image = name.isAbsent() ? ImageName.of(library, each) : image;
+      hooks().before(each);
+      VmSettings own = VmSettings.of(each, set.get());
       BackupRequest request =
           new BackupRequest(
               each,
@@ -178,13 +219,16 @@ final class BackupCommand extends LibraryCommand {
               image,
               excludedDisks(each),
               scratch.orNull(),
-              tracking(),
-              !noFreeze.get());
+              own.tracking(tracking()),
+              own.isOn("freeze", !noFreeze.get()),
+              limit.orElse(RateLimit.NONE),
+              log.get() ? line -> program.hint(each.name() + ": " + line) : _ -> {});
       result = new VmBackup(library, virsh(), request, warnings).run();
+      Retention kept = own.retention(retention.get());
       List<Integer> removed =
-          result == null || retention.get().equals(Retention.NOTHING)
+          result == null || misconfigured || kept.equals(Retention.NOTHING)
               ? List.of()
-              : library.removeAllBut(image, retention.get(), false).versions();
+              : library.removeAllBut(image, kept, false).versions();
       String error = result == null ? null : result.error();
       return new BackupReport(each, image, result, removed, error, warnings.all());
     } catch (InterruptedIOException e) {

@@ -5,6 +5,7 @@ import io.intarsia.backup.restore.Replace;
 import io.intarsia.backup.restore.Restore;
 import io.intarsia.backup.restore.RestoreRequest;
 import io.intarsia.backup.restore.Restored;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.cli.terminal.Signals;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
@@ -88,6 +89,7 @@ final class RestoreCommand extends LibraryCommand {
           "Let the VM use all host files, devices and programs listed in its definition. Use"
               + " this only for backups you trust: anyone who could have written the backup gains"
               + " libvirt's privileges.");
+  private final Argument<RateLimit> limit = rateOption("With --copy or --replace, process");
   private final Argument<String> connect =
       option(
           "--connect",
@@ -135,6 +137,9 @@ final class RestoreCommand extends LibraryCommand {
           "live images cannot be used when restoring from a server; use --copy DIR to restore"
               + " to files");
     }
+    if (!limit.isAbsent() && copy.isAbsent() && !replace.get()) {
+      throw program.wrongUsage("--limit-rate requires --copy or --replace");
+    }
     for (String word : network.get()) {
       String[] names = word.split("=", 2);
       if (names.length < 2 || names[0].isEmpty() || names[1].isEmpty()) {
@@ -149,6 +154,7 @@ final class RestoreCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     Signals.needTime();
+    program.progress().limit(limit.orElse(RateLimit.NONE));
     Virsh virsh = connect.isAbsent() ? Virsh.forDefaultUri() : new Virsh(connect.get());
     if (replace.get()) {
       return replace(library, virsh);

@@ -9,8 +9,12 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupCheck.Outcome;
+import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Objects;
 
 final class TestBootCommand extends VmCommand {
@@ -36,14 +40,29 @@ final class TestBootCommand extends VmCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    BootResult result =
-        new BootTest(library, vmOptions(), timeout(), program::note).run(image.get());
+    BootResult result;
+    try {
+      result = new BootTest(library, vmOptions(), timeout(), program::note).run(image.get());
+    } catch (IOException e) {
+      // Otherwise this VM would stay first in the nightly rotation.
+      record(library, image.get(), Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+      throw e;
+    }
+    record(library, result.image(), Outcome.valueOf(result.outcome().name()), result.reason());
     print(result, BootEvidence.save(program, result, output.orNull()));
     return switch (result.outcome()) {
       case PASSED -> ExitStatus.DONE;
       case FAILED -> ExitStatus.FAILED;
       case UNKNOWN -> ExitStatus.BOOT_UNKNOWN;
     };
+  }
+
+  private void record(Library library, ImageReference booted, Outcome outcome, String reason) {
+    Integer version = booted.version();
+    if (version != null && !Thread.currentThread().isInterrupted()) {
+      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, reason)
+          .recordIn(library.backups(), booted.name(), program.progress());
+    }
   }
 
   private void print(BootResult result, BootEvidence files) throws IOException {

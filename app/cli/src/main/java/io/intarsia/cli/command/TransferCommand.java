@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
@@ -14,6 +15,7 @@ import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.history.Retention;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.LocalPath;
@@ -34,6 +36,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** {@code intarsia push} and {@code intarsia pull}, which copy versions between stores. */
 final class TransferCommand extends LibraryCommand {
@@ -59,10 +62,19 @@ final class TransferCommand extends LibraryCommand {
           "Read the key of the other store from FILE, if that store is encrypted. Default: run"
               + " $INTARSIA_FROM_KEY_COMMAND if set; otherwise use this store's key, or prompt.");
 
+  private final Argument<RateLimit> limit = rateOption("Transfer");
+  private final Supplier<Boolean> backups;
+  private final Supplier<Retention> retention;
+
   private TransferCommand(
       Intarsia program, boolean isPush, String name, String[] examples, String... description) {
     super(program, name, description);
     this.isPush = isPush;
+    String backupsHelp =
+        "Copy each VM's backups that are newer than the destination's newest, and record the copy"
+            + " for 'intarsia backups'. The --keep options then apply at the destination.";
+    backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
+    retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");
     examples(examples);
   }
@@ -77,6 +89,7 @@ final class TransferCommand extends LibraryCommand {
           "intarsia push debian@3 /backup/store --as debian-12",
           "intarsia push --all /backup/store",
           "intarsia push --all ssh://backup@vault.example.org/srv/off-site",
+          "intarsia push --backups /backup/store --keep-daily 30 --limit-rate 20MB",
           "intarsia push debian https://images.example.org"
         },
         "Copy versions to another store.",
@@ -99,10 +112,13 @@ final class TransferCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (words.get().size() != (all.get() ? 1 : 2)) {
+    if (backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING)) {
+      throw program.wrongUsage("--keep options require --backups, which excludes --all and --as");
+    }
+    if (words.get().size() != (all.get() || backups.get() ? 1 : 2)) {
       throw program.wrongUsage(
-          all.get()
-              ? "with --all, specify only the other store"
+          all.get() || backups.get()
+              ? "with --all or --backups, specify only the other store"
               : "specify a version and the other store, or --all and the other store");
     }
     if (all.get() && !as.isAbsent()) {
@@ -115,16 +131,25 @@ final class TransferCommand extends LibraryCommand {
     long start = System.nanoTime();
     List<PushResult> results = new ArrayList<>();
     String store = words.get().getLast();
+    RateLimit rate = limit.orElse(RateLimit.NONE);
+    boolean complete = true;
     try (Library other = other(store)) {
       Transfer from = (isPush ? library : other).transfer();
       Transfer to = (isPush ? other : library).transfer();
       Progress progress = program.progress();
-      if (all.get()) {
+      if (backups.get()) {
+        OffsiteCopy copy = new OffsiteCopy(library, other, rate, progress);
+        complete = copy.run(store, retention.get(), results::add);
+        if (!retention.get().equals(Retention.NOTHING)) {
+          gcIfDue(other);
+        }
+      } else if (all.get()) {
         AtomicBoolean isAppendOnly = new AtomicBoolean();
         Runnable refused =
             isPush && SshAddress.parse(store) != null ? () -> isAppendOnly.set(true) : null;
         List<String> kept =
-            Retries.whileBroken(() -> new PushAll(from, to, progress, refused).run(results::add));
+            Retries.whileBroken(
+                () -> new PushAll(from, to, progress, refused, rate).run(results::add));
         if (isAppendOnly.get()) {
           program.hint("the SSH key is append-only: copied versions, but no image settings");
         }
@@ -138,7 +163,7 @@ final class TransferCommand extends LibraryCommand {
         }
       } else {
         ImageReference version = Converters.image(words.get().getFirst());
-        PushVersion transfer = new PushVersion(from, to, progress);
+        PushVersion transfer = new PushVersion(from, to, progress, rate);
         results.add(Retries.whileBroken(() -> transfer.run(version, as.orNull())));
       }
       noteDefaults(results, isPush ? other : library);
@@ -149,7 +174,7 @@ final class TransferCommand extends LibraryCommand {
     }
     double seconds = (System.nanoTime() - start) / 1e9;
     printReport(json -> json(json, results, seconds), text -> text(text, results));
-    return ExitStatus.DONE;
+    return complete ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 
   private void noteDefaults(List<PushResult> results, Library receiver) {
@@ -203,7 +228,7 @@ final class TransferCommand extends LibraryCommand {
   }
 
   private void text(TextOutput text, List<PushResult> results) throws IOException {
-    if (results.isEmpty()) {
+    if (results.isEmpty() && !backups.get()) {
       text.line("all versions are already present");
     }
     for (PushResult result : results) {

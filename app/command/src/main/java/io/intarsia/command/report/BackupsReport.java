@@ -4,11 +4,14 @@ import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.Times;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupCheck.Kind;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,10 +26,8 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
 
   public void text(TextOutput text) throws IOException {
     List<String[]> rows = new ArrayList<>();
-    rows.add(
-        new String[] {
-          "VM", "HOST", "STATE", "LAST GOOD", "TIME (UTC)", "CONSISTENCY", "LAST ERROR"
-        });
+    String header = "VM,HOST,STATE,LAST GOOD,TIME (UTC),CONSISTENCY,VERIFIED,BOOTED,OFF-SITE,";
+    rows.add((header + "LAST ERROR").split(",", -1));
     for (BackupStatus vm : vms) {
       GoodBackup good = vm.lastGood();
       BackupError error = vm.lastError();
@@ -38,15 +39,36 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
             good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version(),
             good == null ? "-" : Times.text(good.time()),
             MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")),
+            check(vm, Kind.VERIFIED),
+            check(vm, Kind.BOOTED),
+            check(vm, Kind.OFFSITE),
             error == null ? "-" : Times.withZone(error.time()) + "  " + MessageLine.of(error.text())
           });
     }
-    text.table(rows, "lllllll");
+    text.table(rows, "llllllllll");
     for (BackupStatus vm : vms) {
+      BackupCheck boot = vm.check(Kind.BOOTED);
+      if (boot != null && boot.outcome() != BackupCheck.Outcome.PASSED) {
+        String version = vm.image() + "@" + boot.version();
+        text.line(MessageLine.of("boot test of " + version + ": " + boot.detail()));
+      }
       for (String warning : vm.warnings()) {
         text.line(MessageLine.of("warning: " + vm.vm() + ": " + warning));
       }
     }
+  }
+
+  private static String check(BackupStatus vm, Kind kind) {
+    BackupCheck check = vm.check(kind);
+    if (check == null) {
+      return "-";
+    }
+    Instant now = Objects.requireNonNullElseGet(vm.listed(), Instant::now);
+    long hours = Duration.between(check.time(), now).toHours();
+    String age = hours < 48 ? hours + "h" : hours / 24 + "d";
+    return kind == Kind.OFFSITE
+        ? age + " old"
+        : BackupCheck.text(check.outcome()) + " " + age + " ago";
   }
 
   public void json(JsonOutput json) {
@@ -71,7 +93,17 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
         .put("errorTime", error == null ? null : error.time().toString())
         .put("consistency", vm.consistency())
         .put("warnings", vm.warnings())
-        .endObject();
+        .array("checks");
+    for (BackupCheck check : vm.checks()) {
+      json.object()
+          .put("check", BackupCheck.text(check.kind()))
+          .put("version", check.version())
+          .put("time", check.time().toString())
+          .put("result", BackupCheck.text(check.outcome()))
+          .put("detail", check.detail())
+          .endObject();
+    }
+    json.endArray().endObject();
   }
 
   private String state(BackupStatus vm) {

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.checkin.plan.Junk;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
@@ -89,5 +90,14 @@ public final class Converters {
     }
     throw new TypeConversionException(
         "invalid value '" + text + "': expected swap, pagefile or hibernation");
+  }
+
+  /** Bytes per second. At lower rates, the pauses could exceed network timeouts. */
+  public static RateLimit rate(String text) {
+    long rate = Sizes.parseLong(text.replaceFirst("/s$", ""));
+    if (rate < 100_000) {
+      throw new TypeConversionException("'" + text + "' is below the minimum of 100kB per second");
+    }
+    return new RateLimit(rate);
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.command.terminal;
 
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.progress.Progress;
 import java.io.PrintStream;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ public final class Messages implements Progress {
   private final Progress steps;
   private final Progress lines;
   private final Set<String> warnings = new LinkedHashSet<>();
+  private volatile RateLimit limit = RateLimit.NONE;
 
   private Messages(Progress steps, Progress lines) {
     this.steps = steps;
@@ -30,6 +32,11 @@ public final class Messages implements Progress {
     return new Messages(Progress.none(), new ProgressLines(log));
   }
 
+  /** Slows down the work that reports its progress here. */
+  public void limit(RateLimit rate) {
+    limit = rate;
+  }
+
   @Override
   public void begin(String what, long totalBytes) {
     steps.begin(what, totalBytes);
@@ -37,6 +44,7 @@ public final class Messages implements Progress {
 
   @Override
   public void advance(long bytes) {
+    limit.acquire(bytes);
     steps.advance(bytes);
   }
 

@@ -2,6 +2,7 @@ package io.intarsia.remote.protocol;
 
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -149,6 +150,7 @@ public final class Operations {
           backups("backups", "list"),
           backups("backup-store-id", "storeId"),
           backups("backup-report", "report", BackupAttempt.class),
+          backups("backup-check", "record", String.class, BackupCheck.class),
           backups("backup-forget", "forget", String.class),
           Operation.of(SpaceService.class, "space-estimate", "estimate"),
           Operation.of(SpaceService.class, "space-measure", "measure", Progress.class),

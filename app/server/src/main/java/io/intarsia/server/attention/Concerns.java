@@ -3,6 +3,7 @@ package io.intarsia.server.attention;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.catalog.Image;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.overview.Overview;
@@ -81,15 +82,24 @@ public final class Concerns {
                 : "was last backed up on " + MINUTE.format(good.time()) + ".";
         String why =
             vm.failed() && error != null ? " The last attempt failed: " + error.text() : "";
+        for (BackupCheck check : vm.checks()) {
+          String outcome = BackupCheck.text(check.outcome());
+          last +=
+              " Last %s: %s, %s."
+                  .formatted(BackupCheck.text(check.kind()), MINUTE.format(check.time()), outcome);
+        }
+        boolean boot = state == BackupStatus.State.UNBOOTABLE;
         concerns.add(
             new Concern(
                 Kind.BACKUP,
-                vm.uuid() + " " + (good == null ? 0 : good.time().getEpochSecond()),
+                vm.uuid() + " " + (boot ? "boot" : good == null ? 0 : good.time().getEpochSecond()),
                 vm.vm(),
                 (vm.host().isEmpty() ? "" : "on " + vm.host() + " ") + last + why,
                 List.of("backups"),
-                "intarsia backup "
-                    + ShellQuoting.of(vm.vm().startsWith("-") ? vm.uuid() : vm.vm())));
+                boot
+                    ? "intarsia test-boot " + ShellQuoting.of(vm.image())
+                    : "intarsia backup "
+                        + ShellQuoting.of(vm.vm().startsWith("-") ? vm.uuid() : vm.vm())));
       }
     }
     return concerns;

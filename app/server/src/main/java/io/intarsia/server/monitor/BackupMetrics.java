@@ -1,6 +1,7 @@
 package io.intarsia.server.monitor;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.backup.BackupStatus.BackupError;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
@@ -32,6 +33,8 @@ final class BackupMetrics implements MultiCollector {
     Map<Labels, Double> good = new HashMap<>();
     Map<Labels, Double> errors = new HashMap<>();
     Map<Labels, Double> failed = new HashMap<>();
+    Map<Labels, Double> checked = new HashMap<>();
+    Map<Labels, Double> results = new HashMap<>();
     // Two users may report the same VM. A series must be unique, so the worse value wins.
     for (BackupStatus vm : list()) {
       Labels labels = Labels.of("vm", vm.vm(), "uuid", vm.uuid(), "host", vm.host());
@@ -41,6 +44,11 @@ final class BackupMetrics implements MultiCollector {
           backup == null || vm.isDatedInFuture() ? Double.POSITIVE_INFINITY : age(backup.time()),
           Math::max);
       failed.merge(labels, vm.failed() ? 1.0 : 0.0, Math::max);
+      for (BackupCheck check : vm.checks()) {
+        Labels kind = labels.add("check", BackupCheck.text(check.kind()));
+        checked.merge(kind, age(check.time()), Math::max);
+        results.merge(kind, (double) check.outcome().ordinal(), Math::max);
+      }
       BackupError error = vm.lastError();
       if (error != null) {
         errors.merge(labels, age(error.time()), Math::min);
@@ -51,6 +59,8 @@ final class BackupMetrics implements MultiCollector {
             "intarsia_backup_age_seconds",
             "Age of a VM's last good backup; +Inf if none or unknown",
             good),
+        gauge("intarsia_backup_check_age_seconds", "Age of a VM's last check of a kind", checked),
+        gauge("intarsia_backup_check_result", "0 if it passed, 1 if unknown, 2 if failed", results),
         gauge("intarsia_backup_error_age_seconds", "Age of a VM's last backup error", errors),
         gauge("intarsia_backup_failed", "1 if the latest attempt to back up a VM failed", failed));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
@@ -92,6 +93,18 @@ class CheckupTest {
           .matches(seen ->
               seen.concerns().isEmpty() && seen.images() + seen.vms() == 0 && seen.room() == null);
     }
+  }
+
+  @Test
+  void aFailedBootTestIsAConcern() throws IOException {
+    library.backups().report(new BackupAttempt("vm", new UUID(0, 1) + "", "h", "base", 1, null));
+    library
+        .backups()
+        .record(
+            "base",
+            new BackupCheck(
+                BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.FAILED, "panic"));
+    assertThat(commands(library, now)).containsExactly("vm: intarsia test-boot base");
   }
 
   @Test

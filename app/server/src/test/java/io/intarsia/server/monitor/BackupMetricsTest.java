@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -30,6 +32,12 @@ class BackupMetricsTest {
       Path disk = Files.write(home.resolve("disk"), new byte[4096]);
       library.checkIn(CheckInRequest.of(disk, "web"), Progress.none());
       library.backups().report(new BackupAttempt("web", new UUID(0, 1) + "", "h", "web", 1, null));
+      library
+          .backups()
+          .record(
+              "web",
+              new BackupCheck(
+                  BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.UNKNOWN, ""));
       for (String name : List.of("anna.test", "bert.test")) {
         try (Library user = Libraries.forUser(library, new Principal(name, Set.of(), false))) {
           user.backups()
@@ -41,11 +49,14 @@ class BackupMetricsTest {
           .write(out, new BackupMetrics(library).collect(), EscapingScheme.UNDERSCORE_ESCAPING);
       assertThat(out.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#")))
           .map(line ->
-              line.replaceFirst("host=.*vm=", "").replaceFirst("(seconds.*) [0-9.]+$", "$1 N"))
+              line.replaceFirst("(check=.*)?host=.*vm=", "")
+                  .replaceFirst("(seconds.*) [0-9.]+$", "$1 N"))
           .containsExactlyInAnyOrder(
               "intarsia_backup_age_seconds{\"web\"} N",
               "intarsia_backup_age_seconds{\"d\\\"b\"} +Inf",
               "intarsia_backup_error_age_seconds{\"d\\\"b\"} N",
+              "intarsia_backup_check_age_seconds{\"web\"} N",
+              "intarsia_backup_check_result{\"web\"} 1.0",
               "intarsia_backup_failed{\"web\"} 0.0",
               "intarsia_backup_failed{\"d\\\"b\"} 1.0");
     }

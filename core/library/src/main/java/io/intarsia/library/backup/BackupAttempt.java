@@ -60,7 +60,7 @@ public record BackupAttempt(
     this(vm, uuid, host, image, version, error, List.of(), null);
   }
 
-  private static String line(String text, int maxLength) {
+  static String line(String text, int maxLength) {
     StringBuilder line = new StringBuilder();
     text.codePoints()
         .limit(maxLength)

@@ -19,6 +19,9 @@ import java.util.List;
 record BackupFiles(Workspace workspace) {
   private static final String ENTRIES = "backups/";
   private static final String DETAILS = "backup-details/";
+  private static final String CHECKS = "backup-checks/";
+  private static final EntryList<StoredCheck> CHECK_LIST =
+      new EntryList<>("backup checks", StoredCheck::write, StoredCheck::read);
   private static final EntryList<BackupEntry> ENTRY_LIST =
       new EntryList<>("backups", BackupEntry::write, BackupEntry::read);
   private static final EntryList<BackupDetails> DETAILS_LIST =
@@ -56,10 +59,18 @@ record BackupFiles(Workspace workspace) {
 
   /** The details of all entries, except those in damaged files. */
   List<BackupDetails> details() throws IOException {
-    List<BackupDetails> all = new ArrayList<>();
-    for (String name : ServiceFiles.list(workspace, DETAILS)) {
+    return intact(DETAILS_LIST, DETAILS);
+  }
+
+  List<StoredCheck> checks() throws IOException {
+    return intact(CHECK_LIST, CHECKS);
+  }
+
+  private <T> List<T> intact(EntryList<T> list, String directory) throws IOException {
+    List<T> all = new ArrayList<>();
+    for (String name : ServiceFiles.list(workspace, directory)) {
       try {
-        all.addAll(DETAILS_LIST.decode(name, ServiceFiles.read(workspace, name)));
+        all.addAll(list.decode(name, ServiceFiles.read(workspace, name)));
       } catch (DamagedException e) {
         // The entries are usable without details, and the next report rebuilds the file.
       }
@@ -84,6 +95,18 @@ record BackupFiles(Workspace workspace) {
               each -> entries.stream().anyMatch(each::isLatestOf) ? each : each.withoutWarnings());
           details.removeIf(
               each -> each.warnings().isEmpty() && entries.stream().noneMatch(each::isListedIn));
+        });
+  }
+
+  /** Changes the checks in a VM's file, then drops those that belong to no entry. */
+  void changeChecks(String uuid, Change<StoredCheck> change) throws IOException {
+    change(
+        CHECK_LIST,
+        CHECKS + shard(uuid),
+        checks -> {
+          change.apply(checks);
+          List<BackupEntry> entries = entries(ENTRIES + shard(uuid));
+          checks.removeIf(each -> entries.stream().noneMatch(each::belongsTo));
         });
   }
 

@@ -12,6 +12,12 @@ public interface BackupRecords {
   /** Records an attempt. Requires permission to add versions to its image. */
   void report(BackupAttempt attempt) throws IOException;
 
+  /**
+   * Records a check of one of a VM's last eight backups. Does nothing for other versions, in a
+   * read-only store, or without permission to add versions to the image.
+   */
+  default void record(String image, BackupCheck check) throws IOException {}
+
   /** The VMs whose images the user may read, sorted by name. */
   List<BackupStatus> list() throws IOException;
 

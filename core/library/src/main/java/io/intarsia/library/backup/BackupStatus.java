@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings those of the latest attempt, and of any host that has skipped the VM since
  * @param consistency that of the last good backup, such as {@code frozen}; null if unknown
  * @param listed when the list was read, by the clock that dates the backups; null from old servers
+ * @param checks the latest check of each kind
  */
 public record BackupStatus(
     String vm,
@@ -30,7 +31,8 @@ public record BackupStatus(
     @Nullable BackupError lastError,
     List<String> warnings,
     @Nullable String consistency,
-    @Nullable Instant listed) {
+    @Nullable Instant listed,
+    List<BackupCheck> checks) {
 
   /** A nightly backup may be half a day late. */
   public static final Duration USUAL_MAX_AGE = Duration.ofHours(36);
@@ -48,7 +50,9 @@ public record BackupStatus(
       boolean failed,
       @Nullable GoodBackup lastGood,
       @Nullable BackupError lastError) {
-    this(vm, uuid, host, image, tried, failed, lastGood, lastError, List.of(), null, null);
+    this(
+        vm, uuid, host, image, tried, failed, lastGood, lastError, List.of(), null, null,
+        List.of());
   }
 
   /** A version that the VM can be restored from, under the current name of its image. */
@@ -66,7 +70,9 @@ public record BackupStatus(
     /** There is no backup, or all are removed or damaged. */
     MISSING,
     /** The last good backup is too old, or is dated in the future, so that its age is unknown. */
-    OLD
+    OLD,
+    /** A boot test failed, and none has passed since. */
+    UNBOOTABLE
   }
 
   /**
@@ -81,7 +87,20 @@ public record BackupStatus(
     if (lastGood == null) {
       return State.MISSING;
     }
-    return lastGood.time().isBefore(oldest) || isDatedInFuture() ? State.OLD : State.GOOD;
+    if (lastGood.time().isBefore(oldest) || isDatedInFuture()) {
+      return State.OLD;
+    }
+    return bootFailed() ? State.UNBOOTABLE : State.GOOD;
+  }
+
+  /** Whether a boot test failed, and none has passed since. */
+  public boolean bootFailed() {
+    BackupCheck boot = check(BackupCheck.Kind.BOOTED);
+    return boot != null && boot.outcome() == BackupCheck.Outcome.FAILED;
+  }
+
+  public @Nullable BackupCheck check(BackupCheck.Kind kind) {
+    return checks.stream().filter(each -> each.kind() == kind).findFirst().orElse(null);
   }
 
   /** The first state that applies. Age is measured by the store's clock, not the client's. */

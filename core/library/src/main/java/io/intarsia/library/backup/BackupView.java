@@ -50,7 +50,11 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
 
   /** Takes the details that have the entry's UUID. */
   BackupStatus status(
-      BackupEntry entry, List<BackupDetails> details, DamageMarks marks, Instant now)
+      BackupEntry entry,
+      List<BackupDetails> details,
+      List<StoredCheck> checks,
+      DamageMarks marks,
+      Instant now)
       throws IOException {
     List<String> warnings = new ArrayList<>();
     details.stream()
@@ -81,7 +85,8 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         entry.error(),
         warnings,
         consistency,
-        now);
+        now,
+        checks.stream().filter(each -> each.belongsTo(entry)).map(StoredCheck::check).toList());
   }
 
   private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {

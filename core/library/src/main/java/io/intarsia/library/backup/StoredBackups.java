@@ -5,6 +5,8 @@ import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.maintenance.VerifyResult;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
@@ -32,12 +34,27 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   }
 
   @Override
+  public void record(String image, BackupCheck check) throws IOException {
+    workspaces.run(workspace -> new BackupChecks(workspace).record(image, check));
+  }
+
+  /** Records a verification of the whole store. Damage may prevent that, so it never fails. */
+  public void recordAll(VerifyResult result, Instant start, Progress progress) {
+    try {
+      workspaces.run(workspace -> new BackupChecks(workspace).recordAll(result, start));
+    } catch (IOException e) {
+      progress.note("'intarsia backups' will not show this result: " + e.getMessage());
+    }
+  }
+
+  @Override
   public List<BackupStatus> list() throws IOException {
     return workspaces.call(workspace -> {
       BackupFiles files = new BackupFiles(workspace);
       List<BackupEntry> entries = files.all();
       Map<String, List<BackupDetails>> details =
           files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
+      List<StoredCheck> checks = files.checks();
       Instant now = workspace.now();
       DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(catalog -> {
@@ -45,7 +62,8 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
         List<BackupStatus> list = new ArrayList<>();
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
-            list.add(view.status(entry, details.getOrDefault(entry.uuid(), List.of()), marks, now));
+            List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
+            list.add(view.status(entry, own, checks, marks, now));
           }
         }
         list.sort(Comparator.comparing(BackupStatus::vm).thenComparing(BackupStatus::uuid));
@@ -85,5 +103,6 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     }
     files.change(uuids.getFirst(), entries -> entries.removeAll(matches));
     files.changeDetails(uuids.getFirst(), _ -> {});
+    files.changeChecks(uuids.getFirst(), _ -> {});
   }
 }

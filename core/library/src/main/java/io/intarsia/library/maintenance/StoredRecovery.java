@@ -1,18 +1,26 @@
 package io.intarsia.library.maintenance;
 
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BackupCheck.Outcome;
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.RemovedVersions;
 import io.intarsia.library.history.Undelete;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.Workspaces;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 
 /** The {@link RecoveryService} of a store that this process accesses directly. */
 public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
   @Override
   public Verified verify(ImageReference version, Progress progress) throws IOException {
-    return workspaces.call(workspace -> new VerifyVersion(workspace, progress).run(version));
+    Verified done = workspaces.call(each -> new VerifyVersion(each, progress).run(version));
+    Outcome outcome = done.result().damaged().isEmpty() ? Outcome.PASSED : Outcome.FAILED;
+    new BackupCheck(BackupCheck.Kind.VERIFIED, done.version(), Instant.now(), outcome, "")
+        .recordIn(new StoredBackups(workspaces), done.image(), progress);
+    return done;
   }
 
   @Override

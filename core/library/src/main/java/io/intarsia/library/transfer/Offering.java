@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 final class Offering {
@@ -50,11 +51,13 @@ final class Offering {
   }
 
   private Offer offer(String id) throws IOException {
-    List<Version> siblings = new ArrayList<>(catalog.versions(image.id(), false));
+    List<Version> siblings = new ArrayList<>(catalog.versions(image.id(), true));
     siblings.removeIf(each -> each.id().equals(version.id()));
     siblings.sort(
         Comparator.comparingLong(each -> Math.abs(each.id().number() - version.id().number())));
-    List<Version> nearest = siblings.subList(0, Math.min(siblings.size(), MAX_SIBLINGS));
+    List<Version> nearest = siblings.stream().filter(Version::present).limit(MAX_SIBLINGS).toList();
+    // The receiver may only have versions that have since been removed here.
+    Stream<Version> removed = siblings.stream().filter(each -> !each.present()).limit(MAX_SIBLINGS);
     List<Version> ancestors = ancestors();
     List<VersionFileSystem> fileSystems = catalog.fileSystems(version.id());
     VersionRecord entry = VersionRecordCodec.decode(workspace.readRecord(version.recordNumber()));
@@ -65,7 +68,7 @@ final class Offering {
             image.name(),
             version.id().number(),
             version.created(),
-            nearest.stream().map(Version::created).toList(),
+            Stream.concat(nearest.stream(), removed).map(Version::created).toList(),
             author == null ? owner(entry) : author.name(),
             version.message(),
             named(ancestors),

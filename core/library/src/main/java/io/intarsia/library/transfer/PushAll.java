@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.progress.Progress;
@@ -24,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * @param to the receiver, opened for an administrator
  * @param refused told when the receiver accepts versions but not details; null to fail instead
  */
-public record PushAll(Transfer from, Transfer to, Progress progress, @Nullable Runnable refused) {
+public record PushAll(
+    Transfer from, Transfer to, Progress progress, @Nullable Runnable refused, RateLimit limit) {
   public PushAll(Transfer from, Transfer to, Progress progress) {
-    this(from, to, progress, null);
+    this(from, to, progress, null, RateLimit.NONE);
   }
 
   /** Told of each version that went over. */
@@ -69,7 +71,7 @@ public record PushAll(Transfer from, Transfer to, Progress progress, @Nullable R
     for (Sent next : missing) {
       String name = next.image.name();
       ImageReference version = new ImageReference(name, next.version.number());
-      listener.sent(new PushVersion(from, to, progress).run(version, null));
+      listener.sent(new PushVersion(from, to, progress, limit).run(version, null));
       if (!there.containsKey(name) && made.add(name)) {
         adopt(next.image.unlocked().withoutVersions(), true);
       }

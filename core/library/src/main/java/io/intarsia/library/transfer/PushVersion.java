@@ -1,5 +1,6 @@
 package io.intarsia.library.transfer;
 
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.store.chunk.Fingerprint;
@@ -28,11 +29,17 @@ public final class PushVersion {
   private final Transfer from;
   private final Transfer to;
   private final Progress progress;
+  private final RateLimit limit;
   private long sentChunks;
   private long sentBytes;
   private long knownChunks;
 
   public PushVersion(Transfer from, Transfer to, Progress progress) {
+    this(from, to, progress, RateLimit.NONE);
+  }
+
+  public PushVersion(Transfer from, Transfer to, Progress progress, RateLimit limit) {
+    this.limit = limit;
     this.from = from;
     this.to = to;
     this.progress = progress;
@@ -160,7 +167,10 @@ public final class PushVersion {
                   from.send(
                       version, common, new ByteArrayInputStream(wanted.toByteArray()), parcels),
               parcels -> to.put(common, parcels),
-              progress::advance);
+              bytes -> {
+                limit.acquire(bytes);
+                progress.advance(bytes);
+              });
       sentBytes += told;
     }
     progress.advance(Math.max(0, plainBytes - told)); // less travels than there is to have
@@ -177,6 +187,7 @@ public final class PushVersion {
       for (int i = 0; i < asked.size(); i++) {
         asked.get(i).write(bytes, i * Fingerprint.LENGTH);
       }
+      limit.acquire(bytes.length);
       byte[] bits = to.missing(common, new ByteArrayInputStream(bytes));
       sentBytes += bytes.length;
       for (int i = 0; i < asked.size(); i++) {

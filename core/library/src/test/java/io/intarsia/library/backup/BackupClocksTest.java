@@ -26,7 +26,8 @@ class BackupClocksTest {
             .mapToObj(day -> new Made(new VersionId(1, 1), NOW.plus(Duration.ofDays(day))))
             .toList();
     GoodBackup good = new GoodBackup("web", 1, BackupView.time(made, NOW, warnings));
-    return new BackupStatus("web", "", "", "web", NOW, false, good, null, warnings, null, NOW)
+    return new BackupStatus(
+            "web", "", "", "web", NOW, false, good, null, warnings, null, NOW, List.of())
         .state(BackupStatus.USUAL_MAX_AGE);
   }
 

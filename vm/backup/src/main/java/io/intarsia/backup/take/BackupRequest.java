@@ -1,7 +1,9 @@
 package io.intarsia.backup.take;
 
+import io.intarsia.bytes.RateLimit;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param excluded the targets of disks to leave out, such as {@code vdb}
  * @param scratch the directory for QEMU's scratch files; null to choose one
  * @param freeze whether to freeze the file systems if the guest has an agent
+ * @param log receives a line for each disk before it is read
  */
 public record BackupRequest(
     Vm vm,
@@ -20,7 +23,9 @@ public record BackupRequest(
     Set<String> excluded,
     @Nullable Path scratch,
     Tracking tracking,
-    boolean freeze) {
+    boolean freeze,
+    RateLimit limit,
+    Consumer<String> log) {
 
   public enum Tracking {
     /** With dirty bitmaps in QEMU's memory. */

@@ -4,6 +4,7 @@ import io.intarsia.backup.StoredMachine;
 import io.intarsia.backup.take.BackupResult.Consistency;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.SizeText;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -27,6 +28,7 @@ record JobCheckIn(
     BackupJob job,
     ChangeTracking tracking,
     @Nullable LastBackup last,
+    BackupRequest backup,
     Progress progress) {
 
   BackupResult run(String image, StoredMachine machine, Consistency consistency)
@@ -58,6 +60,9 @@ record JobCheckIn(
     for (VmDisk disk : vm.disks()) {
       RemoteDisk bytes = open(disk);
       served.add(bytes);
+      bytes.limit(backup.limit());
+      String part = tracking.plan(disk) instanceof DiskPlan.Full ? "all" : "the changes";
+      backup.log().accept(disk.target() + ": reading " + part + " of " + SizeText.of(bytes.size()));
       disks.add(new GivenMachine.Disk(bytes, disk.sectorBytes(), changes(disk, bytes)));
     }
     String base =

@@ -3,6 +3,7 @@ package io.intarsia.backup.take;
 import io.intarsia.backup.PendingRollback;
 import io.intarsia.backup.libvirt.Virsh;
 import io.intarsia.backup.libvirt.Xml;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
@@ -37,7 +38,15 @@ public final class SafetyBackup {
     // With BITMAPS, the backup of a stopped VM leaves its checkpoints alone.
     BackupRequest request =
         new BackupRequest(
-            vm, virsh.run("hostname"), image, others, null, BackupRequest.Tracking.BITMAPS, false);
+            vm,
+            virsh.run("hostname"),
+            image,
+            others,
+            null,
+            BackupRequest.Tracking.BITMAPS,
+            false,
+            RateLimit.NONE,
+            _ -> {});
     BackupResult result = new VmBackup(library, virsh, request, progress).run();
     if (result == null || result.error() != null) {
       throw new LibraryException(

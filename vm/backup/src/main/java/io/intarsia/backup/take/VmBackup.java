@@ -165,7 +165,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
                 consistency,
                 freeze);
         BackupResult stored =
-            new JobCheckIn(library, vm, job, tracking, last, progress)
+            new JobCheckIn(library, vm, job, tracking, last, request, progress)
                 .run(request.image(), machine, consistency);
         VmDisk modified = tracking.modifiedMeanwhile();
         if (modified != null) {

@@ -1,0 +1,46 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.bytes.Passwords;
+import io.intarsia.library.progress.Progress;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * The result of verifying, booting or copying a version. The enums are stored by ordinal.
+ *
+ * @param time when the check ran; for an off-site copy, when the backup was taken
+ * @param detail the reason for the outcome, or the destination of a copy; may be empty
+ */
+public record BackupCheck(Kind kind, int version, Instant time, Outcome outcome, String detail) {
+  public enum Kind {
+    VERIFIED,
+    BOOTED,
+    OFFSITE
+  }
+
+  public enum Outcome {
+    PASSED,
+    UNKNOWN,
+    FAILED
+  }
+
+  public BackupCheck {
+    time = Instant.ofEpochSecond(Math.max(0, time.getEpochSecond()));
+    detail = BackupAttempt.line(Passwords.hidden(detail), 500);
+  }
+
+  /** The name of a kind or an outcome in output. */
+  public static String text(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** A failure to record is only a warning, because the result stands. */
+  public void recordIn(BackupRecords backups, String image, Progress progress) {
+    try {
+      backups.record(image, this);
+    } catch (IOException e) {
+      progress.note("'intarsia backups' will not show this result: " + e.getMessage());
+    }
+  }
+}

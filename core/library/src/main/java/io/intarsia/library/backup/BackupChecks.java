@@ -1,0 +1,71 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.backup.BackupCheck.Outcome;
+import io.intarsia.library.maintenance.VerifyResult;
+import io.intarsia.library.workspace.Workspace;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+
+/** Records checks in the backup list. Versions that the list does not name are ignored. */
+record BackupChecks(Workspace workspace) {
+  void record(String image, BackupCheck check) throws IOException {
+    for (BackupEntry entry : entries()) {
+      BackupView view = new BackupView(workspace.rights(), workspace.catalog());
+      VersionId version = new VersionId(entry.imageId(), check.version());
+      boolean isListed = entry.made().stream().anyMatch(made -> made.version().equals(version));
+      if (isListed && view.image(entry).name().equals(image) && view.mayReplace(entry)) {
+        record(entry, check);
+      }
+    }
+  }
+
+  /** Records a complete verification for each VM's newest backup from before its start. */
+  void recordAll(VerifyResult result, Instant start) throws IOException {
+    List<String> lost =
+        result.damaged().stream().flatMap(each -> each.versions().stream()).toList();
+    Outcome others = result.damaged().isEmpty() ? Outcome.PASSED : Outcome.UNKNOWN;
+    for (BackupEntry entry : entries()) {
+      String image = new BackupView(workspace.rights(), workspace.catalog()).image(entry).name();
+      for (BackupEntry.Made made : entry.made()) {
+        int number = (int) made.version().number();
+        if (!made.time().isAfter(start) && isPresent(entry, number)) {
+          Outcome outcome = lost.contains(image + "@" + number) ? Outcome.FAILED : others;
+          record(entry, new BackupCheck(BackupCheck.Kind.VERIFIED, number, start, outcome, ""));
+          break;
+        }
+      }
+    }
+  }
+
+  private List<BackupEntry> entries() throws IOException {
+    return workspace.isWritable() ? new BackupFiles(workspace).all() : List.of();
+  }
+
+  private void record(BackupEntry entry, BackupCheck check) throws IOException {
+    BackupFiles files = new BackupFiles(workspace);
+    files.changeChecks(
+        entry.uuid(),
+        checks -> {
+          for (StoredCheck stored : List.copyOf(checks)) {
+            BackupCheck old = stored.check();
+            if (old.kind() == check.kind() && stored.belongsTo(entry)) {
+              // Neither an inconclusive check nor that of an older backup may hide a failure.
+              if ((old.outcome() == Outcome.FAILED && check.outcome() == Outcome.UNKNOWN)
+                  || (old.version() > check.version() && isPresent(entry, old.version()))) {
+                return;
+              }
+              checks.remove(stored);
+            }
+          }
+          checks.add(new StoredCheck(entry.uuid(), entry.imageId(), check));
+        });
+  }
+
+  private boolean isPresent(BackupEntry entry, int number) throws IOException {
+    Version version = workspace.catalog().version(new VersionId(entry.imageId(), number));
+    return version != null && version.present();
+  }
+}
