@@ -8,7 +8,7 @@ work=$(mktemp -d) web=tpm-web-$$ db=tpm-db-$$ bridge=tpm-br$$
 export LIBVIRT_DEFAULT_URI=qemu:///system
 v() { virsh -q "$@" >/dev/null; }
 delete() { for vm; do v destroy "$vm" 2>/dev/null || true; v undefine "$vm" 2>/dev/null || true; done; }
-trap 'delete $web $db $web-restored; kill $(jobs -p) 2>/dev/null || true; ip link delete $bridge || true; rm -rf "$work"' EXIT
+trap 'delete $web $db $web-restored; kill $(jobs -p) 2>/dev/null || true; ip link delete $bridge 2>/dev/null || true; rm -rf "$work"' EXIT
 trap 'echo "disaster-recovery.sh: failed at line $LINENO" >&2' ERR
 chmod 755 "$work"
 cd "$work"
@@ -152,5 +152,11 @@ has_booted $db
 back_up
 intarsia backups
 intarsia --store "$offsite" show $db@2 >/dev/null
+has_secret $web
+
+echo "== A rollback includes the TPM"
+with_tpm $web tpm2_clear
+intarsia restore $web@1 --replace
+v start $web
 has_secret $web
 echo "both guests booted with their data, and their backups continue"

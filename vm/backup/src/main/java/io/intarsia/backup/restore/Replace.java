@@ -130,12 +130,10 @@ public record Replace(
       }
       if (record.get("whole").equals("true")) {
         Variables.of(machine).replace(domain, directories, progress::note);
+        new TpmRollback(machine, directories, progress::note).run(domain);
       }
       release(vm, record);
       undo.keepAll();
-    }
-    if (domain.first("devices/tpm") != null) {
-      progress.note("the TPM keeps its current state; the guest may ask for a recovery key");
     }
     return new Result(version, vm, written, record.get("safety"));
   }
