@@ -75,7 +75,7 @@ record ImagePatch(HostImage image, long sizeBytes, Progress progress) {
   private long copyDifferences(ByteSource stored, RemoteDisk current) throws IOException {
     long written = 0;
     long flushed = 0;
-    progress.begin("restoring " + image.path(), sizeBytes);
+    progress.begin("restoring " + image.path(), comparedBytes(stored, current));
     for (long done = 0, data;
         done < sizeBytes
             && (data = Math.min(stored.nextData(done), current.nextData(done))) < sizeBytes; ) {
@@ -96,7 +96,7 @@ record ImagePatch(HostImage image, long sizeBytes, Progress progress) {
         current.flush();
         flushed = written;
       }
-      progress.advance(start + length - done);
+      progress.advance(length);
       done = start + length;
     }
     current.flush();
@@ -106,5 +106,18 @@ record ImagePatch(HostImage image, long sizeBytes, Progress progress) {
 
   private static boolean differs(byte[] a, byte[] b, int from, int to) {
     return !Arrays.equals(a, from, to, b, from, to);
+  }
+
+  /** Holes that both disks have are skipped, and must not count against a bandwidth limit. */
+  private long comparedBytes(ByteSource stored, RemoteDisk current) throws IOException {
+    long bytes = 0;
+    for (long done = 0, data;
+        done < sizeBytes
+            && (data = Math.min(stored.nextData(done), current.nextData(done))) < sizeBytes; ) {
+      long start = data - data % BLOCK;
+      done = Math.min(sizeBytes, start + WINDOW);
+      bytes += done - start;
+    }
+    return bytes;
   }
 }
