@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A read beyond the end of a source, due to a bad offset or a truncated source. */
 public final class OutOfRangeException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public OutOfRangeException(String description, long offset, long length, long size) {
     super(
         "%s: %d bytes at offset %d are outside its %d bytes"

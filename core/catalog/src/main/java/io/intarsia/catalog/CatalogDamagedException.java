@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
  * records.
  */
 public final class CatalogDamagedException extends CatalogException {
-  private static final long serialVersionUID = 1L;
-
   public CatalogDamagedException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

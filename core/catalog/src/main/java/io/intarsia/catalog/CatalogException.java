@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * says what.
  */
 public class CatalogException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public CatalogException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

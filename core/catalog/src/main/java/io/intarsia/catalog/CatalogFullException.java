@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The catalog's file system is out of space. */
 public final class CatalogFullException extends CatalogException {
-  private static final long serialVersionUID = 1L;
-
   public CatalogFullException(String file, @Nullable Throwable cause) {
     super(
         "no space left for "

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The catalog was opened read-only, or this process cannot write to it. */
 public final class CatalogReadOnlyException extends CatalogException {
-  private static final long serialVersionUID = 1L;
-
   public CatalogReadOnlyException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

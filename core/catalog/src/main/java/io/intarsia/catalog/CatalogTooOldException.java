@@ -2,8 +2,6 @@ package io.intarsia.catalog;
 
 /** The catalog is outdated or empty, and cannot be upgraded because it was opened read-only. */
 public final class CatalogTooOldException extends CatalogException {
-  private static final long serialVersionUID = 1L;
-
   public CatalogTooOldException(String message) {
     super(message, null);
   }

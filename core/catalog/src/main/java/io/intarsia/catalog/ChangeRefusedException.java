@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A change contradicts the catalog, such as a duplicate name, and was not applied. */
 public final class ChangeRefusedException extends CatalogException {
-  private static final long serialVersionUID = 1L;
-
   public ChangeRefusedException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

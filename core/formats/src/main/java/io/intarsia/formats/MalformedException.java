@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A structure on a disk or in an image file contradicts its specification. */
 public final class MalformedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   /** Takes the description of the source, and what is wrong with which structure. */
   public MalformedException(String where, String what) {
     super(where + ": " + what);

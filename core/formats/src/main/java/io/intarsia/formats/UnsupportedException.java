@@ -7,8 +7,6 @@ import java.io.IOException;
  * the feature.
  */
 public class UnsupportedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   /** Takes the description of the source, and the feature's name or bit number. */
   public UnsupportedException(String where, String feature) {
     super(where + ": " + feature);

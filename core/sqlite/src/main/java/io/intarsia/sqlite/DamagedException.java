@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A file is not a database, or is damaged. */
 public final class DamagedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   DamagedException(Path file, @Nullable String what, @Nullable Throwable cause) {
     super(file + " is damaged: " + what, cause);
   }

@@ -5,8 +5,6 @@ import java.nio.file.Path;
 
 /** Another process has the database locked exclusively. */
 public final class InUseException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   InUseException(Path file, Throwable cause) {
     super(file + " is in use by another process", cause);
   }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A picture, a key or an answer cannot be used; the message says why, in words for users. */
 public final class PictureException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   PictureException(String message) {
     super(message);
   }

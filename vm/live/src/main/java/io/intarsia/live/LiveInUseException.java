@@ -4,9 +4,7 @@ import io.intarsia.library.error.LibraryException;
 
 /** Another process has a live image open, and only one at a time can. */
 final class LiveInUseException extends LibraryException {
-  private static final long serialVersionUID = 1L;
-
-  private final transient Owner owner;
+  private final Owner owner;
 
   LiveInUseException(String name, Owner owner) {
     super("the live image '" + name + "' is open in " + owner);

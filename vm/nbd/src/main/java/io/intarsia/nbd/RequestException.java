@@ -2,8 +2,6 @@ package io.intarsia.nbd;
 
 /** A failed request, with the {@link Protocol} error number and the message for the client. */
 final class RequestException extends Exception {
-  private static final long serialVersionUID = 1L;
-
   final int error;
 
   RequestException(int error, String message) {

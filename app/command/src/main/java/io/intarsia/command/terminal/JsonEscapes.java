@@ -8,7 +8,6 @@ import tools.jackson.core.io.SerializedString;
 
 /** Escapes all control characters, not just those that JSON forbids, so output is terminal-safe. */
 final class JsonEscapes extends CharacterEscapes {
-  private static final long serialVersionUID = 1L;
   private static final int DELETE = 0x7f;
 
   @Override

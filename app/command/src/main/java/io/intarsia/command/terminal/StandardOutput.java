@@ -27,8 +27,6 @@ public final class StandardOutput extends FilterOutputStream {
 
   /** A write to standard output failed, because of a closed pipe or a full disk. */
   public static final class Failure extends IOException {
-    private static final long serialVersionUID = 1L;
-
     Failure(IOException cause) {
       super("cannot write to standard output: " + cause.getMessage(), cause);
     }

@@ -4,8 +4,6 @@ import io.intarsia.library.error.LibraryException;
 
 /** The operation is rate-limited and can be retried later. */
 public final class TryLaterException extends LibraryException {
-  private static final long serialVersionUID = 1L;
-
   public TryLaterException(String message) {
     super(message);
   }

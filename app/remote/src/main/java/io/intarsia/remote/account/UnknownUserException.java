@@ -4,8 +4,6 @@ import io.intarsia.library.error.LibraryException;
 
 /** Authentication failed. */
 public final class UnknownUserException extends LibraryException {
-  private static final long serialVersionUID = 1L;
-
   public UnknownUserException(String message) {
     super(message);
   }

@@ -36,8 +36,6 @@ record RemoteCheckIn(Library library, ServerAddress server, Path scratch) {
 
   /** Chunks that the temporary store left out are not on the server after all. */
   private static final class LostBaseException extends LibraryException {
-    private static final long serialVersionUID = 1L;
-
     LostBaseException(IOException cause) {
       super(
           "the previous version is damaged or was removed; run the check-in again: "

@@ -6,8 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A failure to reach the server or start a call that may succeed if retried. */
 final class TransientException extends LibraryException {
-  private static final long serialVersionUID = 1L;
-
   private final int afterSeconds;
   private final boolean isBusy;
 

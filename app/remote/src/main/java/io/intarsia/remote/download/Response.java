@@ -24,8 +24,6 @@ record Response(WebAddress address, int status, HttpURLConnection connection)
 
   /** A failure that another attempt may not have. */
   static final class BrokenException extends LibraryException {
-    private static final long serialVersionUID = 1L;
-
     BrokenException(WebAddress address, String reason) {
       super("cannot download " + address + ": " + reason);
     }

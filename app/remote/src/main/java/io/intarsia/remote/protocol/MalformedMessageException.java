@@ -4,8 +4,6 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 public final class MalformedMessageException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public MalformedMessageException(String message) {
     super(message);
   }

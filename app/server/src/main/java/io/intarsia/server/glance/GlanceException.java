@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An error with the HTTP status that the Image API specifies for it. */
 final class GlanceException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   private final int status;
 
   GlanceException(int status, String message) {

@@ -5,9 +5,7 @@ import java.io.IOException;
 
 /** The server rejects a request, temporarily or permanently. */
 public final class RefusedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
-  private final transient Failure failure;
+  private final Failure failure;
 
   public RefusedException(Failure failure) {
     super(failure.message());

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** Thrown by work that failed but still has a result, such as a list of damage. */
 public final class FailedJobException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   private final String document;
   private final IOException why;
 

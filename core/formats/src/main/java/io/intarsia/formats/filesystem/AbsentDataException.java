@@ -4,8 +4,6 @@ import io.intarsia.formats.UnsupportedException;
 
 /** The bytes of a file are not in its file system, or only encrypted. */
 public final class AbsentDataException extends UnsupportedException {
-  private static final long serialVersionUID = 1L;
-
   private final Absence absence;
 
   /** Takes the description of the source, and the file's name for messages: {@code inode 12}. */

@@ -8,8 +8,6 @@ import java.util.Set;
 
 /** An image asks for other files that the caller did not allow it to use, or that are not there. */
 public final class BackingNotAllowedException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   private final String name;
 
   /** The image stores {@code name}, which resolves to {@code file} for the caller. */

@@ -53,8 +53,6 @@ record SameVersion(Version version, StoredImage image) {
 
   /** The version was removed or replaced since it was found. */
   static final class GoneException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     GoneException(VersionId id) {
       super("version " + id + " has changed unexpectedly");
     }

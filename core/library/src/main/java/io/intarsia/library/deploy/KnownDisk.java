@@ -22,8 +22,6 @@ record KnownDisk(@Nullable String version, @Nullable Fingerprint id, BlockMap ma
 
   /** The version of a deployed disk was lost or garbage-collected. */
   static final class GoneException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     GoneException(StoreException cause) {
       super("the version of a deployed disk is no longer in the store", cause);
     }

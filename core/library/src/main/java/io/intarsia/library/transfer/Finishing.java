@@ -35,9 +35,7 @@ record Finishing(
   private static final long MAX_NUMBER = 1_000_000_000;
 
   /** Another call has added the version while this one checked it. */
-  private static final class AddedMeanwhileException extends IOException {
-    private static final long serialVersionUID = 1L;
-  }
+  private static final class AddedMeanwhileException extends IOException {}
 
   /** Adds the version unless it exists, given its local manifest and its intact bases. */
   Received run(Fingerprint manifest, List<Fingerprint> common) throws IOException {

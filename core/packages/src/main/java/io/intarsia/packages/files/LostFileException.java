@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** A file's or directory's data is unavailable, perhaps only for now. */
 public final class LostFileException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public LostFileException(String message, Throwable cause) {
     super(message, cause);
   }

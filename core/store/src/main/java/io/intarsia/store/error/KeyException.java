@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * StoreException}: code that skips damaged files must not skip files that need another key.
  */
 public final class KeyException extends IOException {
-  private static final long serialVersionUID = 1;
-
   public KeyException(String message) {
     super(message);
   }

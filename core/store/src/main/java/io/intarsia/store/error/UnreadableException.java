@@ -7,8 +7,6 @@ import java.io.IOException;
  * may be transient, so callers must not skip the file. It counts as damage only in packs.
  */
 public final class UnreadableException extends IOException {
-  private static final long serialVersionUID = 1;
-
   private final String file;
   private final String what;
 

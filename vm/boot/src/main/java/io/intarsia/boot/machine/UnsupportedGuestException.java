@@ -4,8 +4,6 @@ import io.intarsia.library.error.LibraryException;
 
 /** A version needs a kind of machine that is not offered. It may well boot elsewhere. */
 public final class UnsupportedGuestException extends LibraryException {
-  private static final long serialVersionUID = 1L;
-
   UnsupportedGuestException(String message) {
     super(message);
   }

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** No file uses this content any more. */
 public final class MissingContentException extends IOException {
-  private static final long serialVersionUID = 1L;
-
   MissingContentException(long id) {
     super("content " + id + " is missing from the directory database");
   }

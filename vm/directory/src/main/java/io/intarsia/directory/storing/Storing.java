@@ -297,9 +297,7 @@ public final class Storing implements Closeable {
     public void end() {}
   }
 
-  private static final class StoppedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
+  private static final class StoppedException extends RuntimeException {}
 
   /** Aborts running work, which resumes at the next mount. */
   @Override

@@ -4,8 +4,6 @@ import java.io.IOException;
 
 /** An expected error reply to the kernel, such as ENOENT or EROFS. */
 public final class Refusal extends IOException {
-  private static final long serialVersionUID = 1L;
-
   public static final int EPERM = 1;
   public static final int ENOENT = 2;
   public static final int EIO = 5;

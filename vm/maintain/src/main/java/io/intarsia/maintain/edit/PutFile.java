@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record PutFile(Library library, LiveImages images) {
   /** Ends a search at its first hit. */
   private static final class FoundException extends IOException {
-    private static final long serialVersionUID = 1;
-    private final transient SearchHit hit;
+    private final SearchHit hit;
 
     FoundException(SearchHit hit) {
       this.hit = hit;

@@ -35,9 +35,7 @@ public final class PeerClient {
 
   /** The node has too much to do. */
   public static final class BusyException extends IOException {
-    private static final long serialVersionUID = 1;
-
-    private final transient List<String> receivers;
+    private final List<String> receivers;
 
     BusyException(String address, List<String> receivers) {
       super(address + " is busy");

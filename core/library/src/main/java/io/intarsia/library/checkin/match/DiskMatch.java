@@ -34,8 +34,6 @@ public final class DiskMatch {
 
   /** Ends a comparison. */
   private static final class DifferentException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     DifferentException() {
       super("the disk contents differ");
     }

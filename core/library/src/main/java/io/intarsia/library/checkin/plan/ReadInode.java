@@ -23,9 +23,7 @@ final class ReadInode {
   record Entry(Directory directory, byte[] name, long number) {}
 
   /** Ends the reading of extents. */
-  private static final class EnoughException extends IOException {
-    private static final long serialVersionUID = 1L;
-  }
+  private static final class EnoughException extends IOException {}
 
   private ReadInode(Entry entry) {
     this.entry = entry;
