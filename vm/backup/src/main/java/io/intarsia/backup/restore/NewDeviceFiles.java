@@ -88,4 +88,19 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
               + " while the VM is off");
     }
   }
+
+  /** Rolls a stopped VM's TPM back, provided that its version and libvirt secret are unchanged. */
+  static void replaceTpm(
+      StoredMachine machine, Xml domain, Directories directories, Consumer<String> warnings)
+      throws IOException {
+    Tpm tpm = Tpm.of(domain, domain.text("uuid"), directories);
+    Tpm stored = Tpm.of(Xml.parse(machine.definition()), domain.text("uuid"), directories);
+    byte[] state = tpm != null && tpm.equals(stored) ? machine.deviceFile(tpm.attachment()) : null;
+    if (tpm != null && state != null) {
+      Files.deleteIfExists(tpm.state()); // the VM cannot start until the rollback is complete
+      Files.write(new Undo(warnings).createFile(tpm.state()), state, StandardOpenOption.SYNC);
+    } else if (domain.first("devices/tpm") != null) {
+      warnings.accept("the TPM is left unchanged: the backup has no state that fits it");
+    }
+  }
 }

@@ -130,7 +130,7 @@ public record Replace(
       }
       if (record.get("whole").equals("true")) {
         Variables.of(machine).replace(domain, directories, progress::note);
-        new TpmRollback(machine, directories, progress::note).run(domain);
+        NewDeviceFiles.replaceTpm(machine, domain, directories, progress::note);
       }
       release(vm, record);
       undo.keepAll();
