@@ -51,7 +51,7 @@ expect 7 "" $command run plain-bios --no-network --rm -- 'exit 7' </dev/null &
 expect 0 "uid=0" $command run plain-bios --no-network --rm -- id </dev/null
 wait $! || fail "two runs did not work side by side"
 expect 0 /dev/pts/ script -qec "$command run plain-uefi --no-network --rm" /dev/null <<<'tty; exit'
-expect 0 "uid=0" $command run cloud-bios --no-network --rm -- id </dev/null
+expect 255 "ends the run" $command run cloud-bios --no-network --rm -- 'reboot -f' </dev/null
 
 printf '#cloud-config\nruncmd: ["echo configured >/root/proof"]\n' >user-data
 expect 0 configured $command run cloud-uefi --no-network --user-data user-data -- \
@@ -62,6 +62,9 @@ $command -q checkout saved saved.raw
 expect 0 configured $command cat saved:/root/proof
 [ -n "$key" ] && ! grep -qaF -- "$key" saved.raw || fail "the committed disk contains the key"
 expect 1 "" $command ls saved:/etc/ssh/sshd_config.d/00-intarsia-run.conf
+[ "$($command cat saved:/etc/machine-id | wc -c)" = 0 ] || fail "the committed disk has a machine ID"
+expect 0 Name= $command cat saved:/etc/systemd/network/10-cloud-init-enp1s0.network
+! grep -q MACAddress <<<"$last" || fail "the committed disk is tied to a MAC address"
 
 expect 0 passed $command test-boot saved
 expect 1 "fstab\|emergency" $command test-boot bad-fstab

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A killed {@code run} leaves nothing behind, and only an edit that boots becomes the default. */
+/** Tests {@code run} and {@code edit --test-boot} as processes, with a boot sector as the guest. */
 class TinyGuestTest {
   /** A boot sector that writes the string after it to the first serial port, then halts. */
   private static final String PRINT = "fa31c08ed8fcbe177cbaf803ac84c07403eeebf8f4ebfd";
@@ -48,14 +48,14 @@ class TinyGuestTest {
   void aKilledRunLeavesNoProcessSocketOrClone() throws Exception {
     Cli cli = Cli.create(directory.resolve("store"));
     cli.good("checkin", disk("tiny login: "), "tiny");
-    Cli.Running run = cli.start("run", "tiny", "--rm");
+    Cli.Running run = cli.start("run", "tiny", "--rm", "--console");
     Path workingDirectory;
     Path scratch;
     try {
       await(
           "the console appears",
           () -> !run.process().isAlive() || Files.readString(run.out()).contains("tiny login: "));
-      assertThat(run.err()).content().contains("cannot log in to tiny@1", "serial console");
+      assertThat(run.err()).content().contains("serial console");
       ProcessHandle qemu =
           run.process()
               .descendants()
@@ -73,6 +73,47 @@ class TinyGuestTest {
     await("the sockets are deleted", () -> !Files.exists(scratch));
     cli.good("test-boot", "tiny", "--output", directory.resolve("evidence"));
     assertThat(cli.json("live")).isEmpty();
+  }
+
+  @Test
+  @Tag("daemon")
+  void neitherAnUnreadScriptNorAPowerCutIsASuccess() throws Exception {
+    Cli cli = Cli.create(directory.resolve("store"));
+    cli.good("checkin", disk("tiny login: "), "tiny");
+
+    Cli.Outcome piped = Cli.end(cli.start("run", "tiny", "--rm"));
+    assertThat(piped.status()).as(piped.err()).isEqualTo(1);
+    assertThat(piped.err()).contains("cannot log in to tiny@1");
+
+    Cli.Outcome cut = Cli.end(cli.start("run", "tiny", "--console", "--timeout", "1"));
+    assertThat(cut.status()).as(cut.err()).isEqualTo(1);
+    assertThat(cut.err()).contains("did not shut down cleanly within 1 s");
+    assertThat(cli.json("live")).hasSize(1);
+  }
+
+  /** The guest resets itself again and again. A stand-in for ssh logs in, and then hangs. */
+  @Test
+  @Tag("daemon")
+  void aRebootEndsTheSession() throws Exception {
+    for (String name : List.of("usr/sbin/sshd", "usr/lib/tmpfiles.d/provision.conf")) {
+      Path file = directory.resolve("root").resolve(name);
+      Files.createDirectories(file.getParent());
+      Files.createFile(file);
+    }
+    Path disk = disk("");
+    try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
+      file.write(HexFormat.of().parseHex("baf90cb006eef4"));
+    }
+    Path ssh = directory.resolve("ssh");
+    Files.writeString(ssh, "#!/bin/sh\ncase $* in *hang) exec sleep 3600; esac\n");
+    assertThat(ssh.toFile().setExecutable(true)).isTrue();
+    Cli cli = Cli.create(directory.resolve("store"));
+    cli.good("checkin", disk, "tiny");
+
+    List<String> path = List.of("env", "PATH=" + directory + ":" + System.getenv("PATH"));
+    Cli.Outcome run = Cli.end(cli.start(path, "run", "tiny", "--", "hang"));
+    assertThat(run.status()).as(run.err()).isEqualTo(255);
+    assertThat(run.err()).contains("powered off or rebooted");
   }
 
   @Test

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Boots guests that consist of one boot sector. interop/boot/debian.sh boots real systems. */
@@ -75,6 +77,20 @@ class BootCommandsTest {
     assertThat(ImageIO.read(Path.of(result.get("screenshot").asString()).toFile()).getWidth())
         .isGreaterThanOrEqualTo(640);
     assertThat(Run.json(home, "live")).isEmpty();
+  }
+
+  /** The code writes to the ACPI power management port, or to the reset control register. */
+  @ParameterizedTest
+  @CsvSource({"ba0406b80020ef, powered off", "baf90cb006ee, rebooted"})
+  void aGuestThatDoesNotStayUpFails(String code, String reason) throws IOException {
+    byte[] disk = printing("tiny login: ");
+    ByteBuffer.wrap(disk)
+        .put(PRINT.indexOf("f4ebfd") / 2, HexFormat.of().parseHex("eb6a")) // jump to byte 128
+        .put(128, HexFormat.of().parseHex(code + "f4"));
+    checkIn("brief", disk);
+    Run run = Run.at(home, "test-boot", "brief");
+    assertThat(run.status()).as(run.err()).isEqualTo(1);
+    assertThat(run.text()).contains("failed", reason);
   }
 
   @Test

@@ -37,7 +37,7 @@ final class RunCommand extends VmCommand {
               .auxiliaryTypes(Forward.class)
               .converters(RunCommand::forward));
   private final Argument<Boolean> network =
-      flag("--network", "Let the guest open connections. The default, except for VM backups.");
+      flag("--network", "Let a VM backup open connections. Other images may do so by default.");
   private final Argument<Boolean> noNetwork =
       flag("--no-network", "Do not let the guest open connections. --port still works.");
   private final Argument<Path> sshKey =
@@ -63,6 +63,7 @@ final class RunCommand extends VmCommand {
             + " an SSH server in the image, and cloud-init or systemd 252; otherwise you get the"
             + " serial console. On the host, it needs neither root nor libvirt.",
         "The VM is shut down when the shell or the command ends, and its exit status is returned."
+            + " If a kept clone does not shut down within --timeout, the status is 1."
             + " The version is never changed. The clone is kept as a live image for 'commit'.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");

@@ -26,7 +26,7 @@ abstract class VmCommand extends LibraryCommand {
           "--timeout",
           "SECONDS",
           Converters.number(1, "a number of seconds, at least 1"),
-          "How long to wait for the guest to come up. Default: 600.");
+          "How long to wait for the guest to boot or shut down. Default: 600.");
   private final Argument<Long> memory =
       option("--memory", "SIZE", VmCommand::memory, "The VM's memory. Default: 2GiB.");
   private final Argument<Integer> cpus =

@@ -1,5 +1,6 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.qemu.Launch;
 import io.intarsia.boot.qemu.Scratch;
 import io.intarsia.library.host.HostProgram;
@@ -24,11 +25,36 @@ final class Access {
   private static final String DROP_IN = "/etc/ssh/sshd_config.d/00-intarsia-run.conf";
   private static final String INCLUDE = "Include /run/intarsia/*.conf\n";
 
-  /** Undoes the changes to sshd's files. A running sshd keeps its configuration. */
-  static final String TIDY =
-      "rm -f "
-          + DROP_IN
-          + "; test -e /run/intarsia/sshd_config && umount /etc/ssh/sshd_config; true";
+  /**
+   * Runs at login. Uncovers sshd_config, which the user may want to change, and has systemd run
+   * {@link #tidyScript} however the guest is shut down.
+   */
+  static final String LOGIN =
+      """
+      test -e /run/intarsia/sshd_config && umount /etc/ssh/sshd_config
+      cp /etc/machine-id /run/intarsia/
+      systemd-run --unit=intarsia-tidy -r -p 'ExecStop=/bin/sh /run/intarsia/tidy' /bin/true
+      true\
+      """;
+
+  static final String POWER_OFF =
+      "systemctl -q is-active intarsia-tidy || sh /run/intarsia/tidy; sync; poweroff";
+
+  /** By default, cloud-init matches the card's MAC address. Only netplan accepts a pattern. */
+  private static final String ANY_CARD =
+      "version: 2\nethernets:\n  any-card: {match: {name: \"e*\"}, dhcp4: true}\n";
+
+  /** The same for cloud-init's other back ends, which then match the card's name. */
+  private static final String FORGET_MAC =
+      """
+      sed -i '/=52:54:00:12:34:56$/d' /etc/systemd/network/10-cloud-init-*.network \\
+        /etc/NetworkManager/system-connections/cloud-init-* /etc/sysconfig/network-scripts/ifcfg-e*
+      """;
+
+  private static final String FORGET_MACHINE_ID =
+      """
+      [ "$(cat /etc/machine-id)" != "$(cat /run/intarsia/machine-id)" ] || : >/etc/machine-id
+      """;
 
   private static final String SSHD_CONFIG =
       """
@@ -79,7 +105,8 @@ final class Access {
   private Access() {}
 
   /** Generates the keys, and writes the seed and the credential that the launch asks for. */
-  static void prepare(Launch launch, RunRequest request, Scratch scratch) throws IOException {
+  static void prepare(Launch launch, GuestFiles guest, RunRequest request, Scratch scratch)
+      throws IOException {
     String hostKey = generate(scratch, "host-key");
     scratch.write(KNOWN_HOSTS, HOST_ALIAS + " " + hostKey);
     Map<String, String> files = new LinkedHashMap<>();
@@ -88,6 +115,7 @@ final class Access {
         "root.keys",
         generate(scratch, CLIENT_KEY) + String.join("\n", request.publicKeys()) + "\n");
     files.put("sshd.conf", SSHD_CONFIG);
+    files.put("tidy", tidyScript(launch, guest));
     if (launch.credential()) {
       scratch.write(Launch.TMPFILES, tmpfiles(files, !launch.seed()));
     }
@@ -96,7 +124,19 @@ final class Access {
         scratch.write(Launch.SEED + "/login/" + file.getKey(), file.getValue());
       }
       scratch.writeSeed(request.userData(), VENDOR_DATA);
+      if (guest.hasOnlyNetplan()) {
+        scratch.write(Launch.SEED + "/network-config", ANY_CARD);
+      }
     }
+  }
+
+  /** Removes from the disk what belongs to this boot alone. */
+  private static String tidyScript(Launch launch, GuestFiles guest) throws IOException {
+    return (launch.seed() && launch.machine().backup() == null ? FORGET_MAC : "")
+        + (guest.hasEmptyMachineId() ? FORGET_MACHINE_ID : "")
+        + "rm -f "
+        + DROP_IN
+        + "\n";
   }
 
   /** Returns the public key, as a line. */

@@ -1,5 +1,6 @@
 package io.intarsia.boot.login;
 
+import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.Launch;
 import io.intarsia.boot.qemu.Qemu;
@@ -47,7 +48,7 @@ public final class Run {
   public int start() throws IOException {
     Launch launch = plan.launch();
     String obstacle = plan.obstacle();
-    if (obstacle != null && (request.command() != null || !request.publicKeys().isEmpty())) {
+    if (obstacle != null && (needsLogin() || !request.publicKeys().isEmpty())) {
       throw new LibraryException(cannotLogIn(obstacle));
     }
     Qemu.requireInstalled(launch.machine());
@@ -58,7 +59,7 @@ public final class Run {
     try (Scratch scratch = Scratch.create();
         Clones clones = Clones.serve(library, launch.machine(), "run", scratch)) {
       if (obstacle == null) {
-        Access.prepare(launch, request, scratch);
+        Access.prepare(launch, new GuestFiles(library, launch.machine().image()), request, scratch);
       } else if (launch.seed()) {
         scratch.writeSeed(request.userData(), "");
       }
@@ -78,6 +79,11 @@ public final class Run {
     }
   }
 
+  /** The console cannot replace a login for a command, or for a script on standard input. */
+  private boolean needsLogin() throws IOException {
+    return !request.console() && (request.command() != null || !SerialTerminal.isInputATerminal());
+  }
+
   private int enter(Qemu qemu, Scratch scratch, Clones clones) throws IOException {
     Session session = new Session(qemu);
     String obstacle = plan.obstacle();
@@ -87,7 +93,7 @@ public final class Run {
       obstacle = session.awaitLogin(candidate, request.timeout());
       ssh = obstacle == null ? candidate : null;
     }
-    if (obstacle != null && request.command() != null) {
+    if (obstacle != null && needsLogin()) {
       List<String> log = qemu.console().log().text().lines().filter(s -> !s.isBlank()).toList();
       log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
           .forEach(line -> notes.accept("console: " + line));
@@ -99,8 +105,12 @@ public final class Run {
     int status = ssh == null ? useConsole(qemu, obstacle) : useSsh(ssh);
     if (request.keep()) {
       hints.accept("shutting down; Ctrl-C cuts the power");
-      if (!session.shutDown(ssh)) {
-        notes.accept("the guest did not shut down; its disk is as after a power cut");
+      if (!session.shutDown(ssh, request.timeout())) {
+        throw new LibraryException(
+            "the guest did not shut down cleanly within %d s (see --timeout); the clone may have lost data"
+                .formatted(request.timeout().toSeconds()));
+      } else if (clones.problem() != null) {
+        throw new LibraryException("the clone may have lost data because of an I/O error");
       }
     }
     return status;
@@ -113,7 +123,11 @@ public final class Run {
         notes.accept("cloud-init has failed; see /var/log/cloud-init-output.log in the guest");
       }
     }
-    return ssh.attach(request.command());
+    int status = ssh.attach(request.command());
+    if (!ssh.qemu().execute("query-status", "").text("status").equals("running")) {
+      notes.accept("the guest has powered off or rebooted, which ends the run");
+    }
+    return status;
   }
 
   private int useConsole(Qemu qemu, @Nullable String obstacle) throws IOException {

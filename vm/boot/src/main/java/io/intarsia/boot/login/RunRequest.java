@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param outbound whether the guest may open connections; null for yes, unless it is a VM backup
  * @param publicKeys further lines for root's authorized keys
  * @param userData for cloud-init; null for none
- * @param timeout how long to wait for the login
+ * @param timeout how long to wait for the login, and again for the shutdown
  * @param keep whether the clone outlasts the run
  */
 public record RunRequest(

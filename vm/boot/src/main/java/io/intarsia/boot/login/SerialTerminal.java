@@ -59,6 +59,10 @@ final class SerialTerminal {
     terminal.show("\n");
   }
 
+  static boolean isInputATerminal() throws IOException {
+    return !stty("-g").isEmpty();
+  }
+
   /** Until the first key, control sequences are dropped: firmware resets the terminal with them. */
   private void showPlainText() throws IOException {
     if (typed) {

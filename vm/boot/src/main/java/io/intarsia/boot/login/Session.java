@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The two ends of a login: waiting for the guest to come up, and shutting it down. */
 record Session(Qemu qemu) {
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMinutes(2);
-
   /** How long sshd may lag behind the login prompt, or keep refusing, in a slow guest. */
   private static final Duration GRACE = Duration.ofMinutes(3);
 
@@ -21,18 +19,20 @@ record Session(Qemu qemu) {
     String refusal = null;
     // QEMU accepts connections long before the guest does, so early attempts must be short.
     int connectSeconds = 2;
-    Process attempt = ssh.startQuietly(Access.TIDY, connectSeconds);
+    Process attempt = ssh.startQuietly(Access.LOGIN, connectSeconds);
     try {
       while (System.nanoTime() - deadline < 0) {
         boolean running = qemu.pollState().equals("running");
         String failure = qemu.console().log().failure();
         if (!attempt.isAlive()) {
           if (attempt.exitValue() == 0) {
+            // No connection survives a reboot, so the VM stops at that point.
+            qemu.execute("set-action", "\"reboot\":\"shutdown\"");
             return null;
           }
           refusal = refusal == null ? ssh.refusal() : refusal;
           connectSeconds = Math.min(connectSeconds + 1, MAX_CONNECT_SECONDS);
-          attempt = ssh.startQuietly(Access.TIDY, connectSeconds);
+          attempt = ssh.startQuietly(Access.LOGIN, connectSeconds);
         }
         if (failure != null || !running) {
           return "it did not boot (" + Objects.requireNonNullElse(failure, "it stopped") + ")";
@@ -54,19 +54,17 @@ record Session(Qemu qemu) {
   }
 
   /** Returns whether the guest has powered off in time. Without ssh, presses the power button. */
-  boolean shutDown(@Nullable Ssh ssh) throws IOException {
-    long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
-    // A reboot during the session has brought the drop-in back.
-    Process command =
-        ssh == null
-            ? null
-            : ssh.startQuietly(Access.TIDY + "; sync; poweroff", MAX_CONNECT_SECONDS);
+  boolean shutDown(@Nullable Ssh ssh, Duration timeout) throws IOException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Process command = ssh == null ? null : ssh.startQuietly(Access.POWER_OFF, MAX_CONNECT_SECONDS);
     boolean pressed = false;
     try {
       while (System.nanoTime() - deadline < 0) {
         String state = qemu.pollState();
         if (!state.equals("running")) {
-          return state.equals("shutdown");
+          // The reset that follows a kernel panic has the same state.
+          return state.equals("shutdown")
+              && (ssh == null || qemu.console().log().failure() == null);
         }
         if (!pressed && (command == null || !command.isAlive())) {
           qemu.execute("system_powerdown", "");

@@ -11,12 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs ssh with the keys of {@link Access}. The user's configuration and agent are not used. */
-record Ssh(Scratch scratch, int port) {
+record Ssh(Qemu qemu, Scratch scratch, int port) {
+  private static final int CONNECTION_LOST = 255;
   private static final int CONNECT_SECONDS = 120;
   private static final String ERRORS = "ssh.log";
   private static final Pattern FORWARD =
@@ -30,7 +32,7 @@ record Ssh(Scratch scratch, int port) {
     if (!forward.find()) {
       throw new LibraryException("QEMU does not report the port that it forwards to the guest");
     }
-    return new Ssh(scratch, Integer.parseInt(forward.group(1)));
+    return new Ssh(qemu, scratch, Integer.parseInt(forward.group(1)));
   }
 
   /** Starts a command that has no input and whose output is not shown. */
@@ -62,9 +64,17 @@ record Ssh(Scratch scratch, int port) {
     return await(startQuietly(command, CONNECT_SECONDS));
   }
 
-  private static int await(Process ssh) throws IOException {
+  /** QEMU keeps the connection to a stopped guest open, so ssh would wait forever. */
+  private int await(Process ssh) throws IOException {
     try {
-      return ssh.waitFor();
+      while (!ssh.waitFor(1, TimeUnit.SECONDS)) {
+        if (!qemu.pollState().equals("running") && !ssh.waitFor(1, TimeUnit.SECONDS)) {
+          ssh.destroy();
+          ssh.waitFor(10, TimeUnit.SECONDS); // it restores the terminal
+          return CONNECTION_LOST;
+        }
+      }
+      return ssh.exitValue();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
@@ -75,7 +85,7 @@ record Ssh(Scratch scratch, int port) {
 
   private ProcessBuilder program(@Nullable String command, int connectSeconds) {
     List<String> words = new ArrayList<>(List.of("setpriv", "--pdeathsig", "TERM", "ssh"));
-    words.addAll(List.of("-F", "none", "-e", "none", "-p", Integer.toString(port)));
+    words.addAll(List.of("-F", "none", "-p", Integer.toString(port)));
     for (String option :
         List.of(
             "IdentityFile=" + Access.CLIENT_KEY,

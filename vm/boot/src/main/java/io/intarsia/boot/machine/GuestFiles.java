@@ -7,6 +7,7 @@ import io.intarsia.library.reference.PathReference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /** What the root file system of a version shows about its software. */
 public record GuestFiles(Library library, ImageReference image) {
@@ -30,6 +31,16 @@ public record GuestFiles(Library library, ImageReference image) {
     return hasAny("/usr/sbin/sshd", "/usr/bin/sshd");
   }
 
+  /** Whether netplan is installed without ifupdown, which cloud-init may prefer. */
+  public boolean hasOnlyNetplan() throws IOException {
+    return hasAny("/usr/sbin/netplan") && !hasAny("/sbin/ifup", "/usr/sbin/ifup");
+  }
+
+  /** An empty file makes systemd generate an ID for each machine that is made from the image. */
+  public boolean hasEmptyMachineId() throws IOException {
+    return has("/etc/machine-id", size -> size == 0);
+  }
+
   boolean isWindows() throws IOException {
     return hasAny("/Windows/System32/ntoskrnl.exe");
   }
@@ -41,14 +52,21 @@ public record GuestFiles(Library library, ImageReference image) {
 
   private boolean hasAny(String... paths) throws IOException {
     for (String path : List.of(paths)) {
-      try {
-        byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
-        library.ls(new PathReference(image, null, bytes), false, _ -> {});
+      if (has(path, _ -> true)) {
         return true;
-      } catch (LibraryException e) {
-        // The file is missing, or the version has no readable root file system.
       }
     }
     return false;
+  }
+
+  private boolean has(String path, LongPredicate size) throws IOException {
+    try {
+      long[] last = {0};
+      byte[] bytes = path.getBytes(StandardCharsets.UTF_8);
+      library.ls(new PathReference(image, null, bytes), false, entry -> last[0] = entry.size());
+      return size.test(last[0]);
+    } catch (LibraryException e) {
+      return false; // The file is missing, or the version has no readable root file system.
+    }
   }
 }

@@ -30,6 +30,9 @@ public record BootTest(
     Library library, VmOptions options, Duration timeout, Consumer<String> notes) {
   public static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(10);
 
+  /** How long a guest must stay up after its first sign of success. */
+  private static final Duration PROBATION = Duration.ofSeconds(5);
+
   /** A test with the default options and timeout. */
   public BootTest(Library library, Consumer<String> notes) {
     this(library, VmOptions.DEFAULT, DEFAULT_TIMEOUT, notes);
@@ -101,8 +104,10 @@ public record BootTest(
     ConsoleLog log = qemu.console().log();
     AgentWatch.State agent = watch.state();
     long agentSince = start;
+    int earlierResets = 0; // a first boot may include a reboot
     while (true) {
       String runState = qemu.pollState();
+      int resets = qemu.resets();
       if (watch.state() != agent) {
         agent = watch.state();
         agentSince = System.nanoTime();
@@ -112,13 +117,33 @@ public record BootTest(
       Verdict verdict =
           Verdict.of(problem == null ? log.failure() : problem, success, agent, since(agentSince));
       if (verdict != null) {
-        return verdict;
+        return verdict.outcome() == Outcome.PASSED
+            ? confirm(verdict, qemu, clones, earlierResets)
+            : verdict;
       } else if (!runState.equals("running")) {
         return Verdict.stopped(runState);
       } else if (since(start).compareTo(timeout) >= 0) {
         return Verdict.timedOut(agent, timeout);
       }
+      earlierResets = resets;
     }
+  }
+
+  private static Verdict confirm(Verdict passed, Qemu qemu, Clones clones, int earlierResets)
+      throws IOException {
+    long start = System.nanoTime();
+    while (since(start).compareTo(PROBATION) < 0) {
+      String runState = qemu.pollState();
+      String failure = clones.problem() == null ? qemu.console().log().failure() : clones.problem();
+      if (failure != null) {
+        return new Verdict(Outcome.FAILED, failure);
+      } else if (qemu.resets() > earlierResets) {
+        return new Verdict(Outcome.FAILED, "the guest rebooted as soon as it came up");
+      } else if (!runState.equals("running")) {
+        return Verdict.stopped(runState);
+      }
+    }
+    return passed;
   }
 
   private static Duration since(long nanos) {

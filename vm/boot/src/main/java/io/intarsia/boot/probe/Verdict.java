@@ -44,7 +44,7 @@ record Verdict(Outcome outcome, String reason) {
   /** For a VM that QEMU no longer runs. */
   static Verdict stopped(String runState) {
     return runState.equals("shutdown")
-        ? new Verdict(Outcome.FAILED, "the guest powered off before it came up")
+        ? new Verdict(Outcome.FAILED, "the guest powered off")
         : new Verdict(Outcome.UNKNOWN, "QEMU stopped the VM (" + runState + ")");
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public final class JsonChannel {
   private static final Json END = new Json("end", Json.EMPTY.elements(), Json.EMPTY.members());
 
   private final BlockingQueue<Json> replies = new ArrayBlockingQueue<>(16);
+  private final AtomicInteger resets = new AtomicInteger();
   private final OutputStream out;
 
   JsonChannel(InputStream in, OutputStream out) {
@@ -59,6 +61,11 @@ public final class JsonChannel {
     }
   }
 
+  /** The number of RESET events so far. */
+  int resets() {
+    return resets.get();
+  }
+
   private void read(InputStream source) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     try (InputStream in = new BufferedInputStream(source)) {
@@ -81,6 +88,8 @@ public final class JsonChannel {
       Json message = Json.parse(line);
       if (message.members().containsKey("return") || message.members().containsKey("error")) {
         enqueue(message);
+      } else if (message.text("event").equals("RESET")) {
+        resets.incrementAndGet();
       }
     } catch (IOException e) {
       // A guest can write anything to the agent's port.

@@ -132,6 +132,11 @@ public final class Qemu implements AutoCloseable {
     return execute("query-status", "").text("status");
   }
 
+  /** How often the guest has reset the machine. */
+  public int resets() {
+    return monitor.resets();
+  }
+
   /** Stops the VM like a power cut. Writes that the guest has completed are flushed. */
   @Override
   public void close() throws IOException {
