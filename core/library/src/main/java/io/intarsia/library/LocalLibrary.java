@@ -747,7 +747,11 @@ final class LocalLibrary
           return new VerifyLibrary(workspace, progress).run(request);
         });
     if (request.percent() == 100) {
-      new StoredBackups(workspaces).recordAll(result, start, progress);
+      new StoredBackups(workspaces)
+          .recordAll(
+              result.damaged().stream().map(VerifyResult.Damage::versions).toList(),
+              start,
+              progress);
     }
     return result;
   }

@@ -3,7 +3,6 @@ package io.intarsia.library.backup;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.backup.BackupCheck.Outcome;
-import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,10 +22,9 @@ record BackupChecks(Workspace workspace) {
   }
 
   /** Records a complete verification for each VM's newest backup from before its start. */
-  void recordAll(VerifyResult result, Instant start) throws IOException {
-    List<String> lost =
-        result.damaged().stream().flatMap(each -> each.versions().stream()).toList();
-    Outcome others = result.damaged().isEmpty() ? Outcome.PASSED : Outcome.UNKNOWN;
+  void recordAll(List<List<String>> damages, Instant start) throws IOException {
+    List<String> lost = damages.stream().flatMap(List::stream).toList();
+    Outcome others = damages.isEmpty() ? Outcome.PASSED : Outcome.UNKNOWN;
     for (BackupEntry entry : entries()) {
       String image = new BackupView(workspace.rights(), workspace.catalog()).image(entry).name();
       for (BackupEntry.Made made : entry.made()) {

@@ -5,7 +5,6 @@ import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
-import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -38,10 +37,14 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     workspaces.run(workspace -> new BackupChecks(workspace).record(image, check));
   }
 
-  /** Records a verification of the whole store. Damage may prevent that, so it never fails. */
-  public void recordAll(VerifyResult result, Instant start, Progress progress) {
+  /**
+   * Records a verification of the whole store. Damage may prevent that, so it never fails.
+   *
+   * @param damages for each damage found, the versions that it affects
+   */
+  public void recordAll(List<List<String>> damages, Instant start, Progress progress) {
     try {
-      workspaces.run(workspace -> new BackupChecks(workspace).recordAll(result, start));
+      workspaces.run(workspace -> new BackupChecks(workspace).recordAll(damages, start));
     } catch (IOException e) {
       progress.note("'intarsia backups' will not show this result: " + e.getMessage());
     }
