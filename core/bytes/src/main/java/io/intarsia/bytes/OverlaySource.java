@@ -6,12 +6,13 @@ import java.io.IOException;
  * A source with some blocks replaced, such as a file system with its journal replayed. The subclass
  * supplies their bytes.
  */
-public abstract class OverlaySource implements ByteSource {
+public abstract class OverlaySource extends ForwardingSource {
   private final ByteSource base;
   private final int blockSize;
 
   /** Takes ownership of {@code base}. The block size is in bytes. */
   protected OverlaySource(ByteSource base, int blockSize) {
+    super(base);
     this.base = base;
     this.blockSize = blockSize;
   }
@@ -22,16 +23,6 @@ public abstract class OverlaySource implements ByteSource {
   /** Reads bytes that lie inside one replaced block, from {@code inBlock} on. */
   protected abstract void readReplaced(
       long block, int inBlock, byte[] target, int targetOffset, int length) throws IOException;
-
-  @Override
-  public final long size() {
-    return base.size();
-  }
-
-  @Override
-  public final String description() {
-    return base.description();
-  }
 
   @Override
   public final void read(long offset, byte[] target, int targetOffset, int length)
@@ -68,10 +59,5 @@ public abstract class OverlaySource implements ByteSource {
       hole = base.nextHole(Math.min(size(), (hole / blockSize + 1) * blockSize));
     }
     return hole;
-  }
-
-  @Override
-  public final void close() throws IOException {
-    base.close();
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.nbd;
 
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
+import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,6 @@ final class NbdErrors {
 
   private static boolean isFull(@Nullable String message) {
     String text = message == null ? "" : message.toLowerCase(Locale.ROOT);
-    for (String full : FULL) {
-      if (text.contains(full)) {
-        return true;
-      }
-    }
-    return false;
+    return Arrays.stream(FULL).anyMatch(text::contains);
   }
 }

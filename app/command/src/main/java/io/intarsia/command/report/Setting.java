@@ -4,7 +4,7 @@ import io.intarsia.command.terminal.Sizes;
 import io.intarsia.store.GcPolicy;
 import io.intarsia.store.StoreOptions;
 import io.intarsia.store.StoreSettings;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.TypeConversionException;
@@ -44,11 +44,7 @@ public enum Setting {
   }
 
   public static List<String> keys() {
-    List<String> keys = new ArrayList<>();
-    for (Setting setting : values()) {
-      keys.add(setting.key);
-    }
-    return keys;
+    return Arrays.stream(values()).map(setting -> setting.key).toList();
   }
 
   public String key() {

@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -10,7 +11,7 @@ import java.util.concurrent.Semaphore;
  * A remote disk that is reopened when its connection breaks, so that a check-out resumes and a
  * mount survives a network outage.
  */
-final class ReconnectingDisk implements ByteSource {
+final class ReconnectingDisk extends AbstractSource {
   private static final int MAX_OPEN = 4;
 
   /** Opens the same disk each time. */
@@ -20,8 +21,6 @@ final class ReconnectingDisk implements ByteSource {
   }
 
   private final Opener opener;
-  private final long size;
-  private final String description;
 
   /** An open disk serves one request at a time, so concurrent readers each get their own. */
   private final Semaphore free = new Semaphore(MAX_OPEN);
@@ -30,10 +29,12 @@ final class ReconnectingDisk implements ByteSource {
   private boolean closed;
 
   ReconnectingDisk(Opener opener) throws IOException {
+    this(opener, opener.open());
+  }
+
+  private ReconnectingDisk(Opener opener, ByteSource first) {
+    super(first.description(), first.size());
     this.opener = opener;
-    ByteSource first = opener.open();
-    this.size = first.size();
-    this.description = first.description();
     resting.add(first);
   }
 
@@ -94,16 +95,6 @@ final class ReconnectingDisk implements ByteSource {
     } finally {
       free.release();
     }
-  }
-
-  @Override
-  public long size() {
-    return size;
-  }
-
-  @Override
-  public String description() {
-    return description;
   }
 
   @Override

@@ -137,12 +137,7 @@ public final class AllowedBackingFiles implements BackingFiles {
 
   private boolean isNamed(Path file) {
     Path plain = file.toAbsolutePath().normalize();
-    for (Path path : allowed) {
-      if (path.toAbsolutePath().normalize().equals(plain)) {
-        return true;
-      }
-    }
-    return false;
+    return allowed.stream().anyMatch(path -> path.toAbsolutePath().normalize().equals(plain));
   }
 
   private static boolean isOneOf(Path file, List<Path> files) throws IOException {

@@ -1,6 +1,7 @@
 package io.intarsia.formats.partition;
 
 import io.intarsia.bytes.LittleEndian;
+import java.util.Arrays;
 
 /**
  * A boot sector read as a partition sector (the disk's first one, or an extended boot record).
@@ -72,21 +73,11 @@ record Mbr(byte[] sector, boolean signed, Entry[] entries) {
   }
 
   private boolean indicatorsAreValid() {
-    for (Entry entry : entries) {
-      if ((entry.bootIndicator & 0x7F) != 0) {
-        return false;
-      }
-    }
-    return true;
+    return Arrays.stream(entries).allMatch(entry -> (entry.bootIndicator & 0x7F) == 0);
   }
 
   private boolean hasEntries() {
-    for (Entry entry : entries) {
-      if (entry.isUsed() && entry.type != 0) {
-        return true;
-      }
-    }
-    return false;
+    return Arrays.stream(entries).anyMatch(entry -> entry.isUsed() && entry.type != 0);
   }
 
   private boolean entriesAreValid(long diskSize) {

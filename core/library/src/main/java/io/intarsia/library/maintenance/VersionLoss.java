@@ -150,12 +150,7 @@ final class VersionLoss {
   }
 
   private boolean touchesAll(Set<Fingerprint> needed) {
-    for (Fingerprint each : needed) {
-      if (!touches.isMet(each)) {
-        return false;
-      }
-    }
-    return true;
+    return needed.stream().allMatch(touches::isMet);
   }
 
   private void block(StoredImage image, StoredDisk disk, Fingerprint chunk, long offset) {

@@ -79,10 +79,7 @@ record TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Pro
   }
 
   private static boolean isAsLarge(List<ByteSource> disks, Version version) {
-    long size = 0;
-    for (ByteSource disk : disks) {
-      size += disk.size();
-    }
+    long size = disks.stream().mapToLong(ByteSource::size).sum();
     return size == version.sizes().virtualBytes();
   }
 

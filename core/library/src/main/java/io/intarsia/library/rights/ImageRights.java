@@ -16,7 +16,6 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -86,12 +85,8 @@ public record ImageRights(Principal principal) {
     if (principal.administrator() || principal.name().equals(owner)) {
       return true;
     }
-    for (Map.Entry<String, AccessRight> entry : details.access().entrySet()) {
-      if (entry.getValue().includes(needed) && isMeant(entry.getKey())) {
-        return true;
-      }
-    }
-    return false;
+    return details.access().entrySet().stream()
+        .anyMatch(entry -> entry.getValue().includes(needed) && isMeant(entry.getKey()));
   }
 
   private boolean isMeant(String subject) {

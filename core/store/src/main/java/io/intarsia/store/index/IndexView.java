@@ -152,12 +152,7 @@ public final class IndexView {
 
   /** Whether there is any anchor to be found. */
   public boolean hasAnchors() {
-    for (IndexSegment segment : segments) {
-      if (segment.anchors().count() > 0) {
-        return true;
-      }
-    }
-    return false;
+    return segments.stream().anyMatch(segment -> segment.anchors().count() > 0);
   }
 
   /** A live frame with this anchor, searching only the first few matches in intact pages. */

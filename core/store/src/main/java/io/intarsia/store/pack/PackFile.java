@@ -45,11 +45,7 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
   }
 
   public long chunkCount() {
-    long count = 0;
-    for (PackFrame frame : frames) {
-      count += frame.chunkCount();
-    }
-    return count;
+    return frames.stream().mapToLong(PackFrame::chunkCount).sum();
   }
 
   private static byte readHeader(PackId id, String key, Blob blob) throws IOException {

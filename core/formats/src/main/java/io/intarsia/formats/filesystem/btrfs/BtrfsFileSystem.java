@@ -3,7 +3,7 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -13,21 +13,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A btrfs file system as it is seen when its top level, subvolume 5, is mounted. */
-final class BtrfsFileSystem implements FileSystem {
+final class BtrfsFileSystem extends AbstractFileSystem {
   private static final int MAX_LINK_TARGET = 65535;
 
   private final Volume volume;
   private final Subvolumes subvolumes;
   private final Inodes inodes;
   private final CompressedExtents compressed;
-  private final List<String> notes;
 
   private BtrfsFileSystem(Volume volume, Subvolumes subvolumes) {
+    super(
+        "btrfs",
+        volume.superblock().uuidText(),
+        volume.superblock().label(),
+        volume.superblock().sectorSize(),
+        notes(volume));
     this.volume = volume;
     this.subvolumes = subvolumes;
     this.inodes = new Inodes(volume, subvolumes);
     this.compressed = new CompressedExtents(volume);
-    this.notes = notes(volume);
   }
 
   static BtrfsFileSystem open(ByteSource source) throws IOException {
@@ -51,31 +55,6 @@ final class BtrfsFileSystem implements FileSystem {
       notes.add("The file system is larger than its source; what lies beyond cannot be read.");
     }
     return List.copyOf(notes);
-  }
-
-  @Override
-  public String type() {
-    return "btrfs";
-  }
-
-  @Override
-  public String uuid() {
-    return volume.superblock().uuidText();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return volume.superblock().label();
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.superblock().sectorSize();
-  }
-
-  @Override
-  public List<String> notes() {
-    return notes;
   }
 
   @Override

@@ -3,31 +3,27 @@ package io.intarsia.formats.filesystem.exfat;
 import static io.intarsia.formats.filesystem.exfat.ExfatLayout.*;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
-import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
-import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class ExfatFileSystem implements FileSystem {
+final class ExfatFileSystem extends AbstractFileSystem {
   private final Volume volume;
   private final AllocationBitmap bitmap;
   private final Directory directories;
-  private final @Nullable String label;
-  private final List<String> notes;
 
   private ExfatFileSystem(
       Volume volume, AllocationBitmap bitmap, @Nullable String label, List<String> notes) {
+    super("exfat", volume.boot().serial(), label, volume.boot().clusterBytes(), notes);
     this.volume = volume;
     this.bitmap = bitmap;
     this.directories = new Directory(volume, bitmap);
-    this.label = label;
-    this.notes = notes;
   }
 
   static ExfatFileSystem open(ByteSource source) throws IOException {
@@ -45,31 +41,6 @@ final class ExfatFileSystem implements FileSystem {
     SystemEntries system = SystemEntries.read(volume, notes);
     AllocationBitmap bitmap = AllocationBitmap.of(volume, system);
     return new ExfatFileSystem(volume, bitmap, system.label(), List.copyOf(notes));
-  }
-
-  @Override
-  public String type() {
-    return "exfat";
-  }
-
-  @Override
-  public String uuid() {
-    return volume.boot().serial();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return label;
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.boot().clusterBytes();
-  }
-
-  @Override
-  public List<String> notes() {
-    return notes;
   }
 
   @Override
@@ -111,11 +82,6 @@ final class ExfatFileSystem implements FileSystem {
   @Override
   public byte[] linkTarget(Inode link) {
     throw new IllegalArgumentException("exFAT has no symbolic links");
-  }
-
-  @Override
-  public List<Xattr> xattrs(Inode inode) {
-    return List.of();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
@@ -22,16 +23,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An ext2, ext3 or ext4 file system, with its journal replayed. */
-final class Ext4FileSystem implements FileSystem {
+final class Ext4FileSystem extends AbstractFileSystem {
   private final Volume volume;
   private final JournalReplay replay;
-  private final List<String> notes;
   private volatile boolean encryptedNames;
 
   private Ext4FileSystem(Volume volume, JournalReplay replay, List<String> notes) {
+    super(
+        volume.superblock().features().type(),
+        volume.superblock().uuidText(),
+        volume.superblock().label(),
+        volume.blockSize(),
+        notes);
     this.volume = volume;
     this.replay = replay;
-    this.notes = notes;
   }
 
   static Ext4FileSystem open(ByteSource source) throws IOException {
@@ -72,28 +77,8 @@ final class Ext4FileSystem implements FileSystem {
   }
 
   @Override
-  public String type() {
-    return volume.superblock().features().type();
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return volume.superblock().uuidText();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return volume.superblock().label();
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.blockSize();
-  }
-
-  @Override
   public List<String> notes() {
-    List<String> all = new ArrayList<>(notes);
+    List<String> all = new ArrayList<>(super.notes());
     if (encryptedNames) {
       all.add("Names in encrypted directories are given as ciphertext in base64url.");
     }

@@ -2,28 +2,24 @@ package io.intarsia.formats.filesystem.fat;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
-import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
-import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class FatFileSystem implements FileSystem {
+final class FatFileSystem extends AbstractFileSystem {
   private static final String NO_NAME = "NO NAME";
 
   private final Volume volume;
-  private final @Nullable String label;
-  private final List<String> notes;
 
   private FatFileSystem(Volume volume, @Nullable String label, List<String> notes) {
+    super("vfat", volume.boot().serial(), label, volume.boot().clusterBytes(), notes);
     this.volume = volume;
-    this.label = label;
-    this.notes = notes;
   }
 
   static FatFileSystem open(ByteSource source) throws IOException {
@@ -59,31 +55,6 @@ final class FatFileSystem implements FileSystem {
     byte[] stored = volume.boot().label();
     String label = stored.length == 0 ? null : ShortName.label(stored, 0);
     return NO_NAME.equals(label) ? null : label;
-  }
-
-  @Override
-  public String type() {
-    return "vfat";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return volume.boot().serial();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return label;
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.boot().clusterBytes();
-  }
-
-  @Override
-  public List<String> notes() {
-    return notes;
   }
 
   @Override
@@ -150,11 +121,6 @@ final class FatFileSystem implements FileSystem {
   @Override
   public byte[] linkTarget(Inode link) {
     throw new IllegalArgumentException("FAT has no symbolic links");
-  }
-
-  @Override
-  public List<Xattr> xattrs(Inode inode) {
-    return List.of();
   }
 
   @Override

@@ -125,11 +125,7 @@ final class FileRecord {
   }
 
   private long storedSize() {
-    long size = 0;
-    for (DirectoryRecord record : records) {
-      size += record.size();
-    }
-    return size;
+    return records.stream().mapToLong(DirectoryRecord::size).sum();
   }
 
   byte[] target() {

@@ -4,59 +4,32 @@ import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
-import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class IsoFileSystem implements FileSystem {
+final class IsoFileSystem extends AbstractFileSystem {
   private final Volume volume;
-  private final @Nullable String uuid;
-  private final @Nullable String label;
-  private final List<String> notes;
 
   private IsoFileSystem(Volume volume, Descriptors descriptors, List<String> notes) {
+    super("iso9660", descriptors.primary().uuid(), label(descriptors), BLOCK, notes);
+    this.volume = volume;
+  }
+
+  private static @Nullable String label(Descriptors descriptors) {
     VolumeDescriptor joliet = descriptors.joliet();
     String longLabel = joliet == null ? null : joliet.label();
-    this.volume = volume;
-    this.uuid = descriptors.primary().uuid();
-    this.label = longLabel == null ? descriptors.primary().label() : longLabel;
-    this.notes = notes;
+    return longLabel == null ? descriptors.primary().label() : longLabel;
   }
 
   static IsoFileSystem open(ByteSource source) throws IOException {
     List<String> notes = new ArrayList<>();
     Descriptors descriptors = Descriptors.read(source, notes);
     return new IsoFileSystem(Volume.of(source, descriptors), descriptors, List.copyOf(notes));
-  }
-
-  @Override
-  public String type() {
-    return "iso9660";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return uuid;
-  }
-
-  @Override
-  public @Nullable String label() {
-    return label;
-  }
-
-  @Override
-  public int blockSize() {
-    return BLOCK;
-  }
-
-  @Override
-  public List<String> notes() {
-    return notes;
   }
 
   @Override
@@ -90,11 +63,6 @@ final class IsoFileSystem implements FileSystem {
   @Override
   public byte[] linkTarget(Inode link) throws IOException {
     return record(link, FileType.SYMLINK).target();
-  }
-
-  @Override
-  public List<Xattr> xattrs(Inode inode) {
-    return List.of();
   }
 
   @Override

@@ -6,8 +6,8 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
-import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -17,14 +17,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An NTFS volume as it stands on disk; its log is not replayed. */
-final class NtfsFileSystem implements FileSystem {
+final class NtfsFileSystem extends AbstractFileSystem {
   private static final int MAX_OPEN_FILES = 8;
   private static final byte[] WOF_STREAM = Names.utf16("WofCompressedData");
 
   private final Volume volume;
   private final Mft mft;
   private final VolumeState state;
-  private final List<String> notes;
   private final FileKinds kinds;
   private final NamedStreams namedStreams = new NamedStreams();
 
@@ -39,10 +38,10 @@ final class NtfsFileSystem implements FileSystem {
   private volatile FileKinds.@Nullable Kind last;
 
   private NtfsFileSystem(Volume volume, Mft mft, VolumeState state, List<String> notes) {
+    super("ntfs", volume.boot().serialText(), state.label(), volume.clusterSize(), notes);
     this.volume = volume;
     this.mft = mft;
     this.state = state;
-    this.notes = notes;
     this.kinds = new FileKinds(new LinkTargets(mft));
   }
 
@@ -67,30 +66,10 @@ final class NtfsFileSystem implements FileSystem {
     return new NtfsFileSystem(volume, mft, state, notes);
   }
 
-  @Override
-  public String type() {
-    return "ntfs";
-  }
-
-  @Override
-  public String uuid() {
-    return volume.boot().serialText();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return state.label();
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.clusterSize();
-  }
-
   /** Grows with what is met while files are read. */
   @Override
   public List<String> notes() {
-    List<String> all = new ArrayList<>(notes);
+    List<String> all = new ArrayList<>(super.notes());
     String streams = namedStreams.note();
     if (streams != null) {
       all.add(streams);

@@ -1,17 +1,16 @@
 package io.intarsia.formats.filesystem.reiserfs;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** A ReiserFS file system, with its journal replayed. */
-final class ReiserFileSystem implements FileSystem {
+final class ReiserFileSystem extends AbstractFileSystem {
   private static final long ROOT = 1L << 32 | 2;
 
   private final Volume volume;
@@ -19,34 +18,15 @@ final class ReiserFileSystem implements FileSystem {
   private final XattrReader attributes;
 
   ReiserFileSystem(Volume volume) {
+    super(
+        "reiserfs",
+        volume.superblock().uuid(),
+        volume.superblock().label(),
+        volume.blockSize(),
+        volume.notes());
     this.volume = volume;
     this.tree = new Tree(volume);
     this.attributes = new XattrReader(tree, ROOT);
-  }
-
-  @Override
-  public String type() {
-    return "reiserfs";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return volume.superblock().uuid();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return volume.superblock().label();
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.blockSize();
-  }
-
-  @Override
-  public List<String> notes() {
-    return volume.notes();
   }
 
   @Override

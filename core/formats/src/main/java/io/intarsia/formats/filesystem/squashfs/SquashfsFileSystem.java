@@ -4,7 +4,7 @@ import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-final class SquashfsFileSystem implements FileSystem {
+final class SquashfsFileSystem extends AbstractFileSystem {
   /** Callers read large files in pieces and open them for each. */
   private static final int KEPT_LISTS = 4;
 
@@ -23,33 +23,9 @@ final class SquashfsFileSystem implements FileSystem {
       new AtomicReferenceArray<>(KEPT_LISTS);
 
   SquashfsFileSystem(ByteSource source, Volume volume) {
+    super("squashfs", null, null, volume.superblock().blockSize(), List.of());
     this.source = source;
     this.volume = volume;
-  }
-
-  @Override
-  public String type() {
-    return "squashfs";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return null;
-  }
-
-  @Override
-  public @Nullable String label() {
-    return null;
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.superblock().blockSize();
-  }
-
-  @Override
-  public List<String> notes() {
-    return List.of();
   }
 
   @Override

@@ -2,48 +2,20 @@ package io.intarsia.formats.filesystem.udf;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
-import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-final class UdfFileSystem implements FileSystem {
+final class UdfFileSystem extends AbstractFileSystem {
   private static final int MAX_LINK_BYTES = 1 << 16;
 
   private final Volume volume;
-  private final @Nullable String label;
 
   UdfFileSystem(Volume volume) throws IOException {
+    super("udf", volume.uuid(), volume.label(), volume.blockSize(), List.of());
     this.volume = volume;
-    this.label = volume.label();
-  }
-
-  @Override
-  public String type() {
-    return "udf";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return volume.uuid();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return label;
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.blockSize();
-  }
-
-  @Override
-  public List<String> notes() {
-    return List.of();
   }
 
   @Override
@@ -102,11 +74,6 @@ final class UdfFileSystem implements FileSystem {
     }
     byte[] components = link.open(number).read(0, (int) link.size());
     return LinkTarget.read(components, volume.source().description());
-  }
-
-  @Override
-  public List<Xattr> xattrs(Inode inode) {
-    return List.of();
   }
 
   @Override

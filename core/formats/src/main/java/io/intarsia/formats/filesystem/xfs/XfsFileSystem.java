@@ -8,8 +8,8 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
+import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
-import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -17,22 +17,25 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** An XFS file system, with its log replayed. */
-final class XfsFileSystem implements FileSystem {
+final class XfsFileSystem extends AbstractFileSystem {
   /** The source for file data, which is never in the log. */
   private final ByteSource disk;
 
   private final Volume volume;
   private final LogState log;
-  private final List<String> notes;
 
   private XfsFileSystem(ByteSource disk, Volume volume, LogState log, List<String> notes) {
+    super(
+        "xfs",
+        volume.superblock().uuidText(),
+        volume.superblock().label(),
+        volume.blockSize(),
+        notes);
     this.disk = disk;
     this.volume = volume;
     this.log = log;
-    this.notes = notes;
   }
 
   static XfsFileSystem open(ByteSource source) throws IOException {
@@ -66,31 +69,6 @@ final class XfsFileSystem implements FileSystem {
     if (superblock.hasIncompat(INCOMPAT_NEEDSREPAIR)) {
       notes.add("The file system is marked as needing repair.");
     }
-  }
-
-  @Override
-  public String type() {
-    return "xfs";
-  }
-
-  @Override
-  public @Nullable String uuid() {
-    return volume.superblock().uuidText();
-  }
-
-  @Override
-  public @Nullable String label() {
-    return volume.superblock().label();
-  }
-
-  @Override
-  public int blockSize() {
-    return volume.blockSize();
-  }
-
-  @Override
-  public List<String> notes() {
-    return notes;
   }
 
   @Override

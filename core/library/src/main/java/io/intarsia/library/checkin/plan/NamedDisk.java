@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.ForwardingSource;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
  * A disk named as in the image ({@code d0}), not by host path. Problems are stored in the manifest,
  * so a host path in them would make identical images differ.
  */
-final class NamedDisk implements ByteSource {
+final class NamedDisk extends ForwardingSource {
   private final String description;
   private final ByteSource disk;
 
@@ -19,6 +20,7 @@ final class NamedDisk implements ByteSource {
   private record Data(long from, long to) {}
 
   private NamedDisk(String description, ByteSource disk) {
+    super(disk);
     this.description = description;
     this.disk = disk;
   }
@@ -37,18 +39,8 @@ final class NamedDisk implements ByteSource {
   }
 
   @Override
-  public long size() {
-    return disk.size();
-  }
-
-  @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {
     disk.read(offset, target, targetOffset, length);
-  }
-
-  @Override
-  public long nextData(long offset) throws IOException {
-    return disk.nextData(offset);
   }
 
   @Override

@@ -1,0 +1,58 @@
+package io.intarsia.formats.filesystem;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A file system that keeps the properties found when it was opened. */
+public abstract class AbstractFileSystem implements FileSystem {
+  private final String type;
+  private final @Nullable String uuid;
+  private final @Nullable String label;
+  private final int blockSize;
+  private final List<String> notes;
+
+  protected AbstractFileSystem(
+      String type,
+      @Nullable String uuid,
+      @Nullable String label,
+      int blockSize,
+      List<String> notes) {
+    this.type = type;
+    this.uuid = uuid;
+    this.label = label;
+    this.blockSize = blockSize;
+    this.notes = notes;
+  }
+
+  @Override
+  public final String type() {
+    return type;
+  }
+
+  @Override
+  public final @Nullable String uuid() {
+    return uuid;
+  }
+
+  @Override
+  public final @Nullable String label() {
+    return label;
+  }
+
+  @Override
+  public final int blockSize() {
+    return blockSize;
+  }
+
+  @Override
+  public List<String> notes() {
+    return notes;
+  }
+
+  /** Returns none. File systems that have extended attributes override it. */
+  @Override
+  public List<Xattr> xattrs(Inode inode) throws IOException {
+    return List.of();
+  }
+}
