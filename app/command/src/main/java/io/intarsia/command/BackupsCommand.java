@@ -30,8 +30,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           VerifyCommand::percentage,
-          "Print NAME@V of the last good backup for the P percent of the VMs whose boot test is"
-              + " oldest, and for each VM whose test failed.");
+          "Select the P percent of VMs that have gone longest without a boot test, plus"
+              + " those whose test failed. Print the last good backup of each as NAME@V.");
 
   BackupsCommand(Intarsia program) {
     super(

@@ -39,9 +39,9 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Prefetch the most widely shared data into a local cache.",
-        "A file ranks higher the more images contain it in their default version. The report"
-            + " shows how much of each image is cached. Running the command again, for example"
-            + " after an interruption, fetches only what is missing.");
+        "Files that occur in the default versions of the most images are fetched first."
+            + " The report shows how much of each image is cached. Running the command again,"
+            + " for example after an interruption, fetches only what is missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
         "intarsia --store cluster.toml cache fill --size 10GiB");

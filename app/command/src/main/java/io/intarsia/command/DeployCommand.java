@@ -24,9 +24,9 @@ final class DeployCommand extends LibraryCommand {
       option(
           "--cache",
           "DIR",
-          "A directory that contains previously deployed disks or data from 'cache fill'. Data"
-              + " found in the most similar disk or in the cache is copied from there instead of"
-              + " being read from the store.");
+          "A directory that contains previously deployed disks or data from 'cache fill'."
+              + " Data is copied from the cache or from the most similar of these disks where"
+              + " possible, instead of being read from the store.");
   private final Argument<String> disk =
       option(
           "--disk",

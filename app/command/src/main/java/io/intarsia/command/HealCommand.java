@@ -14,9 +14,9 @@ final class HealCommand extends LibraryCommand {
         program,
         "heal",
         "Repair damaged packs from their parity data.",
-        "Reads every pack (data file) in the store. No second copy is needed, nor the key of"
-            + " an encrypted store. Parity can correct a contiguous damaged range of about 3% of a"
-            + " pack.",
+        "Reads every pack (data file) in the store. Needs neither a second copy of the"
+            + " store nor its encryption key. Parity can correct a contiguous damaged range of"
+            + " about 3% of a pack.",
         "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
             + " restore the data from other sources.");
     examples("intarsia heal", "intarsia --store /backup/store heal");

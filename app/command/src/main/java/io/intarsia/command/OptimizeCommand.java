@@ -31,10 +31,10 @@ final class OptimizeCommand extends LibraryCommand {
         program,
         "optimize",
         "Defragment the store so that recent versions check out faster.",
-        "As versions accumulate, the chunks of the newest one become scattered among those"
-            + " of older ones. This command regroups them and, like 'intarsia gc', frees"
-            + " unreferenced data. It also gives large files that change in place, such as"
-            + " databases, the layout that makes their incremental check-ins fast.",
+        "As versions accumulate, the chunks of the newest one become scattered among"
+            + " those of older ones. This command regroups them and, like 'intarsia gc', frees"
+            + " unreferenced data. It also reorganizes large files that change in place, such"
+            + " as databases, to speed up their incremental check-ins.",
         "The first and the newest versions benefit most. Checking out a version in between"
             + " may read up to 30% more data than before.",
         "Check-ins and reads can continue while it runs. If it is interrupted, run it again"

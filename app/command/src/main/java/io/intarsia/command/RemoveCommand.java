@@ -30,14 +30,14 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> byArrival =
       flag(
           "--by-arrival",
-          "Apply the --keep options to the times at which versions arrived in this store. Unlike"
-              + " creation times, these cannot be forged by whoever pushes them.");
+          "Make the --keep options use the time at which each version arrived in this store."
+              + " Unlike the creation time, it cannot be forged by whoever pushes the version.");
   private final Argument<Integer> withinDays =
       option(
           "--keep-within",
           "DAYS",
           Converters.number(1, "a number of days, at least 1"),
-          "With --by-arrival, keep all versions that arrived within DAYS days of the newest.");
+          "With --by-arrival, keep all versions that arrived at most DAYS days before the newest version.");
   private final Argument<Boolean> purge =
       flag(
           "--purge",
@@ -51,11 +51,11 @@ final class RemoveCommand extends LibraryCommand {
         program,
         "remove",
         "Remove versions of an image.",
-        "Removes one version, or all versions with --all. The"
-            + " --keep options define a retention policy: every version that none of them keeps is"
-            + " removed.",
-        "Run 'gc' afterwards to free the space, or enable the gc.auto setting to run it"
-            + " automatically. Until then, 'undelete' brings a version back. Version numbers are never reused.");
+        "Removes one version, or all versions with --all. The --keep options define a"
+            + " retention policy: a version is removed unless at least one of these options"
+            + " keeps it.",
+        "Run 'gc' afterwards to free the space, or enable the gc.auto setting to run it automatically."
+            + " Until gc frees the data, 'undelete' can bring a version back. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",

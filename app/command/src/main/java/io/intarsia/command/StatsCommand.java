@@ -27,12 +27,12 @@ final class StatsCommand extends LibraryCommand {
         program,
         "stats",
         "Show the size of the store and what takes the space.",
-        "An image's exclusive bytes are data that no other image uses: removing the image and"
-            + " running 'gc' frees about that much, unless a live image is cloned from it."
-            + " Data that several images use is divided among"
-            + " them as their shared bytes. Together with '(other)', which is metadata and data"
-            + " that awaits 'gc', these add up to the size of the store.",
-        "The saving is relative to storing every version as a sparse file.");
+        "An image's exclusive bytes are data that no other image uses: removing the image"
+            + " and running 'gc' frees about that much, unless a live image is cloned from it."
+            + " Its shared bytes are its share of the data that several images use. The row"
+            + " '(other)' is metadata and data that awaits 'gc'. All rows add up to the size of"
+            + " the store.",
+        "The space saved is measured against storing every version as a sparse file.");
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
 

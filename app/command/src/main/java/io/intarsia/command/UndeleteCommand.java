@@ -21,9 +21,9 @@ final class UndeleteCommand extends LibraryCommand {
         program,
         "undelete",
         "Bring back a removed version.",
-        "Verifies the version's data and restores it under its old number. This works until gc"
-            + " has freed the data, which the undelete.days setting can delay. Run 'intarsia list"
-            + " --removed' to see the removed versions.");
+        "Verifies the version's data and restores it under its old number. This works"
+            + " until gc frees the data; the undelete.days setting makes gc wait. Run 'intarsia"
+            + " list --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }
 

@@ -11,9 +11,7 @@ import java.io.IOException;
 /** {@code intarsia where}: prints the location of the store without opening it. */
 public final class WhereCommand extends Command {
   private final Argument<Boolean> host =
-      flag(
-          "--host",
-          "Print the store that /etc/intarsia/config.toml names, or nothing if it names none.");
+      flag("--host", "Print only the store configured in /etc/intarsia/config.toml, if any.");
 
   private final Intarsia program;
 
@@ -21,9 +19,9 @@ public final class WhereCommand extends Command {
     super(
         "where",
         "Print the location of the store that commands use.",
-        "The first of these applies: --store, $INTARSIA_STORE, ~/.config/intarsia/config.toml, an"
-            + " existing ~/.intarsia, /etc/intarsia/config.toml, a new ~/.intarsia. A"
-            + " configuration file contains one line, such as: store = \"/srv/images\"");
+        "The store is taken from the first of these that is available: --store, $INTARSIA_STORE,"
+            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, /etc/intarsia/config.toml, a new"
+            + " ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
     this.program = program;
   }

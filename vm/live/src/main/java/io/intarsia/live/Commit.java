@@ -85,7 +85,7 @@ final class Commit {
     }
     if (base == null) {
       throw new LibraryException(
-          "'" + live.name() + "' was created empty: specify the image to commit it to");
+          "'" + live.name() + "' is not a clone of an image; specify the image to commit it to");
     }
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(

@@ -69,9 +69,9 @@ final class BackupCommand extends LibraryCommand {
           described("--set", "VM:KEY=VALUE", "Override options for one VM. Repeatable.")
               .auxiliaryTypes(String.class));
   private final Argument<String> pre =
-      option("--pre-command", "COMMAND", "Run a shell command before the backup of $INTARSIA_VM.");
+      option("--pre-command", "COMMAND", "Run a shell command before backing up $INTARSIA_VM.");
   private final Argument<String> post =
-      option("--post-command", "COMMAND", "Run a shell command after it, even if it failed.");
+      option("--post-command", "COMMAND", "Run a shell command after each backup, failed or not.");
   private final Argument<RateLimit> limit = rateOption("Read");
   private final Argument<Boolean> log = flag("--log-disks", "Log each disk before reading it.");
   private final Argument<String> connect =

@@ -35,7 +35,7 @@ final class CheckInDiskCommand extends CheckInCommand {
       option(
           "--keyring",
           "FILE",
-          "Require an OpenPGP signature on the checksum list by a key in FILE. The signature may be inline, or next to the list with the suffix .gpg, .sign, .asc or .sig.");
+          "Require the checksum list to be signed with an OpenPGP key in FILE. The signature may be inline, or in a file named like the list plus .gpg, .sign, .asc or .sig.");
 
   CheckInDiskCommand(Intarsia program) {
     super(program);

@@ -58,8 +58,8 @@ final class EditCommand extends LibraryCommand {
           "--grow",
           "SIZE",
           text -> new NewSize(Sizes.parseLong(text.replaceFirst("^\\+", "")), text.startsWith("+")),
-          "Enlarge the disk, its last partition and its file system: to a size such as 20G, or"
-              + " by one such as +5G.");
+          "Enlarge the disk, its last partition and that partition's file system. SIZE is"
+              + " the new size (20G) or the amount to add (+5G).");
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
@@ -81,8 +81,8 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip each image whose newest version has this edit's"
-              + " message. Keys and passwords are always set again.");
+          "When editing several images, skip those already edited: their newest version has"
+              + " the same message as this edit. Keys and passwords are always set again.");
 
   EditCommand(Intarsia program) {
     super(
@@ -91,9 +91,9 @@ final class EditCommand extends LibraryCommand {
         "Change an image without booting it and store the result.",
         "The changes are stored as a"
             + " new version. If the command fails, the image is left unchanged.",
-        "The command becomes the version's message, permanently: everyone who can see the image"
-            + " can read it, and it stays in the log after the version is removed. Keep secrets"
-            + " out of it, or specify --message.",
+        "The command becomes the version's message, permanently: everyone who can see the"
+            + " image can read the message, and it stays in the log after the version is"
+            + " removed. Keep secrets out of the command, or specify --message.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before"
             + " the command runs; keys and passwords are set after it.",
         "When run as root, all file systems of the guest are mounted. Without root, only one"
@@ -256,7 +256,7 @@ final class EditCommand extends LibraryCommand {
       program.note("no matching images");
     }
     if (retry.get() && !message.isAbsent()) {
-      program.note("skipping images that already have this message, whichever command made them");
+      program.note("skipping images that already have this message, even from another command");
     }
     int[] status = {ExitStatus.DONE};
     EditMany.Listener damage =

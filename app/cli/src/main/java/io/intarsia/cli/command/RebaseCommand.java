@@ -27,7 +27,7 @@ final class RebaseCommand extends LibraryCommand {
       optionalParameter(
           "NAME[@V]",
           Converters::image,
-          "The image to rebase. It must be derived from an older version of BASE.");
+          "The image to rebase. It must be derived from an older version of the image given with --onto.");
   private final Argument<ImageReference> onto =
       option(
           "--onto", "BASE[@V]", Converters::image, "The version of the base image to rebase onto.");
@@ -36,7 +36,7 @@ final class RebaseCommand extends LibraryCommand {
           "--derived-from",
           "BASE",
           Converters::name,
-          "Rebase all images derived from an older version of BASE, one at a time.");
+          "Rebase all images that are derived from an older version of the image BASE, one at a time.");
   private final Argument<Boolean> ours =
       flag("--ours", "Resolve conflicts by keeping the image's file.");
   private final Argument<Boolean> theirs =
@@ -47,7 +47,7 @@ final class RebaseCommand extends LibraryCommand {
           "COMMAND",
           "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three"
               + " versions of the file: from the image, the common ancestor and the base. It must"
-              + " write the result to the first.");
+              + " write the result to the first file.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =

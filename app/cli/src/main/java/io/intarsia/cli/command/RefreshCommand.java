@@ -34,7 +34,7 @@ final class RefreshCommand extends LibraryCommand {
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Follow the source of NAME from now on, even though it was set by another user or on another host. Review it with 'intarsia show' first.");
+          "Trust the download URL of NAME from now on. Required if the URL was recorded by another user or on another host. Review the URL with 'intarsia show' first.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
 
   private record Downloaded(VersionSummary version, Origin origin, boolean isNewest) {}
@@ -47,7 +47,7 @@ final class RefreshCommand extends LibraryCommand {
         program,
         "refresh",
         "Download an image again if its source has changed.",
-        "Repeats the last 'checkin URL' of the image with the same verification and options, and stores a new version only if the file has changed. With --all, a failure does not stop the other images, and the exit status is 1.");
+        "Repeats the last 'checkin URL' of the image with the same verification and options, and stores a new version only if the file has changed. With --all, if one image fails, the others are still refreshed and the exit status is 1.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 

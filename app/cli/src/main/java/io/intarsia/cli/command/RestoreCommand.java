@@ -50,9 +50,9 @@ final class RestoreCommand extends LibraryCommand {
           "Write the disks to this directory as qcow2 files, so that the VM does not depend on the"
               + " store.");
   private final Argument<Path> moveTo =
-      option("--move-to", "DIR", Path.class, "Start the VM, then move its disks to files here.");
+      option("--move-to", "DIR", Path.class, "Start the VM, then move its disks into DIR.");
   private final Argument<Boolean> replace =
-      flag("--replace", "Roll the existing, stopped VM back in place. Run it again to resume.");
+      flag("--replace", "Overwrite the disks of the existing, stopped VM. Rerun if interrupted.");
   private final Argument<List<String>> disk =
       options(
           described("--disk", "TARGET", "With --replace, write only this disk. Repeatable.")

@@ -37,18 +37,17 @@ final class RunCommand extends VmCommand {
               .auxiliaryTypes(Forward.class)
               .converters(RunCommand::forward));
   private final Argument<Boolean> network =
-      flag("--network", "Let a VM backup open connections. Other images may do so by default.");
+      flag("--network", "Allow outbound connections. This is the default, except for VM backups.");
   private final Argument<Boolean> noNetwork =
-      flag("--no-network", "Do not let the guest open connections. --port still works.");
+      flag("--no-network", "Block outbound connections. --port still works.");
   private final Argument<Path> sshKey =
       option(
           "--ssh-key",
           "FILE",
           Path.class,
-          "Also let the public keys in FILE log in as root, during this run only.");
+          "Also authorize the public keys in FILE for root, during this run only.");
   private final Argument<Path> userData =
-      option(
-          "--user-data", "FILE", Path.class, "Pass FILE to cloud-init, and wait until it is done.");
+      option("--user-data", "FILE", Path.class, "Run cloud-init with FILE and wait for it.");
   private final Argument<Boolean> console =
       flag("--console", "Show the serial console instead of logging in.");
   private final Argument<Boolean> dryRun =
@@ -59,12 +58,12 @@ final class RunCommand extends VmCommand {
         program,
         "run",
         "Boot a clone of a version and open a shell in it.",
-        "Starts QEMU and logs in as root over SSH, even if the image has no password. This needs"
-            + " an SSH server in the image, and cloud-init or systemd 252; otherwise you get the"
-            + " serial console. On the host, it needs neither root nor libvirt.",
-        "The VM is shut down when the shell or the command ends, and its exit status is returned."
-            + " If a kept clone does not shut down within --timeout, the status is 1."
-            + " The version is never changed. The clone is kept as a live image for 'commit'.");
+        "Starts QEMU and logs in as root over SSH, even if the image has no password. The"
+            + " image needs an SSH server and either cloud-init or systemd 252 or later; otherwise"
+            + " you get the serial console. Neither root nor libvirt is needed on the host.",
+        "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that"
+            + " shell or command. The version is never changed. Without --rm, the clone is kept as a live"
+            + " image for 'commit', and the exit status is 1 if the VM does not shut down within --timeout.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(

@@ -25,15 +25,15 @@ final class ServeSshCommand extends LibraryCommand {
   private final Argument<Boolean> appendOnly =
       flag(
           "--append-only",
-          "Allow only reading images and adding versions, like a token created with --write.");
+          "Let the client read images and add versions, but not remove or change anything.");
 
   ServeSshCommand(Intarsia program) {
     super(
         program,
         "serve-ssh",
         "Serve the store to one ssh:// client.",
-        "Clients start this command through ssh; it uses standard input and output. As a forced"
-            + " command in authorized_keys, it restricts a key to one store.");
+        "Clients start this command through ssh and talk to it over standard input and output."
+            + " Use it as a forced command in authorized_keys to restrict an SSH key to one store.");
     withoutJson();
     examples("intarsia --store /srv/off-site serve-ssh --append-only");
   }

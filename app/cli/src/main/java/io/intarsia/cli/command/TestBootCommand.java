@@ -34,7 +34,7 @@ final class TestBootCommand extends VmCommand {
         "Boots a throw-away clone in QEMU, cut off from the network, and waits for a login prompt,"
             + " systemd's default target or the guest agent. A VM backup boots with all its disks"
             + " and its firmware. Needs neither root nor libvirt.",
-        "The exit status is 0 if the system came up, 1 if it failed, and 5 if it gave no signal.");
+        "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }
 

@@ -50,8 +50,8 @@ final class TransferCommand extends LibraryCommand {
       flag(
           "--all",
           "Copy all images with their versions, names, default versions, locks, labels,"
-              + " descriptions, owners and permissions. This replaces the same metadata at the"
-              + " destination. Images and versions that exist only at the destination are kept.");
+              + " descriptions, owners and permissions. Where the destination already has this metadata,"
+              + " it is overwritten. Images and versions that exist only at the destination are kept.");
   private final Argument<String> as =
       option("--as", "NAME", Converters::name, "The name of the image in the destination store.");
   private final Argument<Path> otherKeyFile =
@@ -71,8 +71,8 @@ final class TransferCommand extends LibraryCommand {
     super(program, name, description);
     this.isPush = isPush;
     String backupsHelp =
-        "Copy each VM's backups that are newer than the destination's newest, and record the copy"
-            + " for 'intarsia backups'. The --keep options then apply at the destination.";
+        "For each VM, copy the backups that are newer than the last one at the destination."
+            + " 'intarsia backups' reports the result. The --keep options then apply at the destination.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");
@@ -113,7 +113,8 @@ final class TransferCommand extends LibraryCommand {
   @Override
   protected void check() {
     if (backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING)) {
-      throw program.wrongUsage("--keep options require --backups, which excludes --all and --as");
+      throw program.wrongUsage(
+          "--keep options require --backups; --backups cannot be used with --all or --as");
     }
     if (words.get().size() != (all.get() || backups.get() ? 1 : 2)) {
       throw program.wrongUsage(

@@ -40,7 +40,7 @@ abstract class VmCommand extends LibraryCommand {
           "--firmware",
           "TYPE",
           VmCommand::firmware,
-          "bios or uefi. Default: what the disk or the VM backup needs.");
+          "bios or uefi. Default: detected from the disk or the backed-up VM's definition.");
   private final Argument<Boolean> noKvm =
       flag("--no-kvm", "Use emulation even if KVM is available.");
 

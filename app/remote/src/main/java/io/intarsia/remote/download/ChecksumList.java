@@ -46,7 +46,7 @@ record ChecksumList(String text, @Nullable String signer) {
     throw new LibraryException(
         "no signature found for "
             + name
-            + ": it has none inline, and none next to it with a suffix of "
+            + ": it is not signed inline, and there is no signature file with the suffix "
             + String.join(", ", SIGNATURE_SUFFIXES));
   }
 

@@ -89,7 +89,7 @@ final class CredentialUsers implements Users {
       throw new UnknownUserException("the token is not valid: it is unknown, expired or revoked");
     }
     if (token.rights() == TokenRights.FEED && !Request.getPathInContext(request).equals(FEED)) {
-      throw new NotAllowedException("this token is for the feed only");
+      throw new NotAllowedException("this token can only read the feed of outdated images");
     }
     Principal user = book.user(token.user(), new AtMost(token.rights().most(), token.images()));
     if (user == null) {

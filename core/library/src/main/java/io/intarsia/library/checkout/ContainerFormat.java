@@ -62,7 +62,7 @@ enum ContainerFormat {
   void requireHolds(long diskSize) throws LibraryException {
     if (diskSize > maxDiskBytes) {
       throw new LibraryException(
-          "the disk has "
+          "the disk size is "
               + diskSize
               + " bytes, but "
               + formatName

@@ -83,7 +83,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       warnings.accept(
           "the VM uses the TPM state that an earlier VM with its UUID left in "
               + tpm.state()
-              + "; to use the backup's instead, replace that file with the attachment "
+              + "; to use the state from the backup instead, replace that file with the attachment "
               + tpm.attachment()
               + " while the VM is off");
     }
@@ -100,7 +100,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       Files.deleteIfExists(tpm.state()); // the VM cannot start until the rollback is complete
       Files.write(new Undo(warnings).createFile(tpm.state()), state, StandardOpenOption.SYNC);
     } else if (domain.first("devices/tpm") != null) {
-      warnings.accept("the TPM is left unchanged: the backup has no state that fits it");
+      warnings.accept("the TPM is left unchanged: the backup has no matching TPM state");
     }
   }
 }

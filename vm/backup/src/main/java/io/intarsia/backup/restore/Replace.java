@@ -109,7 +109,7 @@ public record Replace(
         if (safetyBackup) {
           undo.add(
               "",
-              () -> progress.note("no disk was written; for a broken one, use --no-safety-backup"));
+              () -> progress.note("no disk was written; if one is broken, use --no-safety-backup"));
           record.set(
               "safety",
               SafetyBackup.take(library, virsh, vm, record.get("id"), disks(record), progress));

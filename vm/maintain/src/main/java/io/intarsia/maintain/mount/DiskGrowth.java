@@ -44,7 +44,7 @@ public final class DiskGrowth {
       throw new LibraryException(
           "the disk already has "
               + SizeText.of(disk.virtualBytes())
-              + " and cannot shrink; to add space, write the size with a plus, as in --grow +2G");
+              + " and cannot shrink; to add space, prefix the size with '+', as in --grow +2G");
     }
     if (disk.scheme().equals("mbr") && diskBytes > MAX_MBR_BYTES) {
       throw new LibraryException("a disk with an MBR partition table cannot grow beyond 2 TiB");
@@ -60,7 +60,7 @@ public final class DiskGrowth {
     this.tool = tool(last);
     tool.require();
     if (needsMount() && !HostUser.isRoot()) {
-      throw new LibraryException("only root can grow XFS and Btrfs, which must be mounted for it");
+      throw new LibraryException("growing XFS or Btrfs requires root, to mount the file system");
     }
   }
 

@@ -25,12 +25,10 @@ final class GuestCommand {
       "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   private static final int MAX_HOST_NAME = 64;
 
-  private final Path root;
   private final List<String> words = new ArrayList<>();
   private final boolean inside;
 
   private GuestCommand(Path root, boolean inside, String script) throws IOException {
-    this.root = root;
     this.inside = inside;
     words.addAll(List.of("setpriv", "--pdeathsig", "KILL")); // also when this process is killed
     if (HostUser.isRoot()) {
@@ -123,7 +121,7 @@ final class GuestCommand {
       return ForeignProgram.run(builder);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the command for " + root + " was interrupted");
+      throw new InterruptedIOException("interrupted while running a command in the image");
     }
   }
 }

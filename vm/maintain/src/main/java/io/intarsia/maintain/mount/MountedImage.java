@@ -100,7 +100,8 @@ public final class MountedImage implements AutoCloseable {
       throws IOException {
     LiveRecord.Base base = library.liveRecords().find(live).base();
     if (base == null) {
-      throw new LibraryException("'" + live + "' was created empty: commit it before you mount it");
+      throw new LibraryException(
+          "'" + live + "' began as an empty disk and has no version yet; commit it, then mount it");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     VersionDetails details = library.show(version);

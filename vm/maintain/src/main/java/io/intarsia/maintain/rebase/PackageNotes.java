@@ -32,8 +32,8 @@ final class PackageNotes {
     }
     if (!incomplete.isEmpty()) {
       notes.add(
-          "these packages lose files that the base image lacks, usually because of dpkg's"
-              + " path-exclude; restore them with 'apt-get install --reinstall': "
+          "these packages are incomplete because the base image lacks some of their files, usually"
+              + " due to dpkg's path-exclude; restore the files with 'apt-get install --reinstall': "
               + String.join(", ", incomplete));
     }
     return notes;

@@ -72,8 +72,8 @@ public record Rebase(Library library, LiveImages images) {
     if (merge.hasSkippedSnaps()) {
       progress.note(
           trees.ours()
-              + ": snapd has run in the image, so it keeps its own snaps and does not get the base"
-              + " image's changes to them; run 'snap refresh' in the guest");
+              + ": snapd has run in the image, so the base image's changes to snaps were not"
+              + " applied; run 'snap refresh' in the guest");
     }
     String command = request.command();
     return command == null || request.dryRun()
