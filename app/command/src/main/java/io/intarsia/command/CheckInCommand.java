@@ -79,7 +79,7 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "Allow FILE to use this backing file, or any backing file in this directory. Repeatable.")
+                  "Allow the image to use this backing file, or any backing file in this directory. Repeatable.")
               .auxiliaryTypes(Path.class));
 
   protected final Argument<ImageReference> backing =

@@ -26,7 +26,7 @@ final class PackagesCommand extends LibraryCommand {
           "The image and version. Without @V, the default version is used.");
 
   private final Argument<Boolean> all =
-      flag("--all", "List the packages of all images, with the versions that contain them.");
+      flag("--all", "List the packages in all images, and the image versions containing each.");
 
   private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: include only the default version of each image.");

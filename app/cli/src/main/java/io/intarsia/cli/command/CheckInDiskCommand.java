@@ -35,7 +35,7 @@ final class CheckInDiskCommand extends CheckInCommand {
       option(
           "--keyring",
           "FILE",
-          "Require the checksum list to be signed with an OpenPGP key in FILE. The signature may be inline, or in a file named like the list plus .gpg, .sign, .asc or .sig.");
+          "Require the checksum list to be signed with an OpenPGP key in FILE. The signature may be inline, or in a file with the list's name followed by .gpg, .sign, .asc or .sig.");
 
   CheckInDiskCommand(Intarsia program) {
     super(program);

@@ -54,7 +54,7 @@ final class NotifyCommand extends LibraryCommand {
   private final Argument<Boolean> send =
       flag(
           "--send",
-          "Check the library once and send any new notifications. Use this when no server is"
+          "Run the checks once and send any new notifications. Use this when no server is"
               + " running.");
 
   NotifyCommand(Intarsia program) {
@@ -62,8 +62,8 @@ final class NotifyCommand extends LibraryCommand {
         program,
         "notify",
         "Configure notifications by webhook or e-mail.",
-        "Once a minute, a running server checks backups, damage, free space, nodes, scan"
-            + " results and outdated images. It sends one notification for each problem.",
+        "Once a minute, a running server checks backups, free space, nodes and scan results,"
+            + " and looks for damage and outdated images. It sends one notification per problem.",
         "Without" + " options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",

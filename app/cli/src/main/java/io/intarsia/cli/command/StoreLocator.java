@@ -37,7 +37,7 @@ public final class StoreLocator {
     Path named = program.storeDirectory();
     if (!program.isCluster()) {
       throw new LibraryException(
-          "nodes require a cluster, but '"
+          "this command requires a cluster, but '"
               + named
               + "' is not a cluster file; see docs/guides/cluster.md to set one up");
     }

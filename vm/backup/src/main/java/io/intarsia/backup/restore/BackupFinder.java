@@ -75,9 +75,7 @@ record BackupFinder(Library library, Consumer<String> warnings) {
     ImageReference reference = parse(text);
     if (reference == null) {
       throw new NoSuchVersionException(
-          "there is no such backup of a VM named '"
-              + name
-              + "'; run 'intarsia backups' to list the VMs");
+          "no matching backup found for VM '" + name + "'; run 'intarsia backups' to list the VMs");
     }
     return library.show(reference);
   }

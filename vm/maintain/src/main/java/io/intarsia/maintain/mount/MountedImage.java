@@ -211,8 +211,8 @@ public final class MountedImage implements AutoCloseable {
       throw new LibraryException(
           "this host cannot run the image's "
               + processor
-              + " programs: install the package 'qemu-user-static', which registers itself in"
-              + " binfmt_misc with flag F");
+              + " programs: install the package 'qemu-user-static', which registers emulators"
+              + " with binfmt_misc using the F (fix-binary) flag");
     }
   }
 
