@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.fuse.kernel.MountFlag;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -51,12 +52,7 @@ record MountOptions(List<String> words) {
   }
 
   private static @Nullable MountFlag flag(String word) {
-    for (MountFlag flag : MountFlag.values()) {
-      if (word.equals(flag.option()) || word.equals(opposite(flag))) {
-        return flag;
-      }
-    }
-    return null;
+    return Arrays.stream(MountFlag.values()).filter(flag -> word.equals(flag.option()) || word.equals(opposite(flag))).findFirst().orElse(null);
   }
 
   private static String opposite(MountFlag flag) {

@@ -35,12 +35,7 @@ public enum Setting {
   }
 
   public static @Nullable Setting of(String key) {
-    for (Setting setting : values()) {
-      if (setting.key.equals(key)) {
-        return setting;
-      }
-    }
-    return null;
+    return Arrays.stream(values()).filter(setting -> setting.key.equals(key)).findFirst().orElse(null);
   }
 
   public static List<String> keys() {

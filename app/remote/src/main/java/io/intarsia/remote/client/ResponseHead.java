@@ -8,6 +8,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -142,12 +143,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   /** The state of the resumable call; null if the header is absent. */
   Turn.@Nullable State turn() {
     String state = headers.get(Turn.HEADER.toLowerCase(Locale.ROOT));
-    for (Turn.State each : Turn.State.values()) {
-      if (each.name().equals(state)) {
-        return each;
-      }
-    }
-    return null;
+    return Arrays.stream(Turn.State.values()).filter(each -> each.name().equals(state)).findFirst().orElse(null);
   }
 
   /** Whether the server understands compressed data messages. */

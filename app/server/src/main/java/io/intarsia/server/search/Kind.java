@@ -1,5 +1,6 @@
 package io.intarsia.server.search;
 
+import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +20,7 @@ public enum Kind {
   }
 
   public static @Nullable Kind of(String key) {
-    for (Kind kind : values()) {
-      if (kind.key().equals(key)) {
-        return kind;
-      }
-    }
-    return null;
+    return Arrays.stream(values()).filter(kind -> kind.key().equals(key)).findFirst().orElse(null);
   }
 
   /** Its name in URLs. */

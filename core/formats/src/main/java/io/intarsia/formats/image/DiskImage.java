@@ -30,7 +30,9 @@ public interface DiskImage extends AutoCloseable {
   }
 
   /** Describes the container's other contents, which are not kept; usually empty. */
-  List<String> leftOut();
+  default List<String> leftOut() {
+    return List.of();
+  }
 
   /** Warnings for the user; usually empty. */
   default List<String> notes() {

@@ -2,7 +2,6 @@ package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
-import java.util.List;
 
 /** A file that is the disk itself, byte by byte. */
 record RawImage(ByteSource disk) implements DiskImage {
@@ -11,11 +10,6 @@ record RawImage(ByteSource disk) implements DiskImage {
   @Override
   public String format() {
     return FORMAT;
-  }
-
-  @Override
-  public List<String> leftOut() {
-    return List.of();
   }
 
   @Override

@@ -4,18 +4,12 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileRuns;
 import java.io.IOException;
-import java.util.List;
 
 /** A raw disk that the caller supplies. It is not closed. */
 record GivenDisk(ByteSource disk) implements DiskImage {
   @Override
   public String format() {
     return "raw";
-  }
-
-  @Override
-  public List<String> leftOut() {
-    return List.of();
   }
 
   @Override

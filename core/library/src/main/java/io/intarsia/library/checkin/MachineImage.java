@@ -153,11 +153,6 @@ final class MachineImage implements DiskImage {
     return machine.files();
   }
 
-  @Override
-  public List<String> leftOut() {
-    return List.of();
-  }
-
   /** The given disks stay open. */
   @Override
   public void close() throws IOException {

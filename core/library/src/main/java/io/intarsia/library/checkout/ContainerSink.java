@@ -47,11 +47,6 @@ final class ContainerSink implements DiskSink {
   }
 
   @Override
-  public boolean wantsZeros() {
-    return false;
-  }
-
-  @Override
   public void finish() throws IOException {
     writer.finish();
     file.keep();

@@ -12,7 +12,9 @@ public interface DiskSink extends FrameWindow.Output, AutoCloseable {
   default void expect(long bytes) {}
 
   /** Whether zeros must be written too, because the target holds other bytes. */
-  boolean wantsZeros();
+  default boolean wantsZeros() {
+    return false;
+  }
 
   /** Completes the target. It does not appear under its name before that. */
   void finish() throws IOException;

@@ -73,11 +73,6 @@ final class RawFileSink implements DiskSink {
   }
 
   @Override
-  public boolean wantsZeros() {
-    return false;
-  }
-
-  @Override
   public void finish() throws IOException {
     if (gathered != null) {
       gathered.finish();

@@ -101,11 +101,6 @@ final class PatchedFile implements DiskSink {
   }
 
   @Override
-  public boolean wantsZeros() {
-    return false;
-  }
-
-  @Override
   public void finish() throws IOException {
     file.sync();
   }

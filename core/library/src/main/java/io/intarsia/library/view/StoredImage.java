@@ -49,12 +49,7 @@ public record StoredImage(
   }
 
   public @Nullable StoredPlace place(String name) {
-    for (StoredPlace place : places) {
-      if (place.name().equals(name)) {
-        return place;
-      }
-    }
-    return null;
+    return places.stream().filter(place -> place.name().equals(name)).findFirst().orElse(null);
   }
 
   /** A disk, numbered from 0; throws {@link LibraryException} if the image has no such disk. */

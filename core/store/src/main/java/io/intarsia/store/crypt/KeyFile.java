@@ -80,12 +80,7 @@ record KeyFile(
   }
 
   @Nullable KeySlot slot(int id) {
-    for (KeySlot slot : slots) {
-      if (slot.id() == id) {
-        return slot;
-      }
-    }
-    return null;
+    return slots.stream().filter(slot -> slot.id() == id).findFirst().orElse(null);
   }
 
   /** The associated data of the sealed keys: the header up to the nonce, and the slots. */

@@ -40,14 +40,7 @@ final class BaseMarks implements AutoCloseable {
   }
 
   static boolean areNeeded(IndexView view) {
-    for (IndexSegment segment : view.segments()) {
-      for (SegmentPack pack : segment.packs()) {
-        if (pack.kind() == PackLayout.DEPENDENT) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return view.segments().stream().flatMap(segment -> segment.packs().stream()).anyMatch(pack -> pack.kind() == PackLayout.DEPENDENT);
   }
 
   /**

@@ -102,11 +102,7 @@ final class Layout {
 
   /** The value of {@link #readBytes} after these packs are rewritten. */
   long readBytesWithout(Collection<PackId> rewritten) {
-    long left = readBytes();
-    for (PackId pack : rewritten) {
-      left -= inVain.getOrDefault(pack, 0L);
-    }
-    return left;
+    return readBytes() - rewritten.stream().mapToLong(pack -> inVain.getOrDefault(pack, 0L)).sum();
   }
 
   /** Whether the versions need what is in that pack. */

@@ -34,11 +34,7 @@ final class FrameNumbers {
   }
 
   private static int kept(int[] numbers) {
-    int kept = 0;
-    for (int number : numbers) {
-      kept += number == DROPPED ? 0 : 1;
-    }
-    return kept;
+    return (int) Arrays.stream(numbers).filter(number -> number != DROPPED).count();
   }
 
   int count() {

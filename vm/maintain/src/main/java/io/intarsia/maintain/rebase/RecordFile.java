@@ -33,12 +33,7 @@ enum RecordFile {
 
   /** The kind of file that a path is, or null. */
   static @Nullable RecordFile of(String path) {
-    for (RecordFile each : values()) {
-      if (each.paths.matcher(path).matches()) {
-        return each;
-      }
-    }
-    return null;
+    return Arrays.stream(values()).filter(each -> each.paths.matcher(path).matches()).findFirst().orElse(null);
   }
 
   /** Merges record by record; {@code prefersTheirs} decides conflicts. */

@@ -1,12 +1,12 @@
 package io.intarsia.formats.image.qcow2;
 
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
-import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,14 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened qcow2 image with the images and files below it. */
-public final class Qcow2Image implements DiskImage {
+public final class Qcow2Image extends ContainerImage {
   public static final String FORMAT = "qcow2";
 
-  private final ByteSource file;
   private final Qcow2Header header;
   private final Below below;
   private final CompressedClusters compressed;
-  private final MappedDisk disk;
 
   private record Below(@Nullable ByteSource dataFile, @Nullable DiskImage backing) {
     void close() throws IOException {
@@ -33,14 +31,15 @@ public final class Qcow2Image implements DiskImage {
   }
 
   private Qcow2Image(ByteSource file, Qcow2Header header, Below below) {
-    this.file = file;
-    this.header = header;
-    this.below = below;
-    this.compressed = new CompressedClusters(file, header);
+    CompressedClusters compressed = new CompressedClusters(file, header);
     ByteSource data = below.dataFile == null ? file : below.dataFile;
     ByteSource backing = below.backing == null ? null : below.backing.disk();
     Qcow2Map map = new Qcow2Map(file, data, header, compressed);
-    this.disk = new MappedDisk(file.description() + " > disk", header.virtualSize(), map, backing);
+    String name = file.description() + " > disk";
+    super(FORMAT, file, new MappedDisk(name, header.virtualSize(), map, backing));
+    this.header = header;
+    this.below = below;
+    this.compressed = compressed;
   }
 
   /** Opens an image and its backing chain. Takes ownership of the file on success. */
@@ -99,16 +98,6 @@ public final class Qcow2Image implements DiskImage {
   }
 
   @Override
-  public String format() {
-    return FORMAT;
-  }
-
-  @Override
-  public ByteSource disk() {
-    return disk;
-  }
-
-  @Override
   public List<String> leftOut() {
     List<String> phrases = new ArrayList<>();
     if (header.snapshots() > 0) {
@@ -137,11 +126,6 @@ public final class Qcow2Image implements DiskImage {
 
   private static String counted(long count, String what) {
     return count + " " + what + (count == 1 ? "" : "s");
-  }
-
-  @Override
-  public void visitRuns(FileRuns runs) throws IOException {
-    disk.visitRuns(file, runs);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.vhd;
 
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.BackingFiles;
@@ -13,19 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened VHD image with the parent that it names. */
-public final class VhdImage implements DiskImage {
+public final class VhdImage extends ContainerImage {
   public static final String FORMAT = "vhd";
 
-  private final ByteSource file;
   private final VhdFooter footer;
   private final @Nullable DiskImage parent;
-  private final ByteSource disk;
 
   private VhdImage(ByteSource file, VhdFooter footer, @Nullable DiskImage parent, ByteSource disk) {
-    this.file = file;
+    super(FORMAT, file, disk);
     this.footer = footer;
     this.parent = parent;
-    this.disk = disk;
   }
 
   /** Opens an image and its parents. Takes ownership of the file on success. */
@@ -66,16 +64,6 @@ public final class VhdImage implements DiskImage {
           "'" + header.parentName() + "' is not the parent of this differencing disk");
     }
     return parent;
-  }
-
-  @Override
-  public String format() {
-    return FORMAT;
-  }
-
-  @Override
-  public ByteSource disk() {
-    return disk;
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.intarsia.formats.image.vhdx;
 
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
-import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,14 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened VHDX image with the parent that it names. */
-public final class VhdxImage implements DiskImage {
+public final class VhdxImage extends ContainerImage {
   public static final String FORMAT = "vhdx";
 
-  private final ByteSource file;
   private final VhdxHeader header;
   private final VhdxMetadata metadata;
   private final @Nullable DiskImage parent;
-  private final MappedDisk disk;
 
   private VhdxImage(
       ByteSource file,
@@ -29,11 +27,10 @@ public final class VhdxImage implements DiskImage {
       VhdxMetadata metadata,
       @Nullable DiskImage parent,
       MappedDisk disk) {
-    this.file = file;
+    super(FORMAT, file, disk);
     this.header = header;
     this.metadata = metadata;
     this.parent = parent;
-    this.disk = disk;
   }
 
   /** Opens an image and its parents. Takes ownership of the file on success. */
@@ -75,16 +72,6 @@ public final class VhdxImage implements DiskImage {
   }
 
   @Override
-  public String format() {
-    return FORMAT;
-  }
-
-  @Override
-  public ByteSource disk() {
-    return disk;
-  }
-
-  @Override
   public List<Integer> sectorBytes() {
     return List.of(metadata.sectorBytes());
   }
@@ -107,11 +94,6 @@ public final class VhdxImage implements DiskImage {
       sentences.addAll(parent.notes());
     }
     return sentences;
-  }
-
-  @Override
-  public void visitRuns(FileRuns runs) throws IOException {
-    disk.visitRuns(file, runs);
   }
 
   @Override

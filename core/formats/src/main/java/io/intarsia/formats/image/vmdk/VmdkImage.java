@@ -1,5 +1,6 @@
 package io.intarsia.formats.image.vmdk;
 
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
@@ -7,22 +8,18 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
-import io.intarsia.formats.image.FileRuns;
-import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened VMDK image with the extents and the parent that it names. */
-public final class VmdkImage implements DiskImage {
+public final class VmdkImage extends ContainerImage {
   public static final String FORMAT = "vmdk";
 
-  private final ByteSource file;
   private final @Nullable VmdkDescriptor descriptor;
   private final @Nullable DiskImage parent;
   private final VmdkExtents extents;
-  private final ByteSource disk;
 
   private VmdkImage(
       ByteSource file,
@@ -30,11 +27,10 @@ public final class VmdkImage implements DiskImage {
       @Nullable DiskImage parent,
       VmdkExtents extents)
       throws IOException {
-    this.file = file;
+    super(FORMAT, file, extents.disk());
     this.descriptor = descriptor;
     this.parent = parent;
     this.extents = extents;
-    this.disk = extents.disk();
   }
 
   /** Opens an image, its extents and its parents. Takes ownership of the file on success. */
@@ -127,16 +123,6 @@ public final class VmdkImage implements DiskImage {
   }
 
   @Override
-  public String format() {
-    return FORMAT;
-  }
-
-  @Override
-  public ByteSource disk() {
-    return disk;
-  }
-
-  @Override
   public List<Integer> sectorBytes() {
     return List.of(descriptor == null ? 0 : descriptor.sectorBytes());
   }
@@ -158,13 +144,6 @@ public final class VmdkImage implements DiskImage {
       sentences.addAll(parent.notes());
     }
     return sentences;
-  }
-
-  @Override
-  public void visitRuns(FileRuns runs) throws IOException {
-    if (disk instanceof MappedDisk mapped) {
-      mapped.visitRuns(file, runs);
-    }
   }
 
   @Override

@@ -7,14 +7,7 @@ final class Areas {
   private Areas() {}
 
   static boolean overlap(VolumeMap a, VolumeMap b) {
-    for (VolumeMap.Segment mine : a.segments()) {
-      for (VolumeMap.Segment theirs : b.segments()) {
-        if (overlap(mine, theirs)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return a.segments().stream().anyMatch(mine -> b.segments().stream().anyMatch(theirs -> overlap(mine, theirs)));
   }
 
   /** Whether a volume maps the same disk bytes twice. */
