@@ -52,7 +52,10 @@ record MountOptions(List<String> words) {
   }
 
   private static @Nullable MountFlag flag(String word) {
-    return Arrays.stream(MountFlag.values()).filter(flag -> word.equals(flag.option()) || word.equals(opposite(flag))).findFirst().orElse(null);
+    return Arrays.stream(MountFlag.values())
+        .filter(flag -> word.equals(flag.option()) || word.equals(opposite(flag)))
+        .findFirst()
+        .orElse(null);
   }
 
   private static String opposite(MountFlag flag) {

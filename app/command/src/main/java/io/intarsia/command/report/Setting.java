@@ -35,7 +35,10 @@ public enum Setting {
   }
 
   public static @Nullable Setting of(String key) {
-    return Arrays.stream(values()).filter(setting -> setting.key.equals(key)).findFirst().orElse(null);
+    return Arrays.stream(values())
+        .filter(setting -> setting.key.equals(key))
+        .findFirst()
+        .orElse(null);
   }
 
   public static List<String> keys() {

@@ -143,7 +143,10 @@ record ResponseHead(int status, Map<String, String> headers) {
   /** The state of the resumable call; null if the header is absent. */
   Turn.@Nullable State turn() {
     String state = headers.get(Turn.HEADER.toLowerCase(Locale.ROOT));
-    return Arrays.stream(Turn.State.values()).filter(each -> each.name().equals(state)).findFirst().orElse(null);
+    return Arrays.stream(Turn.State.values())
+        .filter(each -> each.name().equals(state))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Whether the server understands compressed data messages. */

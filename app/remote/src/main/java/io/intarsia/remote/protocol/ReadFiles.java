@@ -1,5 +1,6 @@
 package io.intarsia.remote.protocol;
 
+import io.intarsia.bytes.AbstractSource;
 import io.intarsia.bytes.BulkInputStream;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
@@ -117,24 +118,15 @@ public final class ReadFiles {
     }
   }
 
-  private final class File implements ByteSource {
+  private final class File extends AbstractSource {
     private final HeldFiles.Described file;
     private final Connection connection;
     private volatile Extents last = Extents.NONE;
 
     File(HeldFiles.Described file, Connection connection) {
+      super(file.description(), file.size());
       this.file = file;
       this.connection = connection;
-    }
-
-    @Override
-    public long size() {
-      return file.size();
-    }
-
-    @Override
-    public String description() {
-      return file.description();
     }
 
     @Override

@@ -30,16 +30,12 @@ final class BootSectors {
     int reserved = LittleEndian.u16(sector, 14);
     int tables = sector[16] & 0xFF;
     int media = sector[21] & 0xFF;
-    return isPowerOfTwo(bytesPerSector)
+    return Integer.bitCount(bytesPerSector) == 1
         && bytesPerSector >= 512
         && bytesPerSector <= 4096
-        && isPowerOfTwo(sectorsPerCluster)
+        && Integer.bitCount(sectorsPerCluster) == 1
         && reserved != 0
         && tables != 0
         && (media >= 0xF8 || media == 0xF0);
-  }
-
-  private static boolean isPowerOfTwo(int value) {
-    return value > 0 && (value & (value - 1)) == 0;
   }
 }

@@ -85,10 +85,8 @@ public record PushAll(
     for (MirroredImage image : images) {
       MirroredImage wanted = image.withoutVersions();
       MirroredImage other = now.get(image.name());
-      if (other == null || !wanted.equals(other.withoutVersions())) {
-        if (!adopt(wanted, false)) {
-          kept.add(image.name());
-        }
+      if ((other == null || !wanted.equals(other.withoutVersions())) && !adopt(wanted, false)) {
+        kept.add(image.name());
       }
     }
     return kept;

@@ -40,7 +40,9 @@ final class BaseMarks implements AutoCloseable {
   }
 
   static boolean areNeeded(IndexView view) {
-    return view.segments().stream().flatMap(segment -> segment.packs().stream()).anyMatch(pack -> pack.kind() == PackLayout.DEPENDENT);
+    return view.segments().stream()
+        .flatMap(segment -> segment.packs().stream())
+        .anyMatch(pack -> pack.kind() == PackLayout.DEPENDENT);
   }
 
   /**

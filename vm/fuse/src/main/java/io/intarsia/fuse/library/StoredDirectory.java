@@ -14,11 +14,6 @@ record StoredDirectory(FileTree tree, TreeDirectory directory, long place) imple
   private static final int MAX_NAME_BYTES = 1024;
 
   @Override
-  public boolean isChanging() {
-    return false;
-  }
-
-  @Override
   public @Nullable Entry find(byte[] name) throws IOException {
     TreeEntry entry = directory.find(name);
     return entry == null ? null : entry(entry);

@@ -17,7 +17,9 @@ public interface Directory {
     boolean entry(Entry entry) throws IOException;
   }
 
-  boolean isChanging();
+  default boolean isChanging() {
+    return false;
+  }
 
   @Nullable Entry find(byte[] name) throws IOException;
 

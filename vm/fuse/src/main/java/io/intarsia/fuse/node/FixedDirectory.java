@@ -18,11 +18,6 @@ public final class FixedDirectory implements Directory {
   }
 
   @Override
-  public boolean isChanging() {
-    return false;
-  }
-
-  @Override
   public @Nullable Entry find(byte[] name) {
     for (Entry entry : entries) {
       if (Arrays.equals(entry.name(), name)) {

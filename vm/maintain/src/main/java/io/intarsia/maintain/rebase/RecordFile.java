@@ -33,7 +33,10 @@ enum RecordFile {
 
   /** The kind of file that a path is, or null. */
   static @Nullable RecordFile of(String path) {
-    return Arrays.stream(values()).filter(each -> each.paths.matcher(path).matches()).findFirst().orElse(null);
+    return Arrays.stream(values())
+        .filter(each -> each.paths.matcher(path).matches())
+        .findFirst()
+        .orElse(null);
   }
 
   /** Merges record by record; {@code prefersTheirs} decides conflicts. */

@@ -59,8 +59,8 @@ record BootSector(
     int reserved = LittleEndian.u16(b, BPB_RESERVED_SECTORS);
     int fats = b[BPB_NUMBER_OF_FATS] & 0xFF;
     int media = b[BPB_MEDIA] & 0xFF;
-    check(where, isPowerOfTwo(sector) && sector >= 512 && sector <= 4096, "sector size");
-    check(where, isPowerOfTwo(perCluster), "cluster size");
+    check(where, Integer.bitCount(sector) == 1 && sector >= 512 && sector <= 4096, "sector size");
+    check(where, Integer.bitCount(perCluster) == 1, "cluster size");
     check(where, reserved > 0, "reserved sectors");
     check(where, fats > 0, "number of FATs");
     check(where, media >= 0xF8 || media == 0xF0, "media");
@@ -148,10 +148,6 @@ record BootSector(
   /** The end of the last cluster. */
   long end() {
     return dataOffset + (long) clusters * clusterBytes;
-  }
-
-  private static boolean isPowerOfTwo(int value) {
-    return value > 0 && (value & (value - 1)) == 0;
   }
 
   private static void check(String where, boolean good, String what) throws IOException {

@@ -77,7 +77,7 @@ record FileRecord(Volume volume, long number, boolean isDirectory, List<Attribut
     return attributes;
   }
 
-  private static @Nullable Attribute find(List<Attribute> attributes, int type, byte[] name) {
+  static @Nullable Attribute find(List<Attribute> attributes, int type, byte[] name) {
     for (Attribute attribute : attributes) {
       if (attribute.is(type, name)) {
         return attribute;

@@ -43,7 +43,7 @@ final class Mft {
     byte[] record = new byte[volume.boot().recordSize()];
     boolean mirrored = readFirst(volume, record) != null;
     List<Attribute> attributes = FileRecord.attributesOf(volume, record, RECORD_MFT);
-    Attribute data = first(attributes, TYPE_DATA);
+    Attribute data = FileRecord.find(attributes, TYPE_DATA, Attribute.NO_NAME);
     if (data == null || data.isResident()) {
       throw volume.malformed("$MFT: its first record has no runs");
     }
@@ -52,7 +52,7 @@ final class Mft {
     runs.append(data);
     Mft mft = new Mft(volume, runs, contentOf(volume, runs, data));
     mft.mirrorUsed = mirrored;
-    Attribute list = first(attributes, TYPE_ATTRIBUTE_LIST);
+    Attribute list = FileRecord.find(attributes, TYPE_ATTRIBUTE_LIST, Attribute.NO_NAME);
     if (list != null) {
       mft.extend(list, data);
     }
@@ -83,15 +83,6 @@ final class Mft {
     }
     volume.pages().read(place, record, 0, record.length);
     return Fixups.apply(record, MAGIC_FILE);
-  }
-
-  private static @Nullable Attribute first(List<Attribute> attributes, int type) {
-    for (Attribute attribute : attributes) {
-      if (attribute.is(type, Attribute.NO_NAME)) {
-        return attribute;
-      }
-    }
-    return null;
   }
 
   private static ByteSource contentOf(Volume volume, Runs runs, Attribute data) {

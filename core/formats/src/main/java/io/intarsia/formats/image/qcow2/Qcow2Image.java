@@ -1,12 +1,12 @@
 package io.intarsia.formats.image.qcow2;
 
-import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.ArrayList;

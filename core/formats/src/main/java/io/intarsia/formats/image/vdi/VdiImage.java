@@ -1,7 +1,7 @@
 package io.intarsia.formats.image.vdi;
 
-import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.List;
@@ -13,7 +13,11 @@ public final class VdiImage extends ContainerImage {
   private final VdiHeader header;
 
   private VdiImage(ByteSource file, VdiHeader header) {
-    super(FORMAT, file, new MappedDisk(file.description() + " > disk", header.diskSize(), new VdiMap(file, header), null));
+    super(
+        FORMAT,
+        file,
+        new MappedDisk(
+            file.description() + " > disk", header.diskSize(), new VdiMap(file, header), null));
     this.header = header;
   }
 

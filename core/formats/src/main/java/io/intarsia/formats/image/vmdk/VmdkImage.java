@@ -1,6 +1,5 @@
 package io.intarsia.formats.image.vmdk;
 
-import io.intarsia.formats.image.mapped.ContainerImage;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
@@ -8,6 +7,7 @@ import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
+import io.intarsia.formats.image.mapped.ContainerImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

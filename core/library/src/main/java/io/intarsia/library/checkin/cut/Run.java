@@ -22,7 +22,7 @@ public sealed interface Run {
   }
 
   /** A hole of a content; begins and ends as a {@link ContentRun} does. */
-  record ContentHole(int content, long offset, long length) implements Run {  }
+  record ContentHole(int content, long offset, long length) implements Run {}
 
   /** A skeleton range at offset {@code disk}, chunked on a grid. */
   record GapRun(long disk, int length, Grid grid) implements Run {
@@ -33,7 +33,7 @@ public sealed interface Run {
   }
 
   /** A hole of the skeleton. */
-  record GapHole(long disk, long length) implements Run {  }
+  record GapHole(long disk, long length) implements Run {}
 
   /**
    * A skeleton range where another version had a chunk. If the data still matches that chunk, its
@@ -52,17 +52,17 @@ public sealed interface Run {
   }
 
   /** A content that the stored disk has as a whole. */
-  record KnownContent(int content, ContentId id) implements Run {  }
+  record KnownContent(int content, ContentId id) implements Run {}
 
   /** Stored chunks of a content, aligned like a {@link ContentRun}. */
   record KnownChunks(int content, long offset, long length, List<Fingerprint> chunks)
-      implements Run {  }
+      implements Run {}
 
   /** Skeleton that is the same as on the stored disk, and is taken from there. */
-  record KnownGap(long disk, long length) implements Run {  }
+  record KnownGap(long disk, long length) implements Run {}
 
   /** Whole segments of the stored disk's map that are reused unchanged. */
-  record KeptSegments(long disk, long length) implements Run {  }
+  record KeptSegments(long disk, long length) implements Run {}
 
   /** Chunk boundaries every {@code cell} bytes, one of which is at disk offset {@code base}. */
   record Grid(long base, int cell) {

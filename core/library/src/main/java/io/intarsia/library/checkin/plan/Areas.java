@@ -7,7 +7,8 @@ final class Areas {
   private Areas() {}
 
   static boolean overlap(VolumeMap a, VolumeMap b) {
-    return a.segments().stream().anyMatch(mine -> b.segments().stream().anyMatch(theirs -> overlap(mine, theirs)));
+    return a.segments().stream()
+        .anyMatch(mine -> b.segments().stream().anyMatch(theirs -> overlap(mine, theirs)));
   }
 
   /** Whether a volume maps the same disk bytes twice. */
