@@ -193,7 +193,7 @@ class CacheTest {
       OutputStream nowhere = OutputStream.nullOutputStream();
       anna.contents().send(id, firstChunk(noise(1)), nowhere);
       assertThatThrownBy(() -> anna.contents().send(id, firstChunk(noise(2)), nowhere))
-          .hasMessageContaining("does not belong to any of the specified versions");
+          .hasMessageContaining("not part of the specified versions");
     }
   }
 

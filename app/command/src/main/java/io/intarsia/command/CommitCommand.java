@@ -17,7 +17,7 @@ public class CommitCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to add the version to. Default: the image of the version that backs LIVE.");
+          "The image to add the version to. Default: the image that LIVE was cloned from or last committed to.");
   protected final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version.");
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();

@@ -30,7 +30,7 @@ final class ConfigCommand extends LibraryCommand {
         program,
         "config",
         "Show or change the store's settings.",
-        "Changes to sizes and to the compression level apply only to new data. Existing data"
+        "Changes to frame.size, pack.size and compression.level apply only to new data; old data"
             + " is not rewritten.");
     examples(
         "intarsia config", "intarsia config compression.level 6", "intarsia config gc.auto 20%");

@@ -54,7 +54,7 @@ record DefaultStore(Path location, @Nullable String source) {
     Path parent = location.getParent();
     if (source != null && !source.startsWith("$") && parent != null && Files.notExists(parent)) {
       throw new IOException(
-          source + " names a store in " + parent + ", which is missing; mount or create it");
+          parent + " does not exist, but " + source + " puts the store there; mount or create it");
     }
   }
 

@@ -58,8 +58,8 @@ final class PictureCommand extends Command {
   PictureCommand(Intarsia program) {
     super(
         "picture",
-        "Let a server reconstruct a picture without seeing it.",
-        "'keygen' creates a key, and 'sense' uses it to take compressed samples of a"
+        "Have an untrusted server decode a photo without seeing it.",
+        "'keygen' creates a key, and 'sense' uses it to take scrambled, compressed samples of a"
             + " picture. 'solve' does the reconstruction; it runs on the server and needs neither"
             + " the key nor a store. 'recover' verifies the server's answer and writes the"
             + " picture.",

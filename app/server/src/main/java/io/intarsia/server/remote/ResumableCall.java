@@ -300,7 +300,7 @@ final class ResumableCall {
 
   private void requireLast(int thisAttempt) throws EOFException {
     if (attempt != thisAttempt) {
-      throw new EOFException("the client has resent the request");
+      throw new EOFException("request canceled because the client sent it again");
     }
   }
 
@@ -350,7 +350,7 @@ final class ResumableCall {
       requireLast(thisAttempt);
       ByteArrayOutputStream own = answer;
       if (own == null) {
-        throw new EOFException("the client has resent the request");
+        throw new EOFException("request canceled because the client sent it again");
       }
       if (answered != null) {
         return own;

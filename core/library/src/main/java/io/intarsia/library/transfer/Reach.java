@@ -52,7 +52,7 @@ public final class Reach {
     for (Fingerprint name : asked) {
       if (!has(name)) {
         throw new LibraryException(
-            "a requested fingerprint does not belong to any of the specified versions");
+            "the client requested data that is not part of the specified versions");
       }
     }
   }

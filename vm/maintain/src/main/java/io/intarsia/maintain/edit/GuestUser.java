@@ -41,7 +41,7 @@ record GuestUser(int uid, int gid, String home) {
   static Path file(Path root, String path) throws LibraryException {
     Path file = InsidePath.file(root, path);
     if (file == null) {
-      throw new LibraryException(path + " is missing in the image, or is not a regular file");
+      throw new LibraryException(path + " is missing from the image, or is not a regular file");
     }
     return file;
   }

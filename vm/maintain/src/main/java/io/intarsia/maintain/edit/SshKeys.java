@@ -99,7 +99,11 @@ public record SshKeys(String user, List<String> lines) implements Login {
     Path home = InsidePath.linkedDirectory(root, account.home());
     if (home == null) {
       throw new LibraryException(
-          "the home directory of '" + user + "', " + account.home() + ", is missing in the image");
+          "the home directory of '"
+              + user
+              + "', "
+              + account.home()
+              + ", is missing from the image");
     }
     int owner = attribute(home, "uid");
     // Debian's sshd accepts a home that the user's own group can write to.

@@ -109,7 +109,7 @@ final class VolumeDescriptors {
 
   byte[] logical() throws MalformedException {
     if (logical == null) {
-      throw new MalformedException(source.description(), "no logical volume descriptor");
+      throw new MalformedException(source.description(), "no UDF logical volume descriptor");
     }
     return logical;
   }
