@@ -82,7 +82,7 @@ class DefaultStoreTest {
 
     assertThat(run("backup", "--all", "--connect", "test:///default").err())
         .contains("no store in " + store);
-    assertThat(run("checkin", disk, "disk").err()).contains("mnt, which is missing");
+    assertThat(run("checkin", disk, "disk").err()).contains("mnt does not exist");
     Files.createDirectory(home.resolve("mnt"));
     assertThat(run("checkin", disk, "disk").err()).contains("created a store in " + store);
     assertThat(run("checkin", disk, "disk").err()).doesNotContain("created");
