@@ -25,8 +25,8 @@ final class DeployCommand extends LibraryCommand {
           "--cache",
           "DIR",
           "A directory that contains previously deployed disks or data from 'cache fill'."
-              + " Data is copied from the cache or from the most similar of these disks where"
-              + " possible, instead of being read from the store.");
+              + " Where possible, data is copied from these local files instead of being"
+              + " read from the store.");
   private final Argument<String> disk =
       option(
           "--disk",

@@ -37,12 +37,12 @@ final class ListCommand extends LibraryCommand {
     super(
         program,
         "list",
-        "List the images in the library.",
+        "List the images in the store.",
         "SIZE is the size of the default version's disks. EXCLUSIVE and SHARED are the"
             + " space that the image takes in the store; see 'intarsia help stats'. Only"
             + " administrators see these two columns. In a large store that has changed since"
             + " the last 'stats', the values are estimates, marked with ~.",
-        "Versions that 'verify' or 'repair' found to be damaged are marked.");
+        "The list also shows which versions 'verify' or 'repair' found to be damaged.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }
 

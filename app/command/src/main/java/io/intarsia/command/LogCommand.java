@@ -35,7 +35,7 @@ final class LogCommand extends LibraryCommand {
     super(
         program,
         "log",
-        "Show who changed what in the library.",
+        "Show who changed what in the store.",
         "Changes are listed oldest first. A '-' means that an older release did not record"
             + " the user or time.");
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");

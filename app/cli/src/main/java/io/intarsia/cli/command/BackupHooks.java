@@ -64,7 +64,8 @@ record BackupHooks(@Nullable String pre, @Nullable String post, Map<String, Stri
     Process process = shell.redirectError(Redirect.INHERIT).start();
     try {
       if (process.waitFor() != 0) {
-        throw new LibraryException(option + " exited with status " + process.exitValue());
+        throw new LibraryException(
+            "the " + option + " hook exited with status " + process.exitValue());
       }
     } catch (InterruptedException e) {
       process.descendants().forEach(ProcessHandle::destroy);

@@ -100,7 +100,7 @@ final class MountCommand extends LibraryCommand {
     super(
         program,
         "mount",
-        "Mount the library, or the files of one version.",
+        "Mount all images, or the files of one version.",
         "The command runs until the"
             + " directory is unmounted with 'intarsia umount' or you press Ctrl-C.",
         "When the whole library is mounted, images/NAME/VERSION/disk.raw is the disk of a"

@@ -36,7 +36,7 @@ final class NbdCommand extends LibraryCommand {
           text -> text,
           "A disk to export: NAME or NAME@V for a read-only version, or live/NAME for a"
               + " writable live image.",
-          "Default: everything in the library.");
+          "Default: everything in the store.");
   private final Argument<ListenAddress> listen =
       option(
           "--listen",

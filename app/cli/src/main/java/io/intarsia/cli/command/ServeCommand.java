@@ -108,7 +108,7 @@ final class ServeCommand extends LibraryCommand {
     super(
         program,
         "serve",
-        "Serve the library to other users, with a web UI and an HTTP API.",
+        "Serve the store to other users, with a web UI and an HTTP API.",
         "Each user has their own permissions and needs no access to the store's files or"
             + " key. Local users connect with --store unix:PATH; anyone who can access the"
             + " socket's directory can connect.",

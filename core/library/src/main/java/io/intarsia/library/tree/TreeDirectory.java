@@ -104,7 +104,7 @@ public final class TreeDirectory {
       return entries.list();
     }
     throw new InvalidObjectException(
-        "invalid directory listing: a part is nested or has too many entries");
+        "invalid directory listing: one of its parts has further parts, or too many entries");
   }
 
   private TreeEntry entry(DirectoryEntry entry, int position) throws IOException {

@@ -71,7 +71,7 @@ final class KeyCopies {
       if (storeId != null && !Arrays.equals(storeId, file.storeId())) {
         throw new DamagedException(
             name,
-            "its id does not match the file 'store': one of the two files belongs to another store");
+            "its ID differs from the one in the store header; the two files come from different stores");
       }
       return file;
     } catch (StoreException e) {
