@@ -101,6 +101,8 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       Files.write(new Undo(warnings).createFile(tpm.state()), state, StandardOpenOption.SYNC);
     } else if (domain.first("devices/tpm") != null) {
       warnings.accept("the TPM is left unchanged: the backup has no matching TPM state");
+    } else if (stored != null) {
+      warnings.accept("the TPM state in the backup is not restored: the VM no longer has a TPM");
     }
   }
 }

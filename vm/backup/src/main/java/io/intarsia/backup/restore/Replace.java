@@ -86,6 +86,8 @@ public record Replace(
         new ImageReference(target.summary().image(), target.summary().version());
     StoredMachine machine = Restore.machine(library, target);
     List<String> stored = machine.disks().stream().map(StoredMachine.Disk::target).toList();
+    DiskLayout.requireSameTargets(
+        Xml.parse(machine.definition()), domain, disks(record).isEmpty() ? stored : disks(record));
     Map<String, HostImage> images =
         new ReplacedDisks(virsh, domain, progress::note).choose(stored, disks(record));
     List<ImagePatch> patches = new ArrayList<>();
