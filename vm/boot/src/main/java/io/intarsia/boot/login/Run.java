@@ -120,6 +120,8 @@ public final class Run {
     if (request.userData() != null) {
       hints.accept("waiting for cloud-init to finish");
       if (ssh.runQuietly("cloud-init status --wait") == 1) {
+        // That returns at the first error, although the later stages still run.
+        ssh.runQuietly("while systemctl list-jobs | grep -q cloud-final; do sleep 1; done");
         notes.accept("cloud-init has failed; see /var/log/cloud-init-output.log in the guest");
       }
     }
