@@ -69,4 +69,4 @@ expect 0 Name= $command cat saved:/etc/systemd/network/10-cloud-init-enp1s0.netw
 expect 0 passed $command test-boot saved
 expect 1 "fstab\|emergency" $command test-boot bad-fstab
 expect 1 "no bootable device" $command test-boot no-loader
-[ "$($command live --json | grep -o '"name"' | wc -l)" = 1 ] || fail "a clone was left behind"
+[ "$($command live --json | grep -o '"live"' | wc -l)" = 1 ] || fail "a clone was left behind"

@@ -109,7 +109,7 @@ class KeyFilesTest {
     assertThatThrownBy(() -> open(Access.READ))
         .isInstanceOf(DamagedException.class)
         .hasMessageContaining("keys is damaged")
-        .hasMessageContaining("file 'store'");
+        .hasMessageContaining("the store header");
   }
 
   @Test
