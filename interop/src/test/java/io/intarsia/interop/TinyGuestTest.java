@@ -91,7 +91,7 @@ class TinyGuestTest {
     assertThat(cli.json("live")).hasSize(1);
   }
 
-  /** The guest resets itself again and again. A stand-in for ssh logs in, and then hangs. */
+  /** The guest resets itself again and again. A mock ssh logs in, and then hangs. */
   @Test
   @Tag("daemon")
   void aRebootEndsTheSession() throws Exception {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Named pipes stand in for ssh here; interop/ssh.sh uses a real sshd. */
+/** Named pipes replace ssh here; interop/ssh.sh uses a real sshd. */
 class SshStoreTest {
   @TempDir Path home;
 
