@@ -5,22 +5,26 @@ import java.util.List;
 
 /** Several disks as one sequence of bytes, one after the other. Closing it leaves them open. */
 public final class JoinedDisks implements ByteSource {
+  private final String description;
   private final List<ByteSource> disks;
   private final long[] ends;
 
-  private JoinedDisks(List<ByteSource> disks) {
+  /** The disks may be empty, and total less than 2^63 bytes. */
+  public JoinedDisks(String description, List<ByteSource> disks) {
+    this.description = description;
     this.disks = List.copyOf(disks);
     this.ends = new long[disks.size()];
     long end = 0;
     for (int i = 0; i < ends.length; i++) {
-      end += disks.get(i).size();
+      end = Math.addExact(end, disks.get(i).size());
       ends[i] = end;
     }
   }
 
   /** Joins disks; one disk is itself. */
   public static ByteSource of(List<ByteSource> disks) {
-    return disks.size() == 1 ? disks.getFirst() : new JoinedDisks(disks);
+    String name = disks.isEmpty() ? "no disks" : disks.getFirst().description() + " and others";
+    return disks.size() == 1 ? disks.getFirst() : new JoinedDisks(name, disks);
   }
 
   @Override
@@ -30,7 +34,7 @@ public final class JoinedDisks implements ByteSource {
 
   @Override
   public String description() {
-    return disks.isEmpty() ? "no disks" : disks.getFirst().description() + " and others";
+    return description;
   }
 
   @Override
@@ -73,11 +77,7 @@ public final class JoinedDisks implements ByteSource {
 
   /** The index of the disk that holds the byte; the number of disks if it is past the end. */
   private int diskAt(long offset) {
-    int disk = 0;
-    while (disk < ends.length && ends[disk] <= offset) {
-      disk++;
-    }
-    return disk;
+    return BinarySearch.first(0, ends.length, disk -> ends[disk] > offset);
   }
 
   private long start(int disk) {

@@ -108,6 +108,8 @@ import io.intarsia.library.similarity.SharedBytes;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.space.StoredSpace;
+import io.intarsia.library.stable.KeptValues;
+import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.transfer.LocalTransfer;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.tree.OpenTrees;
@@ -147,12 +149,18 @@ import org.jspecify.annotations.Nullable;
 
 /** A library whose store this process accesses directly. */
 final class LocalLibrary
-    implements Library, SpaceService.Provider, RecoveryService.Provider, VersionNotes {
+    implements Library,
+        SpaceService.Provider,
+        RecoveryService.Provider,
+        StableFiles.Provider,
+        VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
+  private final StableFiles stableFiles;
 
   LocalLibrary(Workspace first) {
     this.workspaces = new Workspaces(first);
+    this.stableFiles = new StableFiles(workspaces, openDisks);
   }
 
   ServiceFiles serviceFiles() throws NotAllowedException {
@@ -319,6 +327,11 @@ final class LocalLibrary
   @Override
   public SpaceService space() {
     return new StoredSpace(workspaces);
+  }
+
+  @Override
+  public StableFiles stableFiles() {
+    return stableFiles;
   }
 
   @Override
@@ -641,6 +654,8 @@ final class LocalLibrary
       workspace.rights().require(AccessRight.WRITE, found.image());
       Quarantine.prepare(workspace);
       CheckInResult result = new Reindex(workspace, found, progress).run();
+      KeptValues.copy(
+          workspace, Fingerprint.read(found.version().manifest(), 0).toHex(), result.id());
       new VersionSoftware(workspace).of(find(workspace, image));
       return result;
     });
@@ -846,6 +861,8 @@ final class LocalLibrary
 
   @Override
   public void close() throws IOException {
-    workspaces.close();
+    try (workspaces) {
+      openDisks.stopLingering();
+    }
   }
 }

@@ -12,10 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-final class AttachmentBytes {
+public final class AttachmentBytes {
   private AttachmentBytes() {}
 
-  static List<Attachment> of(Workspace workspace, StoredImage image) throws IOException {
+  public static List<Attachment> of(Workspace workspace, StoredImage image) throws IOException {
     List<Attachment> attachments = new ArrayList<>();
     FileSystemManifest tree = image.attachments();
     if (tree != null) {

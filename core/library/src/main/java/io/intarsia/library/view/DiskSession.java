@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,7 @@ public final class DiskSession {
   private Set<Use> ofRemoved = Set.of();
 
   private @Nullable RenewedReader reader;
+  private final AtomicReference<@Nullable Use> lingering = new AtomicReference<>();
 
   public DiskSession() {
     this(MINUTE);
@@ -126,6 +130,20 @@ public final class DiskSession {
     return use;
   }
 
+  /** Keeps the session and its frames for some seconds, for clients that send many small ranges. */
+  public void linger(Workspace library) throws IOException {
+    Use use = enter(library);
+    use.readsWhatIsKept();
+    stopLingering();
+    lingering.set(use);
+    CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS)
+        .execute(new FutureTask<>(() -> leave(use)));
+  }
+
+  public void stopLingering() throws IOException {
+    leave(lingering.getAndSet(null));
+  }
+
   /** A reader for a task, which keeps frames where {@link #ofOneTask} does. */
   public static ChunkReader readerOfTask(Store store) {
     return store.reader(TASK_FRAMES);
@@ -155,7 +173,7 @@ public final class DiskSession {
     }
   }
 
-  private void leave(Use use) throws IOException {
+  private boolean leave(@Nullable Use use) throws IOException {
     RenewedReader last = null;
     synchronized (this) {
       if (uses.remove(use) && uses.isEmpty()) {
@@ -170,6 +188,7 @@ public final class DiskSession {
         FRAMES.clear();
       }
     }
+    return last != null;
   }
 
   private void keepRenewing(RenewedReader mine, Workspace own, IndexTrace first, GcSignal begun) {

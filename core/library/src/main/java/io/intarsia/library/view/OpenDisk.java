@@ -23,6 +23,9 @@ import java.util.concurrent.locks.StampedLock;
  * #close} waits for reads in other threads; later reads throw {@link ClosedChannelException}.
  */
 public final class OpenDisk extends ForwardingSource {
+  /** The disk number that stands for the original image file when a version is opened by ID. */
+  public static final int ORIGINAL_FILE = Integer.MIN_VALUE;
+
   private static final int SHOWN_DIGITS = 12;
 
   private final ByteSource bytes;
@@ -79,7 +82,10 @@ public final class OpenDisk extends ForwardingSource {
             throw VersionFinder.missing(manifest);
           }
           VersionFinder.requireReadable(library, manifest);
-          return bytes("version " + id.substring(0, SHOWN_DIGITS), manifest, number, opened);
+          String name = "version " + id.substring(0, SHOWN_DIGITS);
+          return number == ORIGINAL_FILE
+              ? file(name, manifest, opened)
+              : bytes(name, manifest, number, opened);
         });
   }
 

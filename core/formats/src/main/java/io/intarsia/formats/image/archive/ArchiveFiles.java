@@ -1,10 +1,10 @@
 package io.intarsia.formats.image.archive;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.FileReferences;
-import io.intarsia.formats.image.mapped.JoinedDisk;
 import java.io.IOException;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
         pieces.add(part.open());
       }
     }
-    return new Backing(new JoinedDisk(where + " > " + name, pieces), this);
+    return new Backing(new JoinedDisks(where + " > " + name, pieces), this);
   }
 
   /** The members that hold a file: none, one, or OVF chunks such as {@code disk.vmdk.000000000}. */

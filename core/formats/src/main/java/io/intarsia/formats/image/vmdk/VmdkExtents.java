@@ -1,11 +1,11 @@
 package io.intarsia.formats.image.vmdk;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.JoinedDisks;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
-import io.intarsia.formats.image.mapped.JoinedDisk;
 import io.intarsia.formats.image.mapped.ZeroDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -98,7 +98,7 @@ final class VmdkExtents implements AutoCloseable {
     if (parts.isEmpty()) {
       throw new MalformedException(description, "the VMDK descriptor lists no extents");
     }
-    return parts.size() == 1 ? parts.getFirst() : new JoinedDisk(description + " > disk", parts);
+    return parts.size() == 1 ? parts.getFirst() : new JoinedDisks(description + " > disk", parts);
   }
 
   boolean redundantUsed() {
