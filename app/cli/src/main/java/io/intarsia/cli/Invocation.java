@@ -4,10 +4,10 @@ import io.intarsia.cli.command.ProgramCommands;
 import io.intarsia.cli.command.StoreLocator;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Streams;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.library.reference.NearestName;
 import java.io.OutputStream;
@@ -48,7 +48,7 @@ final class Invocation {
     line.setErr(writer(streams.err()));
     line.setExpandAtFiles(false);
     line.setAllowSubcommandsAsOptionParameters(true); // as in --key-file key
-    line.registerConverter(Path.class, Invocation::path);
+    line.registerConverter(Path.class, text -> Converters.parsed(() -> HostFiles.path(text)));
     line.setExecutionStrategy(new Execution(program));
     line.setParameterExceptionHandler((e, words) -> wrongUsage(e, streams));
     line.setExecutionExceptionHandler((e, command, parsed) ->
@@ -57,14 +57,6 @@ final class Invocation {
             : Failures.report(e, streams));
     line.setExitCodeExceptionMapper(e -> ExitStatus.FAILED);
     return line;
-  }
-
-  private static Path path(String text) {
-    try {
-      return HostFiles.path(text);
-    } catch (LibraryException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
   }
 
   private static PrintWriter writer(OutputStream out) {

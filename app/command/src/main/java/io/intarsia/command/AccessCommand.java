@@ -4,7 +4,6 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
@@ -25,9 +24,7 @@ final class AccessCommand extends LibraryCommand {
               .auxiliaryTypes(AccessGrant.class)
               .converters(AccessCommand::grant));
   private final Argument<List<String>> revoked =
-      options(
-          described("--revoke", "WHO", "Revoke all permissions of a user or group. Repeatable.")
-              .auxiliaryTypes(String.class));
+      options("--revoke", "WHO", "Revoke all permissions of a user or group. Repeatable.");
   private final Argument<String> owner =
       option("--owner", "USER", "Transfer ownership to USER. The owner has all permissions.");
 
@@ -70,28 +67,27 @@ final class AccessCommand extends LibraryCommand {
     }
     // Read this first: after a change of owner, the image may be invisible to this user.
     ImageSummary image = library.image(name.get());
-    String ownerNow = image.owner();
     if (!owner.isAbsent()) {
       library.setOwner(name.get(), owner.get());
-      ownerNow = owner.get();
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", image.name()).put("owner", ownerNow);
-        ImageText.access(json, image.details());
-        json.endObject();
-      }
-      return ExitStatus.DONE;
-    }
+    String ownerNow = owner.orElse(image.owner());
+    printResult(
+        json -> {
+          json.object().put("image", image.name()).put("owner", ownerNow);
+          ImageText.access(json, image.details());
+          json.endObject();
+        },
+        text -> text(text, ownerNow, image));
+    return ExitStatus.DONE;
+  }
+
+  private static void text(TextOutput text, String owner, ImageSummary image) throws IOException {
     List<String[]> rows = new ArrayList<>();
     rows.add(new String[] {"WHO", "PERMISSION"});
-    rows.add(new String[] {ownerNow, "owner"});
+    rows.add(new String[] {owner, "owner"});
     for (Map.Entry<String, AccessRight> entry : image.details().access().entrySet()) {
       rows.add(new String[] {entry.getKey(), ImageText.right(entry.getValue())});
     }
-    try (TextOutput text = text()) {
-      text.table(rows, "ll");
-    }
-    return ExitStatus.DONE;
+    text.table(rows, "ll");
   }
 }

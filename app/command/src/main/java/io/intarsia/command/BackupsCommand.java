@@ -2,8 +2,8 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.BackupsReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
@@ -29,7 +29,7 @@ final class BackupsCommand extends LibraryCommand {
       option(
           "--next-to-boot",
           "P",
-          VerifyCommand::percentage,
+          Converters.percentage(100),
           "Select the P percent of VMs that have gone longest without a boot test, plus"
               + " those whose test failed. Print the last good backup of each as NAME@V.");
 
@@ -46,12 +46,10 @@ final class BackupsCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (!forget.isAbsent() && !maxAge.isAbsent()) {
-      throw program.wrongUsage("--max-age cannot be used with --forget");
-    }
-    if (!next.isAbsent() && (!forget.isAbsent() || !maxAge.isAbsent() || program.json())) {
-      throw program.wrongUsage("--next-to-boot cannot be used with --forget, --max-age or --json");
-    }
+    refuseIf(!forget.isAbsent() && !maxAge.isAbsent(), "--max-age cannot be used with --forget");
+    refuseIf(
+        !next.isAbsent() && (!forget.isAbsent() || !maxAge.isAbsent() || program.json()),
+        "--next-to-boot cannot be used with --forget, --max-age or --json");
   }
 
   @Override
@@ -86,15 +84,7 @@ final class BackupsCommand extends LibraryCommand {
   private int list(List<BackupStatus> vms) throws IOException {
     Duration limit = maxAge.orElse(BackupStatus.USUAL_MAX_AGE);
     BackupsReport report = new BackupsReport(vms, limit);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        report.json(json);
-      }
-    } else if (!vms.isEmpty()) {
-      try (TextOutput text = text()) {
-        report.text(text);
-      }
-    }
+    printResult(report::json, report::text);
     if (vms.isEmpty()) {
       program.note("no VM has been backed up to this store; run 'intarsia backup --all'");
       return ExitStatus.FAILED;
@@ -108,15 +98,9 @@ final class BackupsCommand extends LibraryCommand {
 
   private int forget(Library library, String vm) throws IOException {
     library.backups().forget(vm);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("vm", vm).endObject();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        text.line("forgot " + MessageLine.of(vm) + "; its backups are kept");
-      }
-    }
+    printResult(
+        json -> json.object().put("vm", vm).endObject(),
+        text -> text.line("forgot " + MessageLine.of(vm) + "; its backups are kept"));
     return ExitStatus.DONE;
   }
 }

@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
 import io.intarsia.command.terminal.JsonOutput;
@@ -12,8 +13,6 @@ import io.intarsia.library.cache.CacheResult;
 import io.intarsia.library.cache.NearShare;
 import io.intarsia.library.reference.LocalPath;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 
 final class CacheCommand extends LibraryCommand {
   private final Argument<Action> action = parameter("fill", Action.class, "The action to perform.");
@@ -49,9 +48,7 @@ final class CacheCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (size.isAbsent()) {
-      throw program.wrongUsage("specify how much to prefetch, as in --size 10GiB");
-    }
+    refuseIf(size.isAbsent(), "specify how much to prefetch, as in --size 10GiB");
   }
 
   @Override
@@ -62,6 +59,7 @@ final class CacheCommand extends LibraryCommand {
   }
 
   private int fill(Library library) throws IOException {
+
     String named = directory.orNull();
     CacheResult result =
         library.fillCache(
@@ -75,56 +73,47 @@ final class CacheCommand extends LibraryCommand {
               + Sizes.text(result.sizeBytes())
               + ") can be filled; enlarge the cache with local.cache-size or 'node --cache-size'");
     }
-    if (program.json()) {
-      printJson(result);
-    } else {
-      printText(result);
-    }
+    printReport(json -> json(json, result), text -> text(text, result));
     return ExitStatus.DONE;
   }
 
-  private void printJson(CacheResult result) throws IOException {
-    try (JsonOutput json = json()) {
+  private static void json(JsonOutput json, CacheResult result) {
+    json.object()
+        .put("sizeBytes", result.sizeBytes())
+        .put("filledBytes", result.filledBytes())
+        .put("fetchedBytes", result.fetchedBytes())
+        .putSeconds("seconds", result.seconds());
+    json.array("images");
+    for (NearShare image : result.images()) {
       json.object()
-          .put("sizeBytes", result.sizeBytes())
-          .put("filledBytes", result.filledBytes())
-          .put("fetchedBytes", result.fetchedBytes())
-          .putSeconds("seconds", result.seconds());
-      json.array("images");
-      for (NearShare image : result.images()) {
-        json.object()
-            .put("version", image.version())
-            .put("dataBytes", image.dataBytes())
-            .put("nearBytes", image.nearBytes())
-            .endObject();
-      }
-      json.endArray().endObject();
+          .put("version", image.version())
+          .put("dataBytes", image.dataBytes())
+          .put("nearBytes", image.nearBytes())
+          .endObject();
     }
+    json.endArray().endObject();
   }
 
-  private void printText(CacheResult result) throws IOException {
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"VERSION", "DATA", "CACHED", "SHARE"});
-    for (NearShare image : result.images()) {
-      long data = image.dataBytes();
-      long percent = data == 0 ? 100 : (long) (100.0 * image.nearBytes() / data);
-      rows.add(
-          new String[] {
-            image.version(), Sizes.text(data), Sizes.text(image.nearBytes()), percent + "%"
-          });
+  private static void text(TextOutput text, CacheResult result) throws IOException {
+    if (!result.images().isEmpty()) {
+      new Columns<NearShare>()
+          .left("VERSION", NearShare::version)
+          .right("DATA", image -> Sizes.text(image.dataBytes()))
+          .right("CACHED", image -> Sizes.text(image.nearBytes()))
+          .right("SHARE", image -> percent(image.nearBytes(), image.dataBytes()) + "%")
+          .print(text, result.images());
     }
-    try (TextOutput text = report()) {
-      if (!result.images().isEmpty()) {
-        text.table(rows, "lrrr");
-      }
-      text.line(
-          Sizes.text(result.filledBytes())
-              + " of "
-              + Sizes.text(result.sizeBytes())
-              + " filled, "
-              + Sizes.text(result.fetchedBytes())
-              + " fetched, "
-              + Durations.text(result.seconds()));
-    }
+    text.line(
+        Sizes.text(result.filledBytes())
+            + " of "
+            + Sizes.text(result.sizeBytes())
+            + " filled, "
+            + Sizes.text(result.fetchedBytes())
+            + " fetched, "
+            + Durations.text(result.seconds()));
+  }
+
+  private static long percent(long part, long whole) {
+    return whole == 0 ? 100 : (long) (100.0 * part / whole);
   }
 }

@@ -6,8 +6,6 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Formats;
 import io.intarsia.command.terminal.HostFiles;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -108,8 +106,7 @@ public class CheckInCommand extends LibraryCommand {
           "Accept an OVA or OVF appliance even if files listed in its manifest are modified or"
               + " missing.");
 
-  private final Argument<String> message =
-      option("--message", "TEXT", "A message to store with the version.");
+  private final Argument<String> message = messageOption();
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
 
   protected final Argument<Boolean> keepFile =
@@ -141,14 +138,13 @@ public class CheckInCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (layers.get() && (!backing.isAbsent() || file.get().equals("-"))) {
-      throw program.wrongUsage("--layers cannot be used with --backing or standard input");
-    }
-    if (keepFile.get() && (freeSpace.get() == FreeSpaceOption.drop || !drop.get().isEmpty())) {
-      throw program.wrongUsage(
-          "--keep-file cannot be used with --free-space drop or --drop, because it preserves"
-              + " every byte");
-    }
+    refuseIf(
+        layers.get() && (!backing.isAbsent() || file.get().equals("-")),
+        "--layers cannot be used with --backing or standard input");
+    refuseIf(
+        keepFile.get() && (freeSpace.get() == FreeSpaceOption.drop || !drop.get().isEmpty()),
+        "--keep-file cannot be used with --free-space drop or --drop, because it preserves"
+            + " every byte");
   }
 
   @Override
@@ -205,18 +201,15 @@ public class CheckInCommand extends LibraryCommand {
       }
     }
     new DefaultVersion(library).after(made).forEach(program::note);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        CheckInReport.json(json, result, layers.get() ? chain.layers() : List.of());
-      }
-    } else {
-      try (TextOutput text = report(result.leftOut().isEmpty())) {
-        if (layers.get()) {
-          LayerReport.text(text, chain.layers(), "new");
-        }
-        CheckInReport.text(text, result);
-      }
-    }
+    printReport(
+        result.leftOut().isEmpty(),
+        json -> CheckInReport.json(json, result, layers.get() ? chain.layers() : List.of()),
+        text -> {
+          if (layers.get()) {
+            LayerReport.text(text, chain.layers(), "new");
+          }
+          CheckInReport.text(text, result);
+        });
     return ExitStatus.of(result);
   }
 

@@ -113,9 +113,7 @@ final class CheckOutCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (!backingFile.isAbsent() && backing.isAbsent()) {
-      throw program.wrongUsage("--backing-file requires --backing");
-    }
+    refuseIf(!backingFile.isAbsent() && backing.isAbsent(), "--backing-file requires --backing");
     if (original.get()) {
       checkOriginal();
       return;
@@ -134,30 +132,27 @@ final class CheckOutCommand extends LibraryCommand {
   }
 
   private void checkOutput() {
-    if (toStandardOutput() && program.json()) {
-      throw program.wrongUsage(
-          "--json cannot be used when the disk is written to standard output; specify a file");
-    }
+    refuseIf(
+        toStandardOutput() && program.json(),
+        "--json cannot be used when the disk is written to standard output; specify a file");
   }
 
   private void checkOriginal() {
-    if (layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only() || noSync.get()) {
-      throw program.wrongUsage(
-          "--original reproduces the file unchanged and cannot be combined with other checkout"
-              + " options");
-    }
+    refuseIf(
+        layers.get() || !format.isAbsent() || !disk.isAbsent() || isQcow2Only() || noSync.get(),
+        "--original reproduces the file unchanged and cannot be combined with other checkout"
+            + " options");
     checkOutput();
   }
 
   private void checkLayers() {
-    if (!backing.isAbsent()
-        || !disk.isAbsent()
-        || noSync.get()
-        || toStandardOutput()
-        || !format.orElse("qcow2").equals("qcow2")) {
-      throw program.wrongUsage(
-          "--layers writes qcow2 images into a directory and can only be combined with --compress");
-    }
+    refuseIf(
+        !backing.isAbsent()
+            || !disk.isAbsent()
+            || noSync.get()
+            || toStandardOutput()
+            || !format.orElse("qcow2").equals("qcow2"),
+        "--layers writes qcow2 images into a directory and can only be combined with --compress");
   }
 
   private String format() {
@@ -197,20 +192,16 @@ final class CheckOutCommand extends LibraryCommand {
     List<Layer> written =
         new WriteLayers(library, HostFiles.path(file.get()), compression(), program.progress())
             .write(image.get());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("virtualBytes", written.getLast().virtualBytes())
-            .put("writtenBytes", written.stream().mapToLong(Layer::bytes).sum())
-            .putSeconds("seconds", (System.nanoTime() - start) / 1e9);
-        LayerReport.json(json, written);
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = report()) {
-        LayerReport.text(text, written, "written");
-      }
-    }
+    printReport(
+        json -> {
+          json.object()
+              .put("virtualBytes", written.getLast().virtualBytes())
+              .put("writtenBytes", written.stream().mapToLong(Layer::bytes).sum())
+              .putSeconds("seconds", (System.nanoTime() - start) / 1e9);
+          LayerReport.json(json, written);
+          json.endObject();
+        },
+        text -> LayerReport.text(text, written, "written"));
     return ExitStatus.DONE;
   }
 

@@ -50,27 +50,16 @@ public class CloneCommand extends LibraryCommand {
   }
 
   @Override
-  protected void check() {
-    if (empty.get() && !live.isAbsent()) {
-      throw program.wrongUsage("--empty takes only the name of the new live image");
-    }
-    if (!empty.get() && live.isAbsent()) {
-      throw program.wrongUsage(
-          "specify the version and the new live image, as in 'clone debian vm1'");
-    }
-    if (empty.get() && size.isAbsent()) {
-      throw program.wrongUsage("--empty requires --size");
-    }
-    if (empty.get() && !disk.isAbsent()) {
-      throw program.wrongUsage("--disk cannot be used with --empty");
-    }
-    try {
-      checkName(name());
-      if (!empty.get()) {
-        ImageReference.parse(image.get());
-      }
-    } catch (LibraryException e) {
-      throw program.wrongUsage(String.valueOf(e.getMessage()));
+  protected void check() throws LibraryException {
+    refuseIf(empty.get() && !live.isAbsent(), "--empty takes only the name of the new live image");
+    refuseIf(
+        !empty.get() && live.isAbsent(),
+        "specify the version and the new live image, as in 'clone debian vm1'");
+    refuseIf(empty.get() && size.isAbsent(), "--empty requires --size");
+    refuseIf(empty.get() && !disk.isAbsent(), "--disk cannot be used with --empty");
+    checkName(name());
+    if (!empty.get()) {
+      ImageReference.parse(image.get());
     }
   }
 

@@ -183,6 +183,10 @@ public abstract class Command implements Callable<Integer> {
     return new Argument<>(add(option.type(List.class)), List.of());
   }
 
+  protected final Argument<List<String>> options(String name, String label, String... description) {
+    return options(described(name, label, description).auxiliaryTypes(String.class));
+  }
+
   /** Starts the specification of an option that takes one value. */
   protected static OptionSpec.Builder described(String name, String label, String... description) {
     return OptionSpec.builder(name)

@@ -27,6 +27,12 @@ public final class Commands {
     return this;
   }
 
+  /** Adds those of the other commands that this table does not have yet. */
+  public Commands withRemaining(Commands others) {
+    others.factories.forEach(factories::putIfAbsent);
+    return this;
+  }
+
   public List<String> names() {
     return List.copyOf(factories.keySet());
   }

@@ -18,8 +18,7 @@ public class CommitCommand extends LibraryCommand {
           "NAME",
           Converters::name,
           "The image to add the version to. Default: the image that LIVE was cloned from or last committed to.");
-  protected final Argument<String> message =
-      option("--message", "TEXT", "A message to store with the version.");
+  protected final Argument<String> message = messageOption();
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();
 
   protected CommitCommand(Intarsia program) {
@@ -33,12 +32,8 @@ public class CommitCommand extends LibraryCommand {
   }
 
   @Override
-  protected void check() {
-    try {
-      ImageReference.checkName(live.get());
-    } catch (LibraryException e) {
-      throw program.wrongUsage(String.valueOf(e.getMessage()));
-    }
+  protected void check() throws LibraryException {
+    ImageReference.checkName(live.get());
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.intarsia.command.report.ComparisonReport;
 import io.intarsia.command.report.PackageChangesReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.compare.Comparison;
@@ -68,19 +67,16 @@ final class CompareCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if ((a.get().path == null) != (b.get().path == null)) {
-      throw program.wrongUsage(
-          "specify a path for both versions, as in A:/etc B:/etc, or for neither");
-    }
-    if (Stream.of(packages, patch, stat).filter(Argument::get).count() > 1) {
-      throw program.wrongUsage("--packages, --patch and --stat are mutually exclusive");
-    }
-    if (patch.get() && program.json()) {
-      throw program.wrongUsage("--patch cannot be used with --json");
-    }
-    if (packages.get() && a.get().path != null) {
-      throw program.wrongUsage("--packages compares whole versions; omit the paths");
-    }
+    refuseIf(
+        (a.get().path == null) != (b.get().path == null),
+        "specify a path for both versions, as in A:/etc B:/etc, or for neither");
+    refuseIf(
+        Stream.of(packages, patch, stat).filter(Argument::get).count() > 1,
+        "--packages, --patch and --stat are mutually exclusive");
+    refuseIf(patch.get() && program.json(), "--patch cannot be used with --json");
+    refuseIf(
+        packages.get() && a.get().path != null,
+        "--packages compares whole versions; omit the paths");
   }
 
   @Override
@@ -110,19 +106,17 @@ final class CompareCommand extends LibraryCommand {
   }
 
   private void countLines(Library library) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        patch(library, each -> ChangedLinesReport.json(json, each));
-        json.endArray();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        ChangedLinesReport report = new ChangedLinesReport(text);
-        patch(library, report::add);
-        report.end();
-      }
-    }
+    printResult(
+        json -> {
+          json.array();
+          patch(library, each -> ChangedLinesReport.json(json, each));
+          json.endArray();
+        },
+        text -> {
+          ChangedLinesReport report = new ChangedLinesReport(text);
+          patch(library, report::add);
+          report.end();
+        });
   }
 
   private void comparePackages(Library library) throws IOException {

@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.Setting;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.NearestName;
@@ -70,25 +69,21 @@ final class ConfigCommand extends LibraryCommand {
     Setting only = setting;
     StoreSettings settings =
         only == null || value.isAbsent() ? library.settings() : change(library, only);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object();
-        for (Setting each : Setting.values()) {
-          if (only == null || only == each) {
-            if (each.isText()) {
-              json.put(each.key(), each.text(settings));
-            } else {
-              json.put(each.key(), each.value(settings));
+    printResult(
+        json -> {
+          json.object();
+          for (Setting each : Setting.values()) {
+            if (only == null || only == each) {
+              if (each.isText()) {
+                json.put(each.key(), each.text(settings));
+              } else {
+                json.put(each.key(), each.value(settings));
+              }
             }
           }
-        }
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        print(text, settings);
-      }
-    }
+          json.endObject();
+        },
+        text -> print(text, settings));
     return ExitStatus.DONE;
   }
 

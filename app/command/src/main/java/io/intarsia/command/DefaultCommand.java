@@ -32,10 +32,9 @@ final class DefaultCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (image.get().hasVersion() != version.isAbsent()) {
-      throw program.wrongUsage(
-          "specify one version, as in 'default debian@2' or 'default debian newest'");
-    }
+    refuseIf(
+        image.get().hasVersion() != version.isAbsent(),
+        "specify one version, as in 'default debian@2' or 'default debian newest'");
     chosen();
   }
 

@@ -3,17 +3,16 @@ package io.intarsia.command;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 
-final class DemoCommand extends Command {
+final class DemoCommand extends Subcommand {
   /** System property with the path of the demo script. */
   private static final String SCRIPT = "intarsia.demo";
 
   /** System property with the launcher that the script runs for each step. */
   private static final String LAUNCHER = "intarsia.launcher";
 
-  private final Intarsia program;
-
   DemoCommand(Intarsia program) {
     super(
+        program,
         "demo",
         "Run a one-minute demonstration.",
         "Builds two disk images from files on this machine,"
@@ -23,7 +22,6 @@ final class DemoCommand extends Command {
         "intarsia demo",
         "TMPDIR=/srv/tmp intarsia demo  # Put the temporary files (about 1 GB) elsewhere");
     withoutJson();
-    this.program = program;
   }
 
   @Override

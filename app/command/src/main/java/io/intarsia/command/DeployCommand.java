@@ -3,9 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.HostFiles;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.deploy.DeployRequest;
 import io.intarsia.library.deploy.DeployResult;
@@ -61,37 +59,34 @@ final class DeployCommand extends LibraryCommand {
                 cached == null ? null : LocalPath.ofCache(HostFiles.path(cached))),
             program.progress());
     result.warnings().forEach(program::note);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("version", result.version())
-            .put("virtualBytes", result.virtualBytes())
-            .put("writtenBytes", result.writtenBytes())
-            .put("copiedBytes", result.copiedBytes())
-            .put("cachedBytes", result.cachedBytes())
-            .put("source", result.source().name().toLowerCase(Locale.ROOT))
-            .put("from", result.from())
-            .putSeconds("seconds", result.seconds())
-            .endObject();
-      }
-    } else {
-      try (TextOutput text = report()) {
-        text.print(
-            result.version() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
-        text.line(
-            ", "
-                + Sizes.text(result.writtenBytes())
-                + " written"
-                + (result.copiedBytes() == 0
-                    ? ""
-                    : ", " + Sizes.text(result.copiedBytes()) + " from " + result.from())
-                + (result.cachedBytes() == 0
-                    ? ""
-                    : ", " + Sizes.text(result.cachedBytes()) + " from the cache")
-                + ", "
-                + Durations.text(result.seconds()));
-      }
-    }
+    printReport(
+        json ->
+            json.object()
+                .put("version", result.version())
+                .put("virtualBytes", result.virtualBytes())
+                .put("writtenBytes", result.writtenBytes())
+                .put("copiedBytes", result.copiedBytes())
+                .put("cachedBytes", result.cachedBytes())
+                .put("source", result.source().name().toLowerCase(Locale.ROOT))
+                .put("from", result.from())
+                .putSeconds("seconds", result.seconds())
+                .endObject(),
+        text -> {
+          text.print(
+              result.version() + ": " + Sizes.text(result.virtualBytes()) + " in " + file.get());
+          text.line(
+              ", "
+                  + Sizes.text(result.writtenBytes())
+                  + " written"
+                  + (result.copiedBytes() == 0
+                      ? ""
+                      : ", " + Sizes.text(result.copiedBytes()) + " from " + result.from())
+                  + (result.cachedBytes() == 0
+                      ? ""
+                      : ", " + Sizes.text(result.cachedBytes()) + " from the cache")
+                  + ", "
+                  + Durations.text(result.seconds()));
+        });
     return ExitStatus.DONE;
   }
 }

@@ -53,14 +53,11 @@ final class ExtractCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (directory().equals(ARCHIVE) && program.json()) {
-      throw program.wrongUsage(
-          "--json cannot be used when the archive is written to standard output; specify a"
-              + " directory");
-    }
-    if (directory().contains(":/")) {
-      throw program.wrongUsage("the last argument must be the destination directory");
-    }
+    refuseIf(
+        directory().equals(ARCHIVE) && program.json(),
+        "--json cannot be used when the archive is written to standard output; specify a"
+            + " directory");
+    refuseIf(directory().contains(":/"), "the last argument must be the destination directory");
     paths();
   }
 

@@ -2,8 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.GcResult;
 import java.io.IOException;
@@ -25,17 +23,14 @@ final class GcCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     GcResult result = library.gc(dryRun.get(), program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object();
-        GcReport.json(json, result);
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = report(!dryRun.get())) {
-        GcReport.text(text, result);
-      }
-    }
+    printReport(
+        !dryRun.get(),
+        json -> {
+          json.object();
+          GcReport.json(json, result);
+          json.endObject();
+        },
+        text -> GcReport.text(text, result));
     return ExitStatus.DONE;
   }
 }

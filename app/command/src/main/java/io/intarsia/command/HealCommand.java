@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Counts;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.repair.HealResult;
@@ -25,21 +24,17 @@ final class HealCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     HealResult result = library.heal(program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("packs", result.packs())
-            .put("healed", result.healed())
-            .put("damaged", result.damaged())
-            .put("unprotected", result.unprotected())
-            .putSeconds("seconds", result.seconds())
-            .endObject();
-      }
-    } else {
-      try (TextOutput text = report(result.damaged().isEmpty() && result.healed().isEmpty())) {
-        text(text, result);
-      }
-    }
+    printReport(
+        result.damaged().isEmpty() && result.healed().isEmpty(),
+        json ->
+            json.object()
+                .put("packs", result.packs())
+                .put("healed", result.healed())
+                .put("damaged", result.damaged())
+                .put("unprotected", result.unprotected())
+                .putSeconds("seconds", result.seconds())
+                .endObject(),
+        text -> text(text, result));
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }
 

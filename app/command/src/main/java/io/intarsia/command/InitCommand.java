@@ -2,9 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.store.StoreLocation;
@@ -106,26 +104,26 @@ final class InitCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("store", program.storeDirectory().toString())
-            .put("chunkSize", library.chunkSize())
-            .put("encrypted", encrypt.get());
-        if (recoveryKey != null) {
-          json.put("recoveryKey", recoveryKey);
-        }
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = report(recoveryKey == null)) {
-        text.line("created " + program.storeDirectory());
-        if (recoveryKey != null) {
-          text.line("recovery key (shown only once; keep it safe, because it unlocks the store):");
-          text.line("  " + recoveryKey);
-        }
-      }
-    }
+    printReport(
+        recoveryKey == null,
+        json -> {
+          json.object()
+              .put("store", program.storeDirectory().toString())
+              .put("chunkSize", library.chunkSize())
+              .put("encrypted", encrypt.get());
+          if (recoveryKey != null) {
+            json.put("recoveryKey", recoveryKey);
+          }
+          json.endObject();
+        },
+        text -> {
+          text.line("created " + program.storeDirectory());
+          if (recoveryKey != null) {
+            text.line(
+                "recovery key (shown only once; keep it safe, because it unlocks the store):");
+            text.line("  " + recoveryKey);
+          }
+        });
     return ExitStatus.DONE;
   }
 }

@@ -68,21 +68,14 @@ final class KeyCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (id.isAbsent() == (action.get() == Action.remove)) {
-      throw program.wrongUsage(
-          action.get() == Action.remove
-              ? "specify the ID of the key to remove"
-              : "only 'remove' takes an ID");
-    }
-    if (!newKeyFile.isAbsent() && action.get() != Action.add) {
-      throw program.wrongUsage("--new-key-file requires 'add'");
-    }
-    if (reencrypt.get() && action.get() != Action.rotate) {
-      throw program.wrongUsage("--reencrypt requires 'rotate'");
-    }
-    if (resume.get() && !reencrypt.get()) {
-      throw program.wrongUsage("--resume requires 'rotate --reencrypt'");
-    }
+    refuseIf(
+        id.isAbsent() == (action.get() == Action.remove),
+        action.get() == Action.remove
+            ? "specify the ID of the key to remove"
+            : "only 'remove' takes an ID");
+    refuseIf(!newKeyFile.isAbsent() && action.get() != Action.add, "--new-key-file requires 'add'");
+    refuseIf(reencrypt.get() && action.get() != Action.rotate, "--reencrypt requires 'rotate'");
+    refuseIf(resume.get() && !reencrypt.get(), "--resume requires 'rotate --reencrypt'");
   }
 
   @Override
@@ -100,31 +93,26 @@ final class KeyCommand extends LibraryCommand {
   }
 
   private int list(List<KeyInfo> keys) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (KeyInfo key : keys) {
-          json.object()
-              .put("id", key.id())
-              .put("kind", key.kind())
-              .put("created", key.created().toString())
-              .put("inUse", key.isOpening())
-              .endObject();
-        }
-        json.endArray();
-      }
-    } else {
-      List<String[]> rows = new ArrayList<>();
-      for (KeyInfo key : keys) {
-        String mark = key.isOpening() ? "(current)" : "";
-        rows.add(
-            new String[] {"" + key.id(), "" + key.kind(), Times.withZone(key.created()), mark});
-      }
-      try (TextOutput text = text()) {
-        text.table(rows, "llll");
-      }
-    }
+    printList(keys, KeyCommand::json, text -> text(text, keys));
     return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, KeyInfo key) {
+    json.object()
+        .put("id", key.id())
+        .put("kind", key.kind())
+        .put("created", key.created().toString())
+        .put("inUse", key.isOpening())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<KeyInfo> keys) throws IOException {
+    List<String[]> rows = new ArrayList<>();
+    for (KeyInfo key : keys) {
+      String mark = key.isOpening() ? "(current)" : "";
+      rows.add(new String[] {"" + key.id(), "" + key.kind(), Times.withZone(key.created()), mark});
+    }
+    text.table(rows, "llll");
   }
 
   private int print(String words, String jsonKey, int number) throws IOException {
@@ -140,26 +128,21 @@ final class KeyCommand extends LibraryCommand {
         reencrypt.get()
             ? library.reencrypt(program.progress())
             : new ReencryptResult(rotated, 0, List.of());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("dataKey", done.dataKey()).put("reencryptedBytes", done.bytes());
-        json.array("damaged");
-        for (String file : done.damaged()) {
-          json.add(file);
-        }
-        json.endArray().endObject();
-      }
-    } else {
-      try (TextOutput text = report(done.damaged().isEmpty())) {
-        text.line("new data will be encrypted with data key " + done.dataKey());
-        if (reencrypt.get()) {
-          text.line("re-encrypted " + Sizes.text(done.bytes()));
-        }
-        for (String file : done.damaged()) {
-          text.line(file + " is damaged and remains encrypted with its old key");
-        }
-      }
-    }
+    printReport(
+        done.damaged().isEmpty(),
+        json -> {
+          json.object().put("dataKey", done.dataKey()).put("reencryptedBytes", done.bytes());
+          json.put("damaged", done.damaged()).endObject();
+        },
+        text -> {
+          text.line("new data will be encrypted with data key " + done.dataKey());
+          if (reencrypt.get()) {
+            text.line("re-encrypted " + Sizes.text(done.bytes()));
+          }
+          for (String file : done.damaged()) {
+            text.line(file + " is damaged and remains encrypted with its old key");
+          }
+        });
     return done.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }
 }

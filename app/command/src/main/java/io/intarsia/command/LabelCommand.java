@@ -30,9 +30,7 @@ final class LabelCommand extends LibraryCommand {
   protected void check() {
     for (String word : words.get()) {
       int equals = word.indexOf('=');
-      if (equals < 1) {
-        throw program.wrongUsage("invalid label '" + word + "': expected KEY=VALUE");
-      }
+      refuseIf(equals < 1, "invalid label '" + word + "': expected KEY=VALUE");
       String value = word.substring(equals + 1);
       labels.add(new ImageLabel(word.substring(0, equals), value.isEmpty() ? null : value));
     }

@@ -6,10 +6,10 @@ import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
 import io.intarsia.library.reference.ImageReference;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-public abstract class LibraryCommand extends Command {
+public abstract class LibraryCommand extends Subcommand {
   /** Commands that modify a store, and so must not run on two hosts at once. */
   private static final Set<String> WRITING =
       Set.of(
@@ -57,13 +57,11 @@ public abstract class LibraryCommand extends Command {
           "heal",
           "rebuild");
 
-  protected final Intarsia program;
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable Library opened;
 
   protected LibraryCommand(Intarsia program, String name, String... description) {
-    super(name, description);
-    this.program = program;
+    super(program, name, description);
   }
 
   protected final Argument<ImageReference> imageParameter() {
@@ -86,6 +84,10 @@ public abstract class LibraryCommand extends Command {
 
   protected final Argument<String> nameParameter() {
     return parameter("NAME", Converters::name, "The image name.");
+  }
+
+  protected final Argument<String> messageOption() {
+    return option("--message", "TEXT", "A message to store with the version.");
   }
 
   protected final Argument<Boolean> keepDefaultFlag() {
@@ -139,7 +141,11 @@ public abstract class LibraryCommand extends Command {
 
   @Override
   public final Integer call() throws IOException {
-    check();
+    try {
+      check();
+    } catch (LibraryException e) {
+      throw program.wrongUsage(String.valueOf(e.getMessage()));
+    }
     program.nameStore();
     try (Library library = open()) {
       opened = library;
@@ -181,8 +187,9 @@ public abstract class LibraryCommand extends Command {
    * Validates the arguments before the store is opened.
    *
    * @throws picocli.CommandLine.ParameterException if they are inconsistent
+   * @throws LibraryException if one is invalid, which is also reported as a usage error
    */
-  protected void check() {}
+  protected void check() throws LibraryException {}
 
   protected Library open() throws IOException {
     return program.open();
@@ -190,41 +197,6 @@ public abstract class LibraryCommand extends Command {
 
   /** Does the work and returns the exit status. */
   protected abstract int run(Library library) throws IOException;
-
-  @FunctionalInterface
-  protected interface Printer<T> {
-    void print(T output) throws IOException;
-  }
-
-  /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */
-  protected final void printResult(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printIfJson(asJson);
-    if (!program.json()) {
-      try (TextOutput text = text()) {
-        asText.print(text);
-      }
-    }
-  }
-
-  /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */
-  protected final void printReport(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
-      throws IOException {
-    printIfJson(asJson);
-    if (!program.json()) {
-      try (TextOutput text = report()) {
-        asText.print(text);
-      }
-    }
-  }
-
-  protected final void printIfJson(Printer<JsonOutput> asJson) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        asJson.print(json);
-      }
-    }
-  }
 
   /** Reports a new version; null means that none was needed. */
   protected final void printVersion(@Nullable CheckInResult result) throws IOException {
@@ -236,27 +208,9 @@ public abstract class LibraryCommand extends Command {
     }
   }
 
-  protected final JsonOutput json() {
-    return new JsonOutput(
-        program.streams().out(),
-        () -> {
-          noteDamage();
-          return program.warnings();
-        });
-  }
-
-  /** The output for success messages, which {@code -q} suppresses. */
-  protected final TextOutput report() {
-    return program.report();
-  }
-
-  /** An output that {@code -q} suppresses only if the argument is true. */
-  protected final TextOutput report(boolean isDispensable) {
-    return isDispensable ? report() : text();
-  }
-
-  /** The output for results, which is never suppressed. */
-  protected final TextOutput text() {
-    return new TextOutput(program.streams().out(), program.streams().outIsTerminal());
+  @Override
+  final List<String> warnings() {
+    noteDamage();
+    return super.warnings();
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.command.report.VersionsReport;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.Sizes;
@@ -20,16 +21,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 final class ListCommand extends LibraryCommand {
   private final Argument<List<String>> labels =
       options(
-          described(
-                  "--label",
-                  "KEY[=VALUE]",
-                  "List only images that have this label. If a value is given, it must match too."
-                      + " Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--label",
+          "KEY[=VALUE]",
+          "List only images that have this label. If a value is given, it must match too."
+              + " Repeatable.");
   private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions of all images, with the time of removal.");
 
@@ -48,28 +49,16 @@ final class ListCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (removed.get() && !labels.get().isEmpty()) {
-      throw program.wrongUsage("--removed cannot be used with --label");
-    }
+    refuseIf(removed.get() && !labels.get().isEmpty(), "--removed cannot be used with --label");
   }
 
   private boolean matchesLabels(ImageSummary image) {
-    Map<String, String> has = image.details().labels();
-    for (String label : labels.get()) {
-      int equals = label.indexOf('=');
-      String value = has.get(equals < 0 ? label : label.substring(0, equals));
-      if (value == null || (equals >= 0 && !value.equals(label.substring(equals + 1)))) {
-        return false;
-      }
-    }
-    return true;
+    return labels.get().stream().allMatch(label -> ImageText.hasLabel(image, label));
   }
 
   private int listRemoved(Library library) throws IOException {
     List<VersionSummary> versions = library.removed(null);
-    printResult(
-        json -> VersionsReport.json(json, versions),
-        text -> VersionsReport.removed(text, versions));
+    printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));
     return ExitStatus.DONE;
   }
 
@@ -82,68 +71,54 @@ final class ListCommand extends LibraryCommand {
     SpaceReport report = images.isEmpty() ? SpaceReport.NONE : space(library);
     Map<String, ImageSpace> spaces = new HashMap<>();
     report.images().forEach(entry -> spaces.put(entry.image(), entry.space()));
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (ImageSummary image : images) {
-          ImageSpace space = spaces.get(image.name());
-          json.object()
-              .put("image", image.name())
-              .put("owner", image.owner())
-              .put("versions", image.versions())
-              .put("defaultVersion", image.defaultVersion())
-              .put("virtualBytes", image.virtualBytes())
-              .putOptional("exclusiveBytes", space == null ? null : space.exclusiveBytes())
-              .putOptional("sharedBytes", space == null ? null : space.sharedBytes())
-              .put("spaceEstimated", report.estimated())
-              .put("created", image.created())
-              .put("locked", image.locked())
-              .array("damagedVersions");
-          image.damagedVersions().forEach(json::add);
-          json.endArray();
-          ImageText.json(json, image.details());
-          json.endObject();
-        }
-        json.endArray();
-      }
-      return ExitStatus.DONE;
-    }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(
-        new String[] {
-          "IMAGE",
-          "VERSIONS",
-          "DEFAULT",
-          "SIZE",
-          "EXCLUSIVE",
-          "SHARED",
-          "CREATED (UTC)",
-          "OWNER",
-          ""
-        });
-    String mark = report.estimated() ? "~" : "";
-    for (ImageSummary image : images) {
-      ImageSpace space = spaces.get(image.name());
-      rows.add(
-          new String[] {
-            image.name(),
-            Integer.toString(image.versions()),
-            Integer.toString(image.defaultVersion()),
-            Sizes.text(image.virtualBytes()),
-            space == null ? "-" : mark + Sizes.text(space.exclusiveBytes()),
-            space == null ? "-" : mark + Sizes.text(space.sharedBytes()),
-            Times.text(image.created()),
-            image.owner(),
-            remark(image)
-          });
-    }
-    try (TextOutput text = text()) {
-      text.table(rows, "lrrrrrlll");
-    }
-    if (report.estimated() && program.streams().errIsTerminal()) {
+    printList(
+        images,
+        (json, image) -> json(json, image, spaces.get(image.name()), report),
+        text -> text(text, images, spaces, report.estimated() ? "~" : ""));
+    if (report.estimated() && !program.json() && program.streams().errIsTerminal()) {
       program.hint("run 'intarsia stats' to measure the space that each image takes");
     }
     return ExitStatus.DONE;
+  }
+
+  private static void json(
+      JsonOutput json, ImageSummary image, @Nullable ImageSpace space, SpaceReport report) {
+    json.object()
+        .put("image", image.name())
+        .put("owner", image.owner())
+        .put("versions", image.versions())
+        .put("defaultVersion", image.defaultVersion())
+        .put("virtualBytes", image.virtualBytes())
+        .putOptional("exclusiveBytes", space == null ? null : space.exclusiveBytes())
+        .putOptional("sharedBytes", space == null ? null : space.sharedBytes())
+        .put("spaceEstimated", report.estimated())
+        .put("created", image.created())
+        .put("locked", image.locked())
+        .array("damagedVersions", image.damagedVersions(), JsonOutput::add);
+    ImageText.json(json, image.details());
+    json.endObject();
+  }
+
+  private static void text(
+      TextOutput text, List<ImageSummary> images, Map<String, ImageSpace> spaces, String mark)
+      throws IOException {
+    new Columns<ImageSummary>()
+        .left("IMAGE", ImageSummary::name)
+        .right("VERSIONS", ImageSummary::versions)
+        .right("DEFAULT", ImageSummary::defaultVersion)
+        .right("SIZE", image -> Sizes.text(image.virtualBytes()))
+        .right(
+            "EXCLUSIVE", image -> size(mark, spaces.get(image.name()), ImageSpace::exclusiveBytes))
+        .right("SHARED", image -> size(mark, spaces.get(image.name()), ImageSpace::sharedBytes))
+        .left("CREATED (UTC)", image -> Times.text(image.created()))
+        .left("OWNER", ImageSummary::owner)
+        .left("", ListCommand::remark)
+        .print(text, images);
+  }
+
+  private static String size(
+      String mark, @Nullable ImageSpace space, ToLongFunction<ImageSpace> part) {
+    return space == null ? "-" : mark + Sizes.text(part.applyAsLong(space));
   }
 
   /** The list must also work if the index is damaged, or the server is of an older release. */

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
@@ -7,7 +8,6 @@ import io.intarsia.library.Library;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 final class LiveCommand extends LibraryCommand {
@@ -28,31 +28,19 @@ final class LiveCommand extends LibraryCommand {
     try (LiveService live = LiveService.of(library)) {
       images = live.list();
     }
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        images.forEach(image -> json(json, image));
-        json.endArray();
-      }
-      return ExitStatus.DONE;
-    }
-    List<String[]> rows = new ArrayList<>();
-    boolean hasHosts = images.stream().anyMatch(image -> image.host() != null);
-    rows.add(new String[] {"LIVE", "BASE", "SIZE", "WRITTEN", hasHosts ? "HOST" : ""});
-    for (LiveImage image : images) {
-      rows.add(
-          new String[] {
-            image.name(),
-            image.base() == null ? "" : image.base(),
-            Sizes.text(image.virtualBytes()),
-            Sizes.text(image.writtenBytes()),
-            place(image)
-          });
-    }
-    try (TextOutput text = text()) {
-      text.table(rows, "llrrl");
-    }
+    printList(images, LiveCommand::json, text -> text(text, images));
     return ExitStatus.DONE;
+  }
+
+  private static void text(TextOutput text, List<LiveImage> images) throws IOException {
+    boolean hasHosts = images.stream().anyMatch(image -> image.host() != null);
+    new Columns<LiveImage>()
+        .left("LIVE", LiveImage::name)
+        .left("BASE", LiveImage::base)
+        .right("SIZE", image -> Sizes.text(image.virtualBytes()))
+        .right("WRITTEN", image -> Sizes.text(image.writtenBytes()))
+        .left(hasHosts ? "HOST" : "", LiveCommand::place)
+        .print(text, images);
   }
 
   /** The owning host in a cluster, and the process that has the image open. */

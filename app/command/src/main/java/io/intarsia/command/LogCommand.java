@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.TypeConversionException;
@@ -55,39 +55,31 @@ final class LogCommand extends LibraryCommand {
     LocalDate day = since.orNull();
     Instant start = day == null ? null : day.atStartOfDay(ZoneOffset.UTC).toInstant();
     List<LogEntry> entries = library.log(name.orNull(), start);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (LogEntry entry : entries) {
-          json.object()
-              .put("record", entry.record())
-              .put("time", entry.time())
-              .put("user", entry.user())
-              .put("action", entry.action())
-              .put("image", entry.image())
-              .putOptional("version", entry.version())
-              .put("detail", entry.detail())
-              .endObject();
-        }
-        json.endArray();
-      }
-      return ExitStatus.DONE;
-    }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"TIME (UTC)", "USER", "ACTION", "IMAGE", "DETAIL"});
-    for (LogEntry entry : entries) {
-      rows.add(
-          new String[] {
-            Times.text(entry.time()),
-            MessageLine.of(Objects.requireNonNullElse(entry.user(), "-")),
-            entry.action(),
-            entry.image() + (entry.version() == null ? "" : "@" + entry.version()),
-            MessageLine.of(Objects.requireNonNullElse(entry.detail(), ""))
-          });
-    }
-    try (TextOutput text = text()) {
-      text.table(rows, "lllll");
-    }
+    printList(entries, LogCommand::json, text -> text(text, entries));
     return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, LogEntry entry) {
+    json.object()
+        .put("record", entry.record())
+        .put("time", entry.time())
+        .put("user", entry.user())
+        .put("action", entry.action())
+        .put("image", entry.image())
+        .putOptional("version", entry.version())
+        .put("detail", entry.detail())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<LogEntry> entries) throws IOException {
+    new Columns<LogEntry>()
+        .left("TIME (UTC)", entry -> Times.text(entry.time()))
+        .left("USER", entry -> MessageLine.of(Objects.requireNonNullElse(entry.user(), "-")))
+        .left("ACTION", LogEntry::action)
+        .left(
+            "IMAGE",
+            entry -> entry.image() + (entry.version() == null ? "" : "@" + entry.version()))
+        .left("DETAIL", entry -> MessageLine.of(Objects.requireNonNullElse(entry.detail(), "")))
+        .print(text, entries);
   }
 }

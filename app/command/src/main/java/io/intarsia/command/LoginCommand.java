@@ -8,13 +8,13 @@ import io.intarsia.remote.client.RemoteLibrary;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
-final class LoginCommand extends Command {
+final class LoginCommand extends Subcommand {
   private final Argument<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);
-  private final Intarsia program;
 
   LoginCommand(Intarsia program) {
     super(
+        program,
         "login",
         "Save an access token for a server.",
         "Afterwards, --store URL logs in automatically.",
@@ -26,7 +26,6 @@ final class LoginCommand extends Command {
         "intarsia login https://images.example.org",
         "intarsia login https://images.example.org < token",
         "intarsia --store https://images.example.org list");
-    this.program = program;
   }
 
   @Override

@@ -5,19 +5,18 @@ import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
-final class LogoutCommand extends Command {
+final class LogoutCommand extends Subcommand {
   private final Argument<ServerAddress> server =
       parameter(ServerParameter.LABEL, ServerParameter::read, ServerParameter.DESCRIPTION);
-  private final Intarsia program;
 
   LogoutCommand(Intarsia program) {
     super(
+        program,
         "logout",
         "Delete the saved access token for a server.",
         "The token itself remains valid. Use 'intarsia token revoke' to revoke it.");
     withoutJson();
     examples("intarsia logout https://images.example.org");
-    this.program = program;
   }
 
   @Override

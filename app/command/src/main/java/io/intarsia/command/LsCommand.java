@@ -3,8 +3,6 @@ package io.intarsia.command;
 import io.intarsia.command.report.FileReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.FileVisitor;
@@ -33,17 +31,13 @@ final class LsCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        list(library, file -> FileReport.json(json.object(), file).endObject());
-        json.endArray();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        list(library, file -> FileReport.text(text, file));
-      }
-    }
+    printResult(
+        json -> {
+          json.array();
+          list(library, file -> FileReport.json(json.object(), file).endObject());
+          json.endArray();
+        },
+        text -> list(library, file -> FileReport.text(text, file)));
     return ExitStatus.DONE;
   }
 

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
@@ -46,20 +45,17 @@ final class OptimizeCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     OptimizeResult result = library.optimize(versions.get(), dryRun.get(), program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("neededBytes", result.neededBytes())
-            .put("readBytes", result.readBytes())
-            .put("readBytesAfter", result.readBytesAfter());
-        GcReport.json(json, result.gc());
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = report(!dryRun.get())) {
-        text(text, result);
-      }
-    }
+    printReport(
+        !dryRun.get(),
+        json -> {
+          json.object()
+              .put("neededBytes", result.neededBytes())
+              .put("readBytes", result.readBytes())
+              .put("readBytesAfter", result.readBytesAfter());
+          GcReport.json(json, result.gc());
+          json.endObject();
+        },
+        text -> text(text, result));
     return ExitStatus.DONE;
   }
 

@@ -1,11 +1,11 @@
 package io.intarsia.command;
 
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.OutdatedImage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 final class OutdatedCommand extends LibraryCommand {
@@ -21,29 +21,26 @@ final class OutdatedCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     List<OutdatedImage> outdated = library.outdated();
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (OutdatedImage each : outdated) {
-          json.object()
-              .put("image", each.image())
-              .put("version", each.version())
-              .put("base", each.base())
-              .put("newest", each.newest())
-              .endObject();
-        }
-        json.endArray();
-      }
-    } else if (!outdated.isEmpty()) {
-      List<String[]> rows = new ArrayList<>();
-      rows.add(new String[] {"IMAGE", "BASE", "NEWEST"});
-      for (OutdatedImage each : outdated) {
-        rows.add(new String[] {each.image() + "@" + each.version(), each.base(), each.newest()});
-      }
-      try (TextOutput text = text()) {
-        text.table(rows, "lll");
-      }
-    }
+    printList(outdated, OutdatedCommand::json, text -> text(text, outdated));
     return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, OutdatedImage each) {
+    json.object()
+        .put("image", each.image())
+        .put("version", each.version())
+        .put("base", each.base())
+        .put("newest", each.newest())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<OutdatedImage> outdated) throws IOException {
+    if (!outdated.isEmpty()) {
+      new Columns<OutdatedImage>()
+          .left("IMAGE", each -> each.image() + "@" + each.version())
+          .left("BASE", OutdatedImage::base)
+          .left("NEWEST", OutdatedImage::newest)
+          .print(text, outdated);
+    }
   }
 }

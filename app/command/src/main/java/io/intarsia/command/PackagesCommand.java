@@ -57,12 +57,8 @@ final class PackagesCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (image.isAbsent() != all.get()) {
-      throw program.wrongUsage("specify either one image or --all");
-    }
-    if (defaultOnly.get() && !all.get()) {
-      throw program.wrongUsage("--default-only requires --all");
-    }
+    refuseIf(image.isAbsent() != all.get(), "specify either one image or --all");
+    refuseIf(defaultOnly.get() && !all.get(), "--default-only requires --all");
     if (!manager.isAbsent() && !MANAGERS.contains(manager.get())) {
       throw program.wrongUsage(
           "unknown package manager '"

@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.TypeConversionException;
 
-final class PictureCommand extends Command {
+final class PictureCommand extends Subcommand {
   private static final List<String> SHARES = List.of("10", "25", "50", "100");
   private static final String SAMPLES = ".samples";
   private static final String ANSWER = ".answer";
@@ -46,8 +46,6 @@ final class PictureCommand extends Command {
                   "The output file. Required for 'recover', where it must end in .png or .jpg."
                       + " Default: PICTURE.samples for 'sense', PICTURE.answer for 'solve'."));
 
-  private final Intarsia program;
-
   enum Step {
     keygen,
     sense,
@@ -57,6 +55,7 @@ final class PictureCommand extends Command {
 
   PictureCommand(Intarsia program) {
     super(
+        program,
         "picture",
         "Have an untrusted server decode a photo without seeing it.",
         "'keygen' creates a key, and 'sense' uses it to take scrambled, compressed samples of a"
@@ -70,7 +69,6 @@ final class PictureCommand extends Command {
         "intarsia picture sense photo.jpg --key my.key --samples 25",
         "intarsia picture solve photo.jpg.samples",
         "intarsia picture recover photo.jpg.samples photo.jpg.answer --key my.key -o back.png");
-    this.program = program;
   }
 
   private static Integer share(String text) {

@@ -3,9 +3,7 @@ package io.intarsia.command;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.error.NoSuchVersionException;
@@ -44,12 +42,11 @@ public final class ReindexCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (text.get() ? !image.isAbsent() : all.get() != image.isAbsent()) {
-      throw program.wrongUsage(
-          text.get()
-              ? "--text always covers all versions; omit the image name"
-              : "specify one of: a version, --all, --text");
-    }
+    refuseIf(
+        text.get() ? !image.isAbsent() : all.get() != image.isAbsent(),
+        text.get()
+            ? "--text always covers all versions; omit the image name"
+            : "specify one of: a version, --all, --text");
   }
 
   @Override
@@ -66,19 +63,18 @@ public final class ReindexCommand extends LibraryCommand {
       files += step.files();
       bytes += step.bytes();
     } while (step.filesLeft() > 0);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("files", files).put("bytes", bytes).endObject();
-      }
-    } else {
-      try (TextOutput out = report()) {
-        out.line(
-            files == 0
-                ? "no new files to index"
-                : "indexed " + files + " new files (" + Sizes.text(bytes) + ")");
-      }
-    }
+    printIndexed(files, bytes);
     return ExitStatus.DONE;
+  }
+
+  private void printIndexed(long files, long bytes) throws IOException {
+    String outcome =
+        files == 0
+            ? "no new files to index"
+            : "indexed " + files + " new files (" + Sizes.text(bytes) + ")";
+    printReport(
+        json -> json.object().put("files", files).put("bytes", bytes).endObject(),
+        out -> out.line(outcome));
   }
 
   private int reindex(Library library) throws IOException {
@@ -86,21 +82,13 @@ public final class ReindexCommand extends LibraryCommand {
         image.isAbsent()
             ? reindexAll(library, everyVersion(library))
             : List.of(library.reindex(image.get(), program.progress()));
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (CheckInResult result : results) {
-          CheckInReport.json(json, result);
-        }
-        json.endArray();
-      }
-    } else {
-      try (TextOutput text = report()) {
-        for (CheckInResult result : results) {
-          CheckInReport.text(text, result);
-        }
-      }
-    }
+    printReport(
+        json -> json.array(results, CheckInReport::json),
+        text -> {
+          for (CheckInResult result : results) {
+            CheckInReport.text(text, result);
+          }
+        });
     return ExitStatus.DONE;
   }
 

@@ -4,7 +4,6 @@ import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ArrivalRetention;
 import io.intarsia.library.history.ImageSummary;
@@ -110,32 +109,31 @@ final class RemoveCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     RemoveResult result = purge.get() ? purge(library) : remove(library);
     GcResult gc = dryRun.get() ? forecast(library, result) : gcIfDue(library);
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("image", result.image()).array("versions");
-        for (int version : result.versions()) {
-          json.add(version);
-        }
-        json.endArray().put("dryRun", result.dryRun());
-        if (gc == null) {
-          json.put("gc", (String) null);
-        } else {
-          json.object("gc");
-          GcReport.json(json, gc);
+    printReport(
+        !dryRun.get(),
+        json -> {
+          json.object()
+              .put("image", result.image())
+              .array("versions", result.versions(), JsonOutput::add);
+          json.put("dryRun", result.dryRun());
+          if (gc == null) {
+            json.put("gc", (String) null);
+          } else {
+            json.object("gc");
+            GcReport.json(json, gc);
+            json.endObject();
+          }
           json.endObject();
-        }
-        json.endObject();
-      }
-    } else {
-      try (TextOutput text = report(!dryRun.get())) {
-        for (int version : result.versions()) {
-          text.line((dryRun.get() ? "would remove " : "removed ") + result.image() + "@" + version);
-        }
-        if (gc != null) {
-          GcReport.text(text, gc);
-        }
-      }
-    }
+        },
+        text -> {
+          for (int version : result.versions()) {
+            text.line(
+                (dryRun.get() ? "would remove " : "removed ") + result.image() + "@" + version);
+          }
+          if (gc != null) {
+            GcReport.text(text, gc);
+          }
+        });
     return ExitStatus.DONE;
   }
 
@@ -151,17 +149,14 @@ final class RemoveCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (byArrival.get() ? !keepsSome() : !withinDays.isAbsent()) {
-      throw program.wrongUsage(
-          byArrival.get()
-              ? "--by-arrival requires a --keep option"
-              : "--keep-within requires --by-arrival");
-    }
-    if (all.get() && keepsSome()) {
-      throw program.wrongUsage("--all cannot be used with the --keep options");
-    }
-    if ((all.get() || keepsSome()) && image.get().hasVersion()) {
-      throw program.wrongUsage("--all and the --keep options apply to a whole image; omit the @V");
-    }
+    refuseIf(
+        byArrival.get() ? !keepsSome() : !withinDays.isAbsent(),
+        byArrival.get()
+            ? "--by-arrival requires a --keep option"
+            : "--keep-within requires --by-arrival");
+    refuseIf(all.get() && keepsSome(), "--all cannot be used with the --keep options");
+    refuseIf(
+        (all.get() || keepsSome()) && image.get().hasVersion(),
+        "--all and the --keep options apply to a whole image; omit the @V");
   }
 }

@@ -64,15 +64,10 @@ final class RepairCommand extends LibraryCommand {
     }
     KeyInput fromKeys = KeyInput.ofSource(fromKeyFile.orNull(), program.streams(), program.keys());
     RepairResult result = library.repair(from.get(), fromKeys, program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json(json, result);
-      }
-    } else {
-      try (TextOutput text = report(result.damaged().isEmpty() && result.damagedFiles() == 0)) {
-        text(text, result);
-      }
-    }
+    printReport(
+        result.damaged().isEmpty() && result.damagedFiles() == 0,
+        json -> json(json, result),
+        text -> text(text, result));
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
   }
 
@@ -84,9 +79,9 @@ final class RepairCommand extends LibraryCommand {
         .putSeconds("seconds", result.seconds())
         .put("reindexed", result.reindexed())
         .put("notes", result.notes())
-        .array("damaged");
-    result.damaged().forEach(damage -> DamageText.json(json, damage));
-    json.endArray().put("damagedLeftOut", result.damagedLeftOut()).endObject();
+        .array("damaged", result.damaged(), DamageText::json)
+        .put("damagedLeftOut", result.damagedLeftOut())
+        .endObject();
   }
 
   private static void text(TextOutput text, RepairResult result) throws IOException {

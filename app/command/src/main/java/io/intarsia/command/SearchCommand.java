@@ -9,7 +9,6 @@ import io.intarsia.command.terminal.FileRanges;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.search.FileConditions;
@@ -24,7 +23,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 public final class SearchCommand extends LibraryCommand {
   private static final FileConditions.Mode SETUID =
@@ -85,7 +83,7 @@ public final class SearchCommand extends LibraryCommand {
                   "Find versions that have this package installed, such as 'openssl<3.0.15',"
                       + " 'openssl>=3,<3.0.15' or 'python:requests'. If repeated, all packages must be present.")
               .auxiliaryTypes(PackageCondition.class)
-              .converters(SearchCommand::condition));
+              .converters(text -> Converters.parsed(() -> PackageCondition.parse(text))));
 
   SearchCommand(Intarsia program) {
     super(
@@ -150,21 +148,13 @@ public final class SearchCommand extends LibraryCommand {
     return ExitStatus.DONE;
   }
 
-  private static PackageCondition condition(String text) {
-    try {
-      return PackageCondition.parse(text);
-    } catch (LibraryException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
-  }
-
   private int searchFiles(Library library, Predicate<@Nullable Integer> isSelected)
       throws IOException {
     SearchQuery query = query();
     if (program.json()) {
       try (JsonOutput json = json()) {
         json.array();
-        search(library, query, isSelected, hit -> putHit(json, hit));
+        search(library, query, isSelected, hit -> beginHit(json, hit).endObject());
         json.endArray();
       }
     } else {
@@ -236,23 +226,15 @@ public final class SearchCommand extends LibraryCommand {
         Stream.of(glob, sha256, text, size, changed, owner, mode).allMatch(Argument::isAbsent)
             && !setuid.get();
     if (!packages.get().isEmpty()) {
-      if (!hasNoFileCondition) {
-        throw program.wrongUsage("--package cannot be combined with conditions on files");
-      }
+      refuseIf(!hasNoFileCondition, "--package cannot be combined with conditions on files");
       return;
     }
-    if (hasNoFileCondition) {
-      throw program.wrongUsage(
-          "specify what to search for: a GLOB, --sha256, --text, --package or a file attribute");
-    }
-    if (setuid.get() && !mode.isAbsent()) {
-      throw program.wrongUsage(
-          "--setuid and --mode are mutually exclusive; --setuid is the same as --mode=-4000");
-    }
-  }
-
-  private static void putHit(JsonOutput json, SearchHit hit) {
-    beginHit(json, hit).endObject();
+    refuseIf(
+        hasNoFileCondition,
+        "specify what to search for: a GLOB, --sha256, --text, --package or a file attribute");
+    refuseIf(
+        setuid.get() && !mode.isAbsent(),
+        "--setuid and --mode are mutually exclusive; --setuid is the same as --mode=-4000");
   }
 
   /** Writes a search hit as a JSON object, and leaves it open for more keys. */

@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -49,26 +50,15 @@ final class SimilarityCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (!by.isAbsent() && images.get().size() == 1) {
-      throw program.wrongUsage(
-          "--by system requires at least two images, or none to compare all images");
-    }
+    refuseIf(
+        !by.isAbsent() && images.get().size() == 1,
+        "--by system requires at least two images, or none to compare all images");
   }
 
   @Override
   protected int run(Library library) throws IOException {
     List<SharedBytes> all = library.similarity(images.get(), !by.isAbsent());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        all.forEach(each -> json(json, each));
-        json.endArray();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        text.table(images.get().isEmpty() ? overview(all) : pairs(all), "lrrll");
-      }
-    }
+    printList(all, SimilarityCommand::json, text -> text(text, all));
     return ExitStatus.DONE;
   }
 
@@ -90,21 +80,20 @@ final class SimilarityCommand extends LibraryCommand {
   }
 
   /** For each image, the data shared with any other, and the most similar image. */
-  private List<String[]> overview(List<SharedBytes> all) {
-    List<String[]> rows = new ArrayList<>();
-    rows.add(
-        new String[] {by.isAbsent() ? "IMAGE" : "SYSTEM", "FILES", "SHARED", "", "MOST SIMILAR"});
-    for (SharedBytes each : all) {
-      rows.add(
-          new String[] {
-            name(each.name()),
-            Sizes.text(each.bytes()),
-            Sizes.text(each.sharedBytes()),
-            percent(each.sharedBytes(), each.bytes()),
-            each.others().isEmpty() ? "" : name(each.others().getFirst().name())
-          });
+  private void text(TextOutput text, List<SharedBytes> all) throws IOException {
+    if (!images.get().isEmpty()) {
+      text.table(pairs(all), "lrrll");
+      return;
     }
-    return rows;
+    new Columns<SharedBytes>()
+        .left(by.isAbsent() ? "IMAGE" : "SYSTEM", each -> name(each.name()))
+        .right("FILES", each -> Sizes.text(each.bytes()))
+        .right("SHARED", each -> Sizes.text(each.sharedBytes()))
+        .left("", each -> percent(each.sharedBytes(), each.bytes()))
+        .left(
+            "MOST SIMILAR",
+            each -> each.others().isEmpty() ? "" : name(each.others().getFirst().name()))
+        .print(text, all);
   }
 
   /** The data shared by each pair of images. */

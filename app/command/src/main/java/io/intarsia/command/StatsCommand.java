@@ -51,26 +51,23 @@ final class StatsCommand extends LibraryCommand {
     long virtualBytes = versions.stream().mapToLong(VersionSummary::virtualBytes).sum();
     long dataBytes = versions.stream().mapToLong(VersionSummary::dataBytes).sum();
     long savedBytes = Math.max(0, dataBytes - space.totalBytes());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        put(json.object(), image, space)
-            .put("versions", versions.size())
-            .put("virtualBytes", virtualBytes)
-            .put("dataBytes", dataBytes)
-            .put("savedBytes", savedBytes)
-            .endObject();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        text.pair(WIDTH, "image", image);
-        text.pair(WIDTH, "versions", Integer.toString(versions.size()));
-        text.pair(WIDTH, "disks", Sizes.text(virtualBytes));
-        text.pair(WIDTH, "data", Sizes.text(dataBytes));
-        text.pair(WIDTH, "exclusive", Sizes.text(space.exclusiveBytes()));
-        text.pair(WIDTH, "shared", Sizes.text(space.sharedBytes()));
-        text.pair(WIDTH, "saved", saving(savedBytes, dataBytes));
-      }
-    }
+    printResult(
+        json ->
+            put(json.object(), image, space)
+                .put("versions", versions.size())
+                .put("virtualBytes", virtualBytes)
+                .put("dataBytes", dataBytes)
+                .put("savedBytes", savedBytes)
+                .endObject(),
+        text -> {
+          text.pair(WIDTH, "image", image);
+          text.pair(WIDTH, "versions", Integer.toString(versions.size()));
+          text.pair(WIDTH, "disks", Sizes.text(virtualBytes));
+          text.pair(WIDTH, "data", Sizes.text(dataBytes));
+          text.pair(WIDTH, "exclusive", Sizes.text(space.exclusiveBytes()));
+          text.pair(WIDTH, "shared", Sizes.text(space.sharedBytes()));
+          text.pair(WIDTH, "saved", saving(savedBytes, dataBytes));
+        });
     return ExitStatus.DONE;
   }
 
@@ -97,46 +94,45 @@ final class StatsCommand extends LibraryCommand {
     if (failure != null) {
       program.note("cannot measure the space of each image: " + failure.getMessage());
     }
-    long otherBytes = space.otherBytes(stats.storedBytes());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("images", stats.images())
-            .put("versions", stats.versions())
-            .put("virtualBytes", stats.virtualBytes())
-            .put("dataBytes", stats.dataBytes())
-            .put("chunks", stats.chunks())
-            .put("chunkBytes", stats.chunkBytes())
-            .put("storedBytes", stats.storedBytes())
-            .put("indexBytes", stats.indexBytes())
-            .put("savedBytes", stats.savedBytes())
-            .put("otherBytes", otherBytes)
-            .array("byImage");
-        for (SpaceReport.Entry entry : space.images()) {
-          put(json.object(), entry.image(), entry.space()).endObject();
-        }
-        json.endArray().endObject();
-      }
-    } else {
-      try (TextOutput text = text()) {
-        text.pair(WIDTH, "images", Long.toString(stats.images()));
-        text.pair(WIDTH, "versions", Long.toString(stats.versions()));
-        text.pair(WIDTH, "disks", Sizes.text(stats.virtualBytes()));
-        text.pair(WIDTH, "data", Sizes.text(stats.dataBytes()));
-        text.pair(
-            WIDTH,
-            "chunks",
-            stats.chunks() + ", " + Sizes.text(stats.chunkBytes()) + " uncompressed");
-        text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
-        text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
-        text.pair(WIDTH, "saved", saving(stats.savedBytes(), stats.dataBytes()));
-        if (!space.images().isEmpty()) {
-          text.line();
-          text.table(rows(space, otherBytes), "lrrr");
-        }
-      }
-    }
+    SpaceReport measured = space;
+    printResult(json -> json(json, stats, measured), text -> text(text, stats, measured));
     return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, LibraryStats stats, SpaceReport space) {
+    json.object()
+        .put("images", stats.images())
+        .put("versions", stats.versions())
+        .put("virtualBytes", stats.virtualBytes())
+        .put("dataBytes", stats.dataBytes())
+        .put("chunks", stats.chunks())
+        .put("chunkBytes", stats.chunkBytes())
+        .put("storedBytes", stats.storedBytes())
+        .put("indexBytes", stats.indexBytes())
+        .put("savedBytes", stats.savedBytes())
+        .put("otherBytes", space.otherBytes(stats.storedBytes()))
+        .array("byImage");
+    for (SpaceReport.Entry entry : space.images()) {
+      put(json.object(), entry.image(), entry.space()).endObject();
+    }
+    json.endArray().endObject();
+  }
+
+  private static void text(TextOutput text, LibraryStats stats, SpaceReport space)
+      throws IOException {
+    text.pair(WIDTH, "images", Long.toString(stats.images()));
+    text.pair(WIDTH, "versions", Long.toString(stats.versions()));
+    text.pair(WIDTH, "disks", Sizes.text(stats.virtualBytes()));
+    text.pair(WIDTH, "data", Sizes.text(stats.dataBytes()));
+    text.pair(
+        WIDTH, "chunks", stats.chunks() + ", " + Sizes.text(stats.chunkBytes()) + " uncompressed");
+    text.pair(WIDTH, "stored", Sizes.text(stats.storedBytes()));
+    text.pair(WIDTH, "index", Sizes.text(stats.indexBytes()));
+    text.pair(WIDTH, "saved", saving(stats.savedBytes(), stats.dataBytes()));
+    if (!space.images().isEmpty()) {
+      text.line();
+      text.table(rows(space, space.otherBytes(stats.storedBytes())), "lrrr");
+    }
   }
 
   private static List<String[]> rows(SpaceReport report, long otherBytes) {

@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -17,7 +18,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -48,11 +48,7 @@ final class TokenCommand extends LibraryCommand {
           "How long the token is valid, such as 12h, 30d or 8w.");
   private final Argument<List<String>> images =
       options(
-          described(
-                  "--image",
-                  "NAME",
-                  "Restrict the token to this image. Repeatable. Default: all images.")
-              .auxiliaryTypes(String.class));
+          "--image", "NAME", "Restrict the token to this image. Repeatable. Default: all images.");
   private final Argument<String> user =
       option(
           "--user",
@@ -82,18 +78,18 @@ final class TokenCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (action.orNull() == Action.revoke && word.isAbsent()) {
-      throw program.wrongUsage("specify the ID of the token to revoke");
-    }
+    refuseIf(
+        action.orNull() == Action.revoke && word.isAbsent(),
+        "specify the ID of the token to revoke");
     boolean isLimited = readOnly.get() || writing.get() || feed.get();
     boolean isDescribed = isLimited || !images.get().isEmpty();
-    if (action.orNull() != Action.create
-        && (isDescribed || !expires.isAbsent() || !user.isAbsent())) {
-      throw program.wrongUsage("these options require 'token create'");
-    }
-    if ((readOnly.get() ? 1 : 0) + (writing.get() ? 1 : 0) + (feed.get() ? 1 : 0) > 1) {
-      throw program.wrongUsage("--read-only, --write and --feed are mutually exclusive");
-    }
+    refuseIf(
+        action.orNull() != Action.create
+            && (isDescribed || !expires.isAbsent() || !user.isAbsent()),
+        "these options require 'token create'");
+    refuseIf(
+        (readOnly.get() ? 1 : 0) + (writing.get() ? 1 : 0) + (feed.get() ? 1 : 0) > 1,
+        "--read-only, --write and --feed are mutually exclusive");
   }
 
   @Override
@@ -101,12 +97,16 @@ final class TokenCommand extends LibraryCommand {
     try (AccountService accounts = Accounts.of(library)) {
       Action done = action.orNull();
       if (done == null) {
-        list(accounts.tokens());
+        List<AccessToken> tokens = accounts.tokens();
+        printList(
+            tokens, (json, token) -> json(json, token).endObject(), text -> text(text, tokens));
       } else if (done == Action.create) {
         print(accounts.createToken(request()));
       } else {
         accounts.revokeToken(word.get());
-        revoked(word.get());
+        printReport(
+            json -> json.object().put("revoked", word.get()).endObject(),
+            text -> text.line("revoked " + word.get()));
       }
     }
     return ExitStatus.DONE;
@@ -114,10 +114,10 @@ final class TokenCommand extends LibraryCommand {
 
   private TokenRequest request() {
     Duration lifetime = expires.orNull();
-    String purpose = word.orNull();
+
     return new TokenRequest(
         user.orNull(),
-        purpose == null ? "" : purpose,
+        word.orElse(""),
         rights(),
         Set.copyOf(images.get()),
         lifetime == null ? null : Instant.now().plus(lifetime).truncatedTo(ChronoUnit.SECONDS),
@@ -151,47 +151,19 @@ final class TokenCommand extends LibraryCommand {
             + "'");
   }
 
-  private void revoked(String id) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("revoked", id).endObject();
-      }
-      return;
-    }
-    try (TextOutput text = report()) {
-      text.line("revoked " + id);
-    }
-  }
-
-  private void list(List<AccessToken> tokens) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        tokens.forEach(token -> json(json, token).endObject());
-        json.endArray();
-      }
-      return;
-    }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(
-        new String[] {
-          "ID", "USER", "PERMISSIONS", "IMAGES", "EXPIRES (UTC)", "LAST USED (UTC)", "PURPOSE"
-        });
-    for (AccessToken token : tokens) {
-      rows.add(
-          new String[] {
-            token.id(),
-            token.user(),
-            word(token.rights()),
-            token.images().isEmpty() ? "all" : String.join(" ", new TreeSet<>(token.images())),
-            time(token.expires()),
-            time(token.used()),
-            MessageLine.of(token.purpose())
-          });
-    }
-    try (TextOutput text = text()) {
-      text.table(rows, "lllllll");
-    }
+  private static void text(TextOutput text, List<AccessToken> tokens) throws IOException {
+    new Columns<AccessToken>()
+        .left("ID", AccessToken::id)
+        .left("USER", AccessToken::user)
+        .left("PERMISSIONS", token -> word(token.rights()))
+        .left(
+            "IMAGES",
+            token ->
+                token.images().isEmpty() ? "all" : String.join(" ", new TreeSet<>(token.images())))
+        .left("EXPIRES (UTC)", token -> time(token.expires()))
+        .left("LAST USED (UTC)", token -> time(token.used()))
+        .left("PURPOSE", token -> MessageLine.of(token.purpose()))
+        .print(text, tokens);
   }
 
   private static String time(@Nullable Instant time) {

@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.reference.ImageReference;
@@ -31,12 +30,9 @@ final class UndeleteCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     ImageReference back = RecoveryService.of(library).undelete(image.get(), program.progress());
     int number = Objects.requireNonNull(back.version());
-    printIfJson(json -> json.object().put("image", back.name()).put("version", number).endObject());
-    if (!program.json()) {
-      try (TextOutput text = report(true)) {
-        text.line("undeleted " + back);
-      }
-    }
+    printReport(
+        json -> json.object().put("image", back.name()).put("version", number).endObject(),
+        text -> text.line("undeleted " + back));
     return ExitStatus.DONE;
   }
 }

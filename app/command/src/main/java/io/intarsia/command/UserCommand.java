@@ -1,6 +1,8 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.PasswordInput;
 import io.intarsia.command.terminal.TextOutput;
@@ -13,7 +15,6 @@ import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.user.Accounts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,12 +29,10 @@ final class UserCommand extends LibraryCommand {
   private final Argument<String> name = optionalParameter("NAME", "The user name.");
   private final Argument<List<String>> groups =
       options(
-          described(
-                  "--group",
-                  "GROUP",
-                  "With 'add' or 'change': a group that the user belongs to. Repeatable. With"
-                      + " 'change', the given groups replace the current ones.")
-              .auxiliaryTypes(String.class));
+          "--group",
+          "GROUP",
+          "With 'add' or 'change': a group that the user belongs to. Repeatable. With"
+              + " 'change', the given groups replace the current ones.");
   private final Argument<Boolean> administrator =
       flag("--administrator", "With 'add' or 'change': make the user an administrator.");
   private final Argument<Boolean> noAdministrator =
@@ -85,24 +84,18 @@ final class UserCommand extends LibraryCommand {
   @Override
   protected void check() {
     Action chosen = action.orNull();
-    if (chosen != null && name.isAbsent()) {
-      throw program.wrongUsage("specify a user name");
-    }
+    refuseIf(chosen != null && name.isAbsent(), "specify a user name");
     boolean isDescribed = chosen == Action.add || chosen == Action.change;
-    if (!isDescribed && (!groups.get().isEmpty() || administrator.get() || takeOver.get())) {
-      throw program.wrongUsage(
-          "--group, --administrator and --take-over require 'add' or 'change'");
-    }
-    if (noAdministrator.get() && (chosen != Action.change || administrator.get())) {
-      throw program.wrongUsage(
-          "--no-administrator requires 'change' and cannot be used with --administrator");
-    }
-    if (!sameAs.isAbsent() && chosen != Action.change) {
-      throw program.wrongUsage("--same-as requires 'change'");
-    }
-    if (!passwordFile.isAbsent() && chosen != Action.add && chosen != Action.password) {
-      throw program.wrongUsage("--password-file requires 'add' or 'password'");
-    }
+    refuseIf(
+        !isDescribed && (!groups.get().isEmpty() || administrator.get() || takeOver.get()),
+        "--group, --administrator and --take-over require 'add' or 'change'");
+    refuseIf(
+        noAdministrator.get() && (chosen != Action.change || administrator.get()),
+        "--no-administrator requires 'change' and cannot be used with --administrator");
+    refuseIf(!sameAs.isAbsent() && chosen != Action.change, "--same-as requires 'change'");
+    refuseIf(
+        !passwordFile.isAbsent() && chosen != Action.add && chosen != Action.password,
+        "--password-file requires 'add' or 'password'");
   }
 
   @Override
@@ -110,9 +103,11 @@ final class UserCommand extends LibraryCommand {
     try (AccountService accounts = Accounts.of(library)) {
       Action chosen = action.orNull();
       if (chosen == null) {
-        list(accounts.accounts());
+        List<Account> all = accounts.accounts();
+        printList(all, UserCommand::json, text -> text(text, all));
       } else {
-        print(chosen, change(accounts, chosen, name.get()));
+        Account account = change(accounts, chosen, name.get());
+        printReport(json -> json(json, account), text -> text.line(outcome(chosen, account)));
         if (chosen == Action.add) {
           warnAboutExistingPermissions(library);
         }
@@ -164,15 +159,14 @@ final class UserCommand extends LibraryCommand {
     if (former > 0) {
       program.note(
           "a removed user with this name had permissions on "
-              + former
-              + (former == 1 ? " image" : " images")
+              + Counts.text(former, "image", "images")
               + "; the new user does not inherit them unless you run 'intarsia user change "
               + user
               + " --take-over'");
     }
     if (own > 0) {
       program.note(
-          "'" + user + "' already has permissions on " + own + (own == 1 ? " image" : " images"));
+          "'" + user + "' already has permissions on " + Counts.text(own, "image", "images"));
     }
   }
 
@@ -210,49 +204,24 @@ final class UserCommand extends LibraryCommand {
             + "' not found; run 'intarsia user' to list the accounts that you can see");
   }
 
-  private void print(Action chosen, Account account) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json(json, account);
-      }
-      return;
-    }
-    try (TextOutput text = report()) {
-      text.line(
-          switch (chosen) {
-            case add -> "added " + account.name();
-            case change -> "changed " + account.name();
-            case password -> "changed the password of " + account.name();
-            case disable -> account.name() + " can no longer log in";
-            case enable -> account.name() + " can log in again";
-            case remove -> "removed " + account.name() + "; the user's images were kept";
-          });
-    }
+  private static String outcome(Action chosen, Account account) {
+    return switch (chosen) {
+      case add -> "added " + account.name();
+      case change -> "changed " + account.name();
+      case password -> "changed the password of " + account.name();
+      case disable -> account.name() + " can no longer log in";
+      case enable -> account.name() + " can log in again";
+      case remove -> "removed " + account.name() + "; the user's images were kept";
+    };
   }
 
-  private void list(List<Account> accounts) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        accounts.forEach(account -> json(json, account));
-        json.endArray();
-      }
-      return;
-    }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"USER", "GROUPS", ""});
-    for (Account account : accounts) {
-      String role = account.administrator() ? "administrator" : "";
-      rows.add(
-          new String[] {
-            account.name(),
-            String.join(", ", new TreeSet<>(account.groups())),
-            account.disabled() ? "disabled" : role
-          });
-    }
-    try (TextOutput text = text()) {
-      text.table(rows, "lll");
-    }
+  private static void text(TextOutput text, List<Account> accounts) throws IOException {
+    new Columns<Account>()
+        .left("USER", Account::name)
+        .left("GROUPS", each -> String.join(", ", new TreeSet<>(each.groups())))
+        .left(
+            "", each -> each.disabled() ? "disabled" : each.administrator() ? "administrator" : "")
+        .print(text, accounts);
   }
 
   private static void json(JsonOutput json, Account account) {

@@ -3,15 +3,12 @@ package io.intarsia.command;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
-import picocli.CommandLine.TypeConversionException;
 
 final class VerifyCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
@@ -28,7 +25,7 @@ final class VerifyCommand extends LibraryCommand {
                   "P",
                   "Read only P percent of the data (such as 10 or 10%), spread across the store.",
                   "Each run reads a different sample, so twenty runs at 5% cover everything.")
-              .converters(VerifyCommand::percentage)
+              .converters(Converters.percentage(100))
               .defaultValue("100%"));
   private final Argument<Boolean> resume =
       flag("--resume", "Resume an interrupted run, or start from the beginning if there is none.");
@@ -52,15 +49,13 @@ final class VerifyCommand extends LibraryCommand {
   @Override
   protected void check() {
     boolean sampled = program.running().getParseResult().hasMatchedOption("--sample");
-    if (quick.get() && sampled) {
-      throw program.wrongUsage("--quick cannot be used with --sample");
-    }
-    if (image.orNull() != null && (quick.get() || sampled || resume.get())) {
-      throw program.wrongUsage("--quick, --sample and --resume apply only to the whole store");
-    }
-    if (resume.get() && (quick.get() || sampled)) {
-      throw program.wrongUsage("--resume cannot be used with --quick or --sample");
-    }
+    refuseIf(quick.get() && sampled, "--quick cannot be used with --sample");
+    refuseIf(
+        image.orNull() != null && (quick.get() || sampled || resume.get()),
+        "--quick, --sample and --resume apply only to the whole store");
+    refuseIf(
+        resume.get() && (quick.get() || sampled),
+        "--resume cannot be used with --quick or --sample");
   }
 
   @Override
@@ -74,33 +69,15 @@ final class VerifyCommand extends LibraryCommand {
             : library.verify(
                 new VerifyRequest(quick.get() ? 0 : sample.get(), resume.get()),
                 program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        VerifyReport.json(json, result);
-      }
-    } else {
-      try (TextOutput text = report(result.damaged().isEmpty() && result.unprotected() == 0)) {
-        if (one != null) {
-          text.line("version " + one.image() + "@" + one.version());
-        }
-        VerifyReport.text(text, result);
-      }
-    }
+    printReport(
+        result.damaged().isEmpty() && result.unprotected() == 0,
+        json -> VerifyReport.json(json, result),
+        text -> {
+          if (one != null) {
+            text.line("version " + one.image() + "@" + one.version());
+          }
+          VerifyReport.text(text, result);
+        });
     return result.damaged().isEmpty() ? ExitStatus.DONE : ExitStatus.DAMAGE_FOUND;
-  }
-
-  /** Parses {@code 10} or {@code 10%}. */
-  static double percentage(String text) {
-    try {
-      double percent =
-          Double.parseDouble(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
-      if (percent > 0 && percent <= 100) {
-        return percent;
-      }
-    } catch (NumberFormatException e) {
-      // reported below
-    }
-    throw new TypeConversionException(
-        "invalid percentage '" + text + "': expected a number greater than 0 and at most 100");
   }
 }

@@ -2,8 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.VersionsReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
@@ -25,21 +23,12 @@ final class VersionsCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    boolean isRemoved = removed.get();
-    List<VersionSummary> versions =
-        isRemoved ? library.removed(name.get()) : library.versions(name.get());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        VersionsReport.json(json, versions);
-      }
+    if (removed.get()) {
+      List<VersionSummary> versions = library.removed(name.get());
+      printList(versions, VersionsReport::json, text -> VersionsReport.removed(text, versions));
     } else {
-      try (TextOutput text = text()) {
-        if (isRemoved) {
-          VersionsReport.removed(text, versions);
-        } else {
-          VersionsReport.text(text, versions);
-        }
-      }
+      List<VersionSummary> versions = library.versions(name.get());
+      printList(versions, VersionsReport::json, text -> VersionsReport.text(text, versions));
     }
     return ExitStatus.DONE;
   }

@@ -1,7 +1,6 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.LocalPath;
@@ -9,21 +8,19 @@ import io.intarsia.remote.client.ServerAddress;
 import java.io.IOException;
 
 /** {@code intarsia where}: prints the location of the store without opening it. */
-public final class WhereCommand extends Command {
+public final class WhereCommand extends Subcommand {
   private final Argument<Boolean> host =
       flag("--host", "Print only the store configured in /etc/intarsia/config.toml, if any.");
 
-  private final Intarsia program;
-
   public WhereCommand(Intarsia program) {
     super(
+        program,
         "where",
         "Print the location of the store that commands use.",
         "The store is taken from the first of these that is available: --store, $INTARSIA_STORE,"
             + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, /etc/intarsia/config.toml, a new"
             + " ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
-    this.program = program;
   }
 
   @Override
@@ -31,14 +28,9 @@ public final class WhereCommand extends Command {
     DefaultStore store =
         host.get() ? DefaultStore.ofHost(program.streams().environment()) : program.chosen();
     String location = store == null ? null : text(store);
-    if (program.json()) {
-      try (JsonOutput json = program.jsonOutput()) {
-        json.object()
-            .put("store", location)
-            .put("source", store == null ? null : store.source())
-            .endObject();
-      }
-    } else if (location != null) {
+    String source = store == null ? null : store.source();
+    printIfJson(json -> json.object().put("store", location).put("source", source).endObject());
+    if (!program.json() && location != null) {
       try (TextOutput text = new TextOutput(program.streams().out(), false)) {
         text.line(location);
       }

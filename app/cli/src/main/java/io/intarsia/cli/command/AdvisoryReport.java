@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.command.report.PackagesReport;
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.reference.ImageReference;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -120,21 +120,15 @@ final class AdvisoryReport {
   }
 
   private void hits(TextOutput text, boolean withImages) throws IOException {
-    List<String[]> rows = new ArrayList<>();
-    rows.add(
-        new String[] {
-          "ADVISORY", "SEVERITY", "PACKAGE", "INSTALLED", "FIXED", withImages ? "IMAGES" : ""
-        });
-    hits.forEach((hit, images) ->
-        rows.add(
-            new String[] {
-              hit.advisory.id(),
-              Objects.requireNonNullElse(hit.advisory.severity(), ""),
-              hit.software.name(),
-              hit.software.version(),
-              Objects.requireNonNullElse(hit.advisory.fixed(), ""),
-              withImages ? PackagesReport.images(images) : ""
-            }));
-    text.table(rows, "llllll");
+    new Columns<Hit>()
+        .left("ADVISORY", hit -> hit.advisory.id())
+        .left("SEVERITY", hit -> hit.advisory.severity())
+        .left("PACKAGE", hit -> hit.software.name())
+        .left("INSTALLED", hit -> hit.software.version())
+        .left("FIXED", hit -> hit.advisory.fixed())
+        .left(
+            withImages ? "IMAGES" : "",
+            hit -> withImages ? PackagesReport.images(hits.getOrDefault(hit, List.of())) : "")
+        .print(text, hits.keySet());
   }
 }

@@ -14,7 +14,6 @@ import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.report.GcReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
-import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
@@ -40,9 +39,7 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag("--all", "Back up all VMs of this host, running or not.");
   private final Argument<List<String>> exclude =
-      options(
-          described("--exclude", "VM[:DISK]", "Skip a VM, or one disk, as in db:vdb. Repeatable.")
-              .auxiliaryTypes(String.class));
+      options("--exclude", "VM[:DISK]", "Skip a VM, or one disk, as in db:vdb. Repeatable.");
   private final Supplier<Retention> retention = retentionOptions();
   private final Argument<Path> scratch =
       option(
@@ -65,9 +62,7 @@ final class BackupCommand extends LibraryCommand {
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
   private final Argument<List<String>> set =
-      options(
-          described("--set", "VM:KEY=VALUE", "Override options for one VM. Repeatable.")
-              .auxiliaryTypes(String.class));
+      options("--set", "VM:KEY=VALUE", "Override options for one VM. Repeatable.");
   private final Argument<String> pre =
       option("--pre-command", "COMMAND", "Run a shell command before backing up $INTARSIA_VM.");
   private final Argument<String> post =
@@ -103,12 +98,10 @@ final class BackupCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (all.get() != vm.isAbsent()) {
-      throw program.wrongUsage("specify either one VM or --all");
-    }
-    if (checkpoint.get() && noCheckpoint.get()) {
-      throw program.wrongUsage("--checkpoint and --no-checkpoint cannot be combined");
-    }
+    refuseIf(all.get() != vm.isAbsent(), "specify either one VM or --all");
+    refuseIf(
+        checkpoint.get() && noCheckpoint.get(),
+        "--checkpoint and --no-checkpoint cannot be combined");
   }
 
   private Tracking tracking() {
@@ -273,13 +266,8 @@ final class BackupCommand extends LibraryCommand {
   }
 
   private void print(List<BackupReport> reports, @Nullable GcResult gc) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        reports.forEach(each -> each.json(json, unmatched));
-        json.endArray();
-      }
-    } else if (gc != null) {
+    printIfJson(json -> json.array(reports, (out, each) -> each.json(out, unmatched)));
+    if (gc != null && !program.json()) {
       try (TextOutput text = text()) {
         GcReport.text(text, gc);
       }

@@ -52,10 +52,9 @@ final class CheckInDiskCommand extends CheckInCommand {
   protected void check() {
     super.check();
     checkDownload();
-    if (isServed() && (layers.get() || keepFile.get() || !backing.isAbsent())) {
-      throw program.wrongUsage(
-          "--layers, --keep-file and --backing require a file, not an NBD URI");
-    }
+    refuseIf(
+        isServed() && (layers.get() || keepFile.get() || !backing.isAbsent()),
+        "--layers, --keep-file and --backing require a file, not an NBD URI");
   }
 
   private boolean isDownload() {
@@ -63,24 +62,22 @@ final class CheckInDiskCommand extends CheckInCommand {
   }
 
   private void checkDownload() {
-    if (!isDownload() && !(sha256.isAbsent() && checksums.isAbsent() && keyring.isAbsent())) {
-      throw program.wrongUsage("--sha256, --checksums and --keyring require an http or https URL");
-    }
-    if (isDownload() && (layers.get() || !backing.isAbsent() || !allowedBacking.get().isEmpty())) {
-      throw program.wrongUsage("--layers, --backing and --allow-backing require a file, not a URL");
-    }
-    if (!sha256.isAbsent() && !checksums.isAbsent()) {
-      throw program.wrongUsage("use either --sha256 or --checksums, not both");
-    }
-    if (!keyring.isAbsent() && checksums.isAbsent()) {
-      throw program.wrongUsage("--keyring requires --checksums, the list that is signed");
-    }
-    if (WebAddress.isMeant(keyring.orElse(""))) {
-      throw program.wrongUsage("--keyring requires a local file, not a URL");
-    }
-    if (!sha256.isAbsent() && !sha256.get().strip().matches("\\p{XDigit}{64}")) {
-      throw program.wrongUsage("invalid --sha256: expected 64 hexadecimal digits");
-    }
+    refuseIf(
+        !isDownload() && !(sha256.isAbsent() && checksums.isAbsent() && keyring.isAbsent()),
+        "--sha256, --checksums and --keyring require an http or https URL");
+    refuseIf(
+        isDownload() && (layers.get() || !backing.isAbsent() || !allowedBacking.get().isEmpty()),
+        "--layers, --backing and --allow-backing require a file, not a URL");
+    refuseIf(
+        !sha256.isAbsent() && !checksums.isAbsent(),
+        "use either --sha256 or --checksums, not both");
+    refuseIf(
+        !keyring.isAbsent() && checksums.isAbsent(),
+        "--keyring requires --checksums, the list that is signed");
+    refuseIf(WebAddress.isMeant(keyring.orElse("")), "--keyring requires a local file, not a URL");
+    refuseIf(
+        !sha256.isAbsent() && !sha256.get().strip().matches("\\p{XDigit}{64}"),
+        "invalid --sha256: expected 64 hexadecimal digits");
   }
 
   private Source source() throws IOException {

@@ -9,6 +9,7 @@ import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.defaults.DefaultVersion;
+import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ final class CommitFileCommand extends CommitCommand {
   }
 
   @Override
-  protected void check() {
+  protected void check() throws LibraryException {
     if (!isFile()) {
       super.check();
     } else if (name.isAbsent()) {

@@ -1,8 +1,8 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** {@code intarsia completion}: prints a completion script, and answers that script's queries. */
-final class CompletionCommand extends Command {
+final class CompletionCommand extends Subcommand {
   /** The command line up to the cursor. */
   private static final String LINE = "INTARSIA_COMPLETE";
 
@@ -25,10 +25,10 @@ final class CompletionCommand extends Command {
 
   private final Argument<Shell> shell =
       parameter("bash|zsh", Shell.class, "The shell to generate the script for.");
-  private final Intarsia program;
 
   CompletionCommand(Intarsia program) {
     super(
+        program,
         "completion",
         "Print a shell completion script.",
         "The script completes commands, options, file names" + " and image names.",
@@ -39,7 +39,6 @@ final class CompletionCommand extends Command {
         "intarsia completion zsh > ~/.intarsia-completion",
         "echo 'source ~/.intarsia-completion' >> ~/.zshrc");
     withoutJson();
-    this.program = program;
   }
 
   @Override

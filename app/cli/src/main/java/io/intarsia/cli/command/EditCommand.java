@@ -41,18 +41,14 @@ final class EditCommand extends LibraryCommand {
               + " directory of each image. With --all or --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
       options(
-          described(
-                  "--ssh-key",
-                  "USER:FILE",
-                  "Add the public keys in FILE to the user's authorized_keys. Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--ssh-key",
+          "USER:FILE",
+          "Add the public keys in FILE to the user's authorized_keys. Repeatable.");
   private final Argument<List<String>> passwords =
       options(
-          described(
-                  "--password",
-                  "USER:FILE",
-                  "Set the user's password to the first line of FILE. Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--password",
+          "USER:FILE",
+          "Set the user's password to the first line of FILE. Repeatable.");
   private final Argument<NewSize> size =
       option(
           "--grow",
@@ -140,20 +136,19 @@ final class EditCommand extends LibraryCommand {
   }
 
   @Override
-  protected void check() {
-    if ((all.get() && !derivedFrom.isAbsent()) || (isChosen() && !names().isEmpty())) {
-      throw program.wrongUsage("specify only one of: image names, --all, --derived-from");
-    }
-    if (names().isEmpty() && !isChosen()) {
-      throw program.wrongUsage("specify an image, as in 'edit debian -- rm etc/motd'");
-    }
-    if (Stream.concat(sshKeys.get().stream(), passwords.get().stream())
-        .anyMatch(each -> !each.matches("[^:\\s]+:.+"))) {
-      throw program.wrongUsage("--ssh-key and --password take USER:FILE, as in root:key.pub");
-    }
-    if (commandStart() == words.get().size() && !hasOwnChanges()) {
-      throw program.wrongUsage("specify a command to run, as in 'edit debian -- rm etc/motd'");
-    }
+  protected void check() throws LibraryException {
+    refuseIf(
+        (all.get() && !derivedFrom.isAbsent()) || (isChosen() && !names().isEmpty()),
+        "specify only one of: image names, --all, --derived-from");
+    refuseIf(
+        names().isEmpty() && !isChosen(), "specify an image, as in 'edit debian -- rm etc/motd'");
+    refuseIf(
+        Stream.concat(sshKeys.get().stream(), passwords.get().stream())
+            .anyMatch(each -> !each.matches("[^:\\s]+:.+")),
+        "--ssh-key and --password take USER:FILE, as in root:key.pub");
+    refuseIf(
+        commandStart() == words.get().size() && !hasOwnChanges(),
+        "specify a command to run, as in 'edit debian -- rm etc/motd'");
     List<String> given = program.line().getParseResult().originalArgs();
     if (!given.contains(END_OF_NAMES)
         && !hasOwnChanges()
@@ -164,14 +159,9 @@ final class EditCommand extends LibraryCommand {
       // We would consume the option, and 'grep -v' without it does the opposite.
       throw program.wrongUsage("put '--' before a command that has options");
     }
-    if (retry.get() && !isOfMany()) {
-      throw program.wrongUsage("--retry requires several images, --all or --derived-from");
-    }
-    try {
-      references();
-    } catch (LibraryException e) {
-      throw program.wrongUsage(String.valueOf(e.getMessage()));
-    }
+    refuseIf(
+        retry.get() && !isOfMany(), "--retry requires several images, --all or --derived-from");
+    references();
   }
 
   private List<ImageReference> references() throws LibraryException {
@@ -259,32 +249,24 @@ final class EditCommand extends LibraryCommand {
       program.note("skipping images that already have this message, even from another command");
     }
     int[] status = {ExitStatus.DONE};
-    EditMany.Listener damage =
-        outcome -> status[0] = Math.max(status[0], ExitStatus.of(outcome.result()));
     int failed;
-    if (program.json()) {
-      try (JsonOutput json = json().array()) {
-        failed =
-            edit.run(
-                images,
-                request,
-                program.progress(),
-                outcome -> {
-                  damage.edited(outcome);
-                  json(json, outcome);
-                });
+    try (JsonOutput json = json()) {
+      if (program.json()) {
+        json.array();
+      }
+      EditMany.Listener listener =
+          outcome -> {
+            status[0] = Math.max(status[0], ExitStatus.of(outcome.result()));
+            if (program.json()) {
+              json(json, outcome);
+            } else {
+              say(outcome);
+            }
+          };
+      failed = edit.run(images, request, program.progress(), listener);
+      if (program.json()) {
         json.endArray();
       }
-    } else {
-      failed =
-          edit.run(
-              images,
-              request,
-              program.progress(),
-              outcome -> {
-                damage.edited(outcome);
-                say(outcome);
-              });
     }
     if (failed == 0) {
       return status[0];

@@ -1,9 +1,9 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.cli.terminal.TerminalWidth;
-import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
@@ -13,19 +13,17 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 
-public final class HelpCommand extends Command {
+public final class HelpCommand extends Subcommand {
   private final Argument<String> command =
       optionalParameter(
           "COMMAND",
           ProgramCommands.ALL.names(),
           "The command to describe. Default: list all commands.");
-  private final Intarsia program;
 
   HelpCommand(Intarsia program) {
-    super("help", "Show help for a command, or list all commands.");
+    super(program, "help", "Show help for a command, or list all commands.");
     examples("intarsia help", "intarsia help checkin");
     withoutJson();
-    this.program = program;
   }
 
   @Override

@@ -130,18 +130,16 @@ final class MountCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (writable.get() && second.isAbsent()) {
-      throw program.wrongUsage("--rw requires an image, as in 'mount debian /mnt --rw'");
-    }
-    if (writable.get() && !options.isAbsent()) {
-      throw program.wrongUsage("-o cannot be used with --rw");
-    }
-    if (live.get() && !second.isAbsent()) {
-      throw program.wrongUsage("--live takes only a directory, as in 'mount --live /srv/images'");
-    }
-    if (!live.get() && !(storeAfter.isAbsent() && storeOver.isAbsent())) {
-      throw program.wrongUsage("--store-after and --store-over require --live");
-    }
+    refuseIf(
+        writable.get() && second.isAbsent(),
+        "--rw requires an image, as in 'mount debian /mnt --rw'");
+    refuseIf(writable.get() && !options.isAbsent(), "-o cannot be used with --rw");
+    refuseIf(
+        live.get() && !second.isAbsent(),
+        "--live takes only a directory, as in 'mount --live /srv/images'");
+    refuseIf(
+        !live.get() && !(storeAfter.isAbsent() && storeOver.isAbsent()),
+        "--store-after and --store-over require --live");
   }
 
   private boolean mustFork() {

@@ -5,8 +5,7 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.defaults.DefaultVersion;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.TypeConversionException;
 
 final class NbdCommand extends LibraryCommand {
   private static final int MAX_SHOWN = 20;
@@ -87,40 +85,33 @@ final class NbdCommand extends LibraryCommand {
   }
 
   static ListenAddress address(String text) {
-    try {
-      return ListenAddress.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
+    return Converters.parsed(() -> ListenAddress.parse(text));
   }
 
   @Override
   protected void check() {
-    if (certificate.isAbsent() != key.isAbsent()) {
-      throw program.wrongUsage("--tls-cert and --tls-key must be used together");
-    }
-    if (certificate.isAbsent() && !authority.isAbsent()) {
-      throw program.wrongUsage("--tls-ca requires --tls-cert and --tls-key");
-    }
+    refuseIf(
+        certificate.isAbsent() != key.isAbsent(), "--tls-cert and --tls-key must be used together");
+    refuseIf(
+        certificate.isAbsent() && !authority.isAbsent(),
+        "--tls-ca requires --tls-cert and --tls-key");
     if (!listen.isAbsent()) {
       checkAddress(listen.get());
     }
-    if (!socketUser.isAbsent() && (listen.isAbsent() || !listen.get().isUnix())) {
-      throw program.wrongUsage("--socket-user requires --listen unix:PATH");
-    }
+    refuseIf(
+        !socketUser.isAbsent() && (listen.isAbsent() || !listen.get().isUnix()),
+        "--socket-user requires --listen unix:PATH");
   }
 
   private void checkAddress(ListenAddress address) {
-    if (!address.isLocal() && certificate.isAbsent() && !insecure.get()) {
-      throw program.wrongUsage(
-          ""
-              + address
-              + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to let"
-              + " anyone read and write the disks");
-    }
-    if (address.isUnix() && !certificate.isAbsent()) {
-      throw program.wrongUsage("TLS requires a HOST:PORT address, not a Unix socket");
-    }
+    refuseIf(
+        !address.isLocal() && certificate.isAbsent() && !insecure.get(),
+        address
+            + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to let"
+            + " anyone read and write the disks");
+    refuseIf(
+        address.isUnix() && !certificate.isAbsent(),
+        "TLS requires a HOST:PORT address, not a Unix socket");
   }
 
   @Override
@@ -211,30 +202,26 @@ final class NbdCommand extends LibraryCommand {
   }
 
   private void tell(ListenAddress address, List<String> names, boolean tls) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object().put("listen", address.toString()).endObject();
-      }
-      return;
-    }
-    try (TextOutput text = text()) {
-      text.line("listening on " + address + "; press Ctrl-C to stop");
-      for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
-        text.line("  " + address.uri(name, tls));
-      }
-      if (names.size() > MAX_SHOWN) {
-        text.line("  and " + (names.size() - MAX_SHOWN) + " more");
-      }
-      if (!names.isEmpty() && !tls) {
-        String first = names.getFirst();
-        boolean writable = first.startsWith("live/") && !readOnly.get();
-        text.line("for QEMU:")
-            .line(
-                "  -drive 'file="
-                    + address.uri(first, false).replace(",", ",,")
-                    + ",format=raw,if=virtio,discard=unmap,file.reconnect-delay=60"
-                    + (writable ? "'" : ",snapshot=on'"));
-      }
-    }
+    printResult(
+        json -> json.object().put("listen", address.toString()).endObject(),
+        text -> {
+          text.line("listening on " + address + "; press Ctrl-C to stop");
+          for (String name : names.subList(0, Math.min(names.size(), MAX_SHOWN))) {
+            text.line("  " + address.uri(name, tls));
+          }
+          if (names.size() > MAX_SHOWN) {
+            text.line("  and " + (names.size() - MAX_SHOWN) + " more");
+          }
+          if (!names.isEmpty() && !tls) {
+            String first = names.getFirst();
+            boolean writable = first.startsWith("live/") && !readOnly.get();
+            text.line("for QEMU:")
+                .line(
+                    "  -drive 'file="
+                        + address.uri(first, false).replace(",", ",,")
+                        + ",format=raw,if=virtio,discard=unmap,file.reconnect-delay=60"
+                        + (writable ? "'" : ",snapshot=on'"));
+          }
+        });
   }
 }

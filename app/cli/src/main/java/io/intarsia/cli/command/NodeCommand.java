@@ -4,9 +4,9 @@ import io.intarsia.cli.terminal.Signals;
 import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.NodeCacheSize;
 import io.intarsia.cluster.node.Node;
-import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -25,7 +25,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import picocli.CommandLine.TypeConversionException;
 
-final class NodeCommand extends Command {
+final class NodeCommand extends Subcommand {
   private final Argument<ListenAddress> listen =
       option(
           "--listen",
@@ -46,10 +46,10 @@ final class NodeCommand extends Command {
           "SIZE",
           Sizes::parseLong,
           "The size of the local cache, such as 200GiB. Default: the size set in the cluster file.");
-  private final Intarsia program;
 
   NodeCommand(Intarsia program) {
     super(
+        program,
         "node",
         "Serve a cluster's disks to the VMs on this host.",
         "The node caches the data it reads, and tries other nodes before it reads from the"
@@ -60,7 +60,6 @@ final class NodeCommand extends Command {
     examples(
         "intarsia --store cluster.toml node --listen 10.0.0.5:8470",
         "intarsia --store cluster.toml node --nbd unix:/run/intarsia-nbd.sock --cache-size 200GiB");
-    this.program = program;
   }
 
   private static ListenAddress reachable(String text) {
@@ -79,8 +78,7 @@ final class NodeCommand extends Command {
       return address;
     }
     throw new TypeConversionException(
-        ""
-            + text
+        text
             + " is reachable from other hosts; to serve disks to other hosts, use 'intarsia nbd'"
             + " with TLS");
   }
@@ -135,7 +133,7 @@ final class NodeCommand extends Command {
   private void printAddresses(Node node, ListenAddress address, List<String> names)
       throws IOException {
     if (program.json()) {
-      try (JsonOutput json = program.jsonOutput()) {
+      try (JsonOutput json = json()) {
         json.object()
             .put("node", node.address())
             .put("listen", address.toString())
@@ -144,8 +142,7 @@ final class NodeCommand extends Command {
       }
       return;
     }
-    try (TextOutput text =
-        new TextOutput(program.streams().out(), program.streams().outIsTerminal())) {
+    try (TextOutput text = text()) {
       text.line("node " + node.address() + "; press Ctrl-C to stop");
       if (!node.isConnected()) {
         text.line("the database is unreachable; this node is serving from its cached state");

@@ -2,20 +2,20 @@ package io.intarsia.cli.command;
 
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.node.Node;
-import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Columns;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.TypeConversionException;
 
-final class NodesCommand extends Command {
-  private static final double MAX_PERCENT = 50;
+final class NodesCommand extends Subcommand {
+  private static final int MAX_PERCENT = 50;
 
   private final Argument<Long> filterCacheSize =
       option(
@@ -27,13 +27,13 @@ final class NodesCommand extends Command {
       option(
           "--filter-errors",
           "PERCENT",
-          NodesCommand::percent,
+          Converters.percentage(MAX_PERCENT),
           "The false-positive rate of a Bloom filter when the cache is full, in percent."
               + " Initial value: 1.");
-  private final Intarsia program;
 
   NodesCommand(Intarsia program) {
     super(
+        program,
         "nodes",
         "List a cluster's nodes and servers.",
         "Shows whether each one is responding and how" + " much data it has cached.",
@@ -42,20 +42,6 @@ final class NodesCommand extends Command {
     examples(
         "intarsia --store cluster.toml nodes",
         "intarsia --store cluster.toml nodes --filter-cache-size 500GiB");
-    this.program = program;
-  }
-
-  private static double percent(String text) {
-    try {
-      double percent = Double.parseDouble(text.replaceFirst(" ?%$", ""));
-      if (percent > 0 && percent <= MAX_PERCENT) {
-        return percent;
-      }
-    } catch (NumberFormatException e) {
-      // reported below
-    }
-    throw new TypeConversionException(
-        "invalid percentage '" + text + "': expected a number greater than 0 and at most 50");
   }
 
   @Override
@@ -72,31 +58,25 @@ final class NodesCommand extends Command {
         program.note("the database is unreachable; showing the last state known to this host");
       }
     }
-    if (program.json()) {
-      try (JsonOutput json = program.jsonOutput()) {
-        json.array();
-        for (NodeRows.Row node : nodes) {
-          json.object()
-              .put("node", node.address())
-              .put("kind", node.kind())
-              .put("state", node.state())
-              .put("cacheBytes", node.cacheBytes())
-              .endObject();
-        }
-        json.endArray();
-      }
-      return ExitStatus.DONE;
-    }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"NODE", "KIND", "STATE", "CACHED"});
-    for (NodeRows.Row node : nodes) {
-      rows.add(
-          new String[] {node.address(), node.kind(), node.state(), Sizes.text(node.cacheBytes())});
-    }
-    try (TextOutput text =
-        new TextOutput(program.streams().out(), program.streams().outIsTerminal())) {
-      text.table(rows, "lllr");
-    }
+    printList(nodes, NodesCommand::json, text -> text(text, nodes));
     return ExitStatus.DONE;
+  }
+
+  private static void json(JsonOutput json, NodeRows.Row node) {
+    json.object()
+        .put("node", node.address())
+        .put("kind", node.kind())
+        .put("state", node.state())
+        .put("cacheBytes", node.cacheBytes())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<NodeRows.Row> nodes) throws IOException {
+    new Columns<NodeRows.Row>()
+        .left("NODE", NodeRows.Row::address)
+        .left("KIND", NodeRows.Row::kind)
+        .left("STATE", NodeRows.Row::state)
+        .right("CACHED", node -> Sizes.text(node.cacheBytes()))
+        .print(text, nodes);
   }
 }

@@ -33,11 +33,7 @@ final class NotifyCommand extends LibraryCommand {
       option("--webhook", "URL|off", "POST each notification to this URL as JSON.");
   private final Argument<List<String>> to =
       options(
-          described(
-                  "--mail",
-                  "ADDRESS|off",
-                  "Send each notification to this e-mail address. Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--mail", "ADDRESS|off", "Send each notification to this e-mail address. Repeatable.");
   private final Argument<String> smtp =
       option(
           "--smtp",
@@ -89,7 +85,11 @@ final class NotifyCommand extends LibraryCommand {
     }
     List<State> tries = new ArrayList<>(test.get() ? notifications.test(Instant.now()) : List.of());
     tries.addAll(send.get() ? notifications.send(null, Instant.now()) : List.of());
-    print(notifications.states());
+    List<State> states = notifications.states();
+    printReport(
+        test.get() || send.get(),
+        json -> json.array(states, NotifyCommand::json),
+        text -> text(text, states));
     List<String> errors =
         tries.stream().flatMap(state -> Stream.ofNullable(state.error())).distinct().toList();
     errors.forEach(program::note);
@@ -136,35 +136,24 @@ final class NotifyCommand extends LibraryCommand {
         passwordFile.isAbsent() ? kept : PasswordInput.choose(passwordFile.get()));
   }
 
-  private void print(List<State> states) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (State state : states) {
-          json.object()
-              .put("channel", state.channel().name())
-              .put("target", state.channel().target())
-              .put(
-                  "time",
-                  state.time() == null
-                      ? null
-                      : state.time().truncatedTo(ChronoUnit.SECONDS).toString())
-              .put("error", state.error())
-              .endObject();
-        }
-        json.endArray();
-      }
-      return;
+  private static void json(JsonOutput json, State state) {
+    Instant time = state.time();
+    json.object()
+        .put("channel", state.channel().name())
+        .put("target", state.channel().target())
+        .put("time", time == null ? null : time.truncatedTo(ChronoUnit.SECONDS).toString())
+        .put("error", state.error())
+        .endObject();
+  }
+
+  private static void text(TextOutput text, List<State> states) throws IOException {
+    if (states.isEmpty()) {
+      text.line("notifications are off; enable them with --webhook or --mail");
     }
-    try (TextOutput text = report(test.get() || send.get())) {
-      if (states.isEmpty()) {
-        text.line("notifications are off; enable them with --webhook or --mail");
-      }
-      for (State state : states) {
-        text.line(
-            MessageLine.of(
-                state.channel().name() + " to " + state.channel().target() + ": " + last(state)));
-      }
+    for (State state : states) {
+      text.line(
+          MessageLine.of(
+              state.channel().name() + " to " + state.channel().target() + ": " + last(state)));
     }
   }
 

@@ -37,9 +37,7 @@ final class PutCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (target.get().image().hasVersion()) {
-      throw program.wrongUsage("versions are read-only; specify a live image");
-    }
+    refuseIf(target.get().image().hasVersion(), "versions are read-only; specify a live image");
   }
 
   /** This process will serve a disk that the kernel mounts. */

@@ -57,8 +57,7 @@ final class RebaseCommand extends LibraryCommand {
               + " package.");
   private final Argument<Boolean> allowRemovals =
       flag("--allow-removals", "Allow removing packages that are incompatible with the new base.");
-  private final Argument<String> message =
-      option("--message", "TEXT", "A message to store with the version.");
+  private final Argument<String> message = messageOption();
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
 
@@ -89,16 +88,15 @@ final class RebaseCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if ((ours.get() ? 1 : 0) + (theirs.get() ? 1 : 0) + (command.isAbsent() ? 0 : 1) > 1) {
-      throw program.wrongUsage("--ours, --theirs and --resolve are mutually exclusive");
-    }
+    refuseIf(
+        (ours.get() ? 1 : 0) + (theirs.get() ? 1 : 0) + (command.isAbsent() ? 0 : 1) > 1,
+        "--ours, --theirs and --resolve are mutually exclusive");
     boolean isOne = !image.isAbsent() && !onto.isAbsent() && derivedFrom.isAbsent();
     boolean isMany = image.isAbsent() && onto.isAbsent() && !derivedFrom.isAbsent();
-    if (!isOne && !isMany) {
-      throw program.wrongUsage(
-          "specify an image and its base, as in 'rebase web --onto debian', or use"
-              + " --derived-from alone");
-    }
+    refuseIf(
+        !isOne && !isMany,
+        "specify an image and its base, as in 'rebase web --onto debian', or use"
+            + " --derived-from alone");
   }
 
   /** This process will serve a disk that the kernel mounts. */
@@ -146,15 +144,10 @@ final class RebaseCommand extends LibraryCommand {
       throws IOException {
     said.beforeWorkOn(image.get()).forEach(program::note);
     RebaseResult result = rebase.run(image.get(), onto.get(), request, program.progress());
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        RebaseReport.json(json, result);
-      }
-    } else {
-      try (TextOutput text = report(isDispensable(result))) {
-        RebaseReport.text(text, result);
-      }
-    }
+    printReport(
+        isDispensable(result),
+        json -> RebaseReport.json(json, result),
+        text -> RebaseReport.text(text, result));
     settleDefault(said, gate, result);
     return status(result);
   }

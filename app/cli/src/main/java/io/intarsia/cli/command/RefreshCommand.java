@@ -53,31 +53,15 @@ final class RefreshCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (name.isAbsent() != all.get()) {
-      throw program.wrongUsage("specify either NAME or --all");
-    }
-    if (trust.get() && all.get()) {
-      throw program.wrongUsage("--trust requires NAME, not --all");
-    }
+    refuseIf(name.isAbsent() != all.get(), "specify either NAME or --all");
+    refuseIf(trust.get() && all.get(), "--trust requires NAME, not --all");
   }
 
   @Override
   protected int run(Library library) throws IOException {
     List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.array();
-        for (Outcome each : outcomes) {
-          json.object()
-              .put("image", each.image)
-              .put("status", each.status)
-              .putOptional("version", each.version)
-              .put("problem", each.problem)
-              .endObject();
-        }
-        json.endArray();
-      }
-    } else if (outcomes.isEmpty()) {
+    printIfJson(json -> json.array(outcomes, RefreshCommand::json));
+    if (outcomes.isEmpty() && !program.json()) {
       program.hint("no image was checked in from a URL");
     }
     return outcomes.stream().anyMatch(each -> each.status.equals(FAILED))
@@ -202,5 +186,14 @@ final class RefreshCommand extends LibraryCommand {
 
   private static ImageReference reference(VersionSummary version) {
     return new ImageReference(version.image(), version.version());
+  }
+
+  private static void json(JsonOutput json, Outcome each) {
+    json.object()
+        .put("image", each.image)
+        .put("status", each.status)
+        .putOptional("version", each.version)
+        .put("problem", each.problem)
+        .endObject();
   }
 }

@@ -54,9 +54,7 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> replace =
       flag("--replace", "Overwrite the disks of the existing, stopped VM. Rerun if interrupted.");
   private final Argument<List<String>> disk =
-      options(
-          described("--disk", "TARGET", "With --replace, write only this disk. Repeatable.")
-              .auxiliaryTypes(String.class));
+      options("--disk", "TARGET", "With --replace, write only this disk. Repeatable.");
   private final Argument<Boolean> noSafetyBackup =
       flag("--no-safety-backup", "With --replace, do not back up the current disks first.");
   private final Argument<Boolean> yes =
@@ -69,11 +67,9 @@ final class RestoreCommand extends LibraryCommand {
               + " original exists.");
   private final Argument<List<String>> network =
       options(
-          described(
-                  "--network",
-                  "OLD=NEW",
-                  "Connect NICs that used the network or bridge OLD to NEW instead. Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--network",
+          "OLD=NEW",
+          "Connect NICs that used the network or bridge OLD to NEW instead. Repeatable.");
   private final Argument<Path> definition =
       option(
           "--definition",
@@ -118,36 +114,34 @@ final class RestoreCommand extends LibraryCommand {
   @Override
   protected void check() {
     boolean isNew = !Stream.of(copy, moveTo, name, definition).allMatch(Argument::isAbsent);
-    if (replace.get() && (isNew || !network.get().isEmpty() || trust.get())) {
-      throw program.wrongUsage("--replace cannot be combined with the options for a new VM");
-    }
-    if (!replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get())) {
-      throw program.wrongUsage("--disk, --no-safety-backup and --yes require --replace");
-    }
-    if (!moveTo.isAbsent() && (!copy.isAbsent() || noStart.get())) {
-      throw program.wrongUsage("--move-to cannot be combined with --copy or --no-start");
-    }
-    if (!name.isAbsent()
-        && !name.get().matches("[^/\\p{Cntrl}\\s]([^/\\p{Cntrl}]*[^/\\p{Cntrl}\\s])?")) {
-      throw program.wrongUsage(
-          "--name must be one line, without '/' and without leading or trailing spaces");
-    }
-    if (copy.isAbsent() && !replace.get() && program.server() != null) {
-      throw program.wrongUsage(
-          "live images cannot be used when restoring from a server; use --copy DIR to restore"
-              + " to files");
-    }
-    if (!limit.isAbsent() && copy.isAbsent() && !replace.get()) {
-      throw program.wrongUsage("--limit-rate requires --copy or --replace");
-    }
+    refuseIf(
+        replace.get() && (isNew || !network.get().isEmpty() || trust.get()),
+        "--replace cannot be combined with the options for a new VM");
+    refuseIf(
+        !replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get()),
+        "--disk, --no-safety-backup and --yes require --replace");
+    refuseIf(
+        !moveTo.isAbsent() && (!copy.isAbsent() || noStart.get()),
+        "--move-to cannot be combined with --copy or --no-start");
+    refuseIf(
+        !name.isAbsent()
+            && !name.get().matches("[^/\\p{Cntrl}\\s]([^/\\p{Cntrl}]*[^/\\p{Cntrl}\\s])?"),
+        "--name must be one line, without '/' and without leading or trailing spaces");
+    refuseIf(
+        copy.isAbsent() && !replace.get() && program.server() != null,
+        "live images cannot be used when restoring from a server; use --copy DIR to restore"
+            + " to files");
+    refuseIf(
+        !limit.isAbsent() && copy.isAbsent() && !replace.get(),
+        "--limit-rate requires --copy or --replace");
     for (String word : network.get()) {
       String[] names = word.split("=", 2);
-      if (names.length < 2 || names[0].isEmpty() || names[1].isEmpty()) {
-        throw program.wrongUsage("invalid --network '" + word + "': expected OLD=NEW");
-      }
-      if (networks.put(names[0], names[1]) != null) {
-        throw program.wrongUsage("--network names '" + names[0] + "' more than once");
-      }
+      refuseIf(
+          names.length < 2 || names[0].isEmpty() || names[1].isEmpty(),
+          "invalid --network '" + word + "': expected OLD=NEW");
+      refuseIf(
+          networks.put(names[0], names[1]) != null,
+          "--network names '" + names[0] + "' more than once");
     }
   }
 

@@ -87,15 +87,11 @@ final class RunCommand extends VmCommand {
     program.refuseJson("run passes on the guest's output");
     List<String> given = program.line().getParseResult().originalArgs();
     int end = given.indexOf("--");
-    if (command.get().size() > (end < 0 ? 0 : given.size() - end - 1)) {
-      throw program.wrongUsage("put '--' before the command, as in 'run debian -- uname -r'");
-    }
-    if (network.get() && noNetwork.get()) {
-      throw program.wrongUsage("specify only one of: --network, --no-network");
-    }
-    if (console.get() && !command.get().isEmpty()) {
-      throw program.wrongUsage("--console cannot be used with a command");
-    }
+    refuseIf(
+        command.get().size() > (end < 0 ? 0 : given.size() - end - 1),
+        "put '--' before the command, as in 'run debian -- uname -r'");
+    refuseIf(network.get() && noNetwork.get(), "specify only one of: --network, --no-network");
+    refuseIf(console.get() && !command.get().isEmpty(), "--console cannot be used with a command");
   }
 
   @Override

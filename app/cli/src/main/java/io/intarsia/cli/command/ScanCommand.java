@@ -87,18 +87,12 @@ final class ScanCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (images.get().isEmpty() != all.get()) {
-      throw program.wrongUsage("specify either image names or --all");
-    }
-    if (defaultOnly.get() && !all.get()) {
-      throw program.wrongUsage("--default-only requires --all");
-    }
-    if (advisories.isAbsent() == scanner.isAbsent()) {
-      throw program.wrongUsage("specify either --advisories DIR or --with COMMAND");
-    }
-    if (scanner.isAbsent() && !rules.get().isEmpty()) {
-      throw program.wrongUsage("--with-version requires --with");
-    }
+    refuseIf(images.get().isEmpty() != all.get(), "specify either image names or --all");
+    refuseIf(defaultOnly.get() && !all.get(), "--default-only requires --all");
+    refuseIf(
+        advisories.isAbsent() == scanner.isAbsent(),
+        "specify either --advisories DIR or --with COMMAND");
+    refuseIf(scanner.isAbsent() && !rules.get().isEmpty(), "--with-version requires --with");
   }
 
   @Override

@@ -6,9 +6,8 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.PasswordInput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.MoreHeapException;
 import io.intarsia.nbd.ListenAddress;
@@ -21,13 +20,13 @@ import io.intarsia.server.glance.KeystoneUsers;
 import io.intarsia.server.issuer.IssuerSettings;
 import io.intarsia.server.job.BackgroundText;
 import io.intarsia.server.job.Schedule;
+import io.intarsia.server.notify.NotifySettings;
 import io.intarsia.server.user.LocalUsers;
 import io.intarsia.server.user.Users;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -66,12 +65,10 @@ final class ServeCommand extends LibraryCommand {
               + " terminates TLS.");
   private final Argument<List<String>> administrators =
       options(
-          described(
-                  "--administrator",
-                  "USER|@GROUP",
-                  "Make this local user or group an administrator. Root, the store's owner and you are"
-                      + " always administrators. Repeatable.")
-              .auxiliaryTypes(String.class));
+          "--administrator",
+          "USER|@GROUP",
+          "Make this local user or group an administrator. Root, the store's owner and you are"
+              + " always administrators. Repeatable.");
 
   private final Argument<URI> keystone =
       option(
@@ -102,7 +99,7 @@ final class ServeCommand extends LibraryCommand {
                   "Run gc, verify or optimize on a schedule, such as 'gc daily 03:00', 'verify weekly"
                       + " sunday 04:00' or 'gc every 6h'. Repeatable.")
               .auxiliaryTypes(Schedule.class)
-              .converters(ServeCommand::schedule));
+              .converters(text -> Converters.parsed(() -> Schedule.parse(text))));
 
   ServeCommand(Intarsia program) {
     super(
@@ -122,60 +119,34 @@ final class ServeCommand extends LibraryCommand {
         "intarsia serve --listen 0.0.0.0:443 --tls-cert server.pem --tls-key server.key");
   }
 
-  private static Schedule schedule(String text) {
-    try {
-      return Schedule.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
-  }
-
   private static ListenAddress address(String text) {
-    try {
-      ListenAddress address = ListenAddress.parse(text);
-      if (!address.isUnix()) {
-        return address;
-      }
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
+    ListenAddress address = NbdCommand.address(text);
+    if (!address.isUnix()) {
+      return address;
     }
     throw new TypeConversionException(
         "--listen takes HOST:PORT; use --socket PATH for a Unix socket");
   }
 
   private static URI keystone(String text) {
-    try {
-      URI address = new URI(text);
-      if (address.getHost() != null && Set.of("http", "https").contains(address.getScheme())) {
-        return address;
-      }
-    } catch (URISyntaxException e) {
-      // reported below
-    }
-    throw new TypeConversionException(
-        "invalid URL '" + text + "': expected a URL such as https://cloud:5000/v3");
+    return Converters.parsed(
+        () -> NotifySettings.address(text, "https://cloud:5000/v3", "http", "https"));
   }
 
   @Override
   protected void check() {
-    if (certificate.isAbsent() != key.isAbsent()) {
-      throw program.wrongUsage("--tls-cert and --tls-key must be used together");
-    }
-    if (issuer.isAbsent() != client.isAbsent() || client.isAbsent() != secretFile.isAbsent()) {
-      throw program.wrongUsage(
-          "--oidc-issuer, --oidc-client and --oidc-secret-file must be used together");
-    }
+    refuseIf(
+        certificate.isAbsent() != key.isAbsent(), "--tls-cert and --tls-key must be used together");
+    refuseIf(
+        issuer.isAbsent() != client.isAbsent() || client.isAbsent() != secretFile.isAbsent(),
+        "--oidc-issuer, --oidc-client and --oidc-secret-file must be used together");
     ListenAddress address = network();
-    if (address == null && !certificate.isAbsent()) {
-      throw program.wrongUsage("TLS requires --listen HOST:PORT");
-    }
-    if (address != null && !address.isLocal() && certificate.isAbsent() && !insecure.get()) {
-      throw program.wrongUsage(
-          ""
-              + address
-              + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to send"
-              + " passwords unencrypted");
-    }
+    refuseIf(address == null && !certificate.isAbsent(), "TLS requires --listen HOST:PORT");
+    refuseIf(
+        address != null && !address.isLocal() && certificate.isAbsent() && !insecure.get(),
+        address
+            + " is reachable from other hosts; add --tls-cert and --tls-key, or --insecure to send"
+            + " passwords unencrypted");
   }
 
   private @Nullable ListenAddress network() {
@@ -248,28 +219,25 @@ final class ServeCommand extends LibraryCommand {
 
   private void printAddresses(
       @Nullable Path path, @Nullable String url, @Nullable String firstLogin) throws IOException {
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("listen", path == null ? url : "unix:" + path)
-            .put("url", url)
-            .put("login", firstLogin == null ? null : url + firstLogin)
-            .endObject();
-      }
-      return;
-    }
-    try (TextOutput text = text()) {
-      text.line("listening on " + (path == null ? url : path) + "; press Ctrl-C to stop");
-      if (path != null) {
-        text.line("  intarsia --store unix:" + path + " list");
-        if (url != null) {
-          text.line("  " + url);
-        }
-      }
-      if (firstLogin != null) {
-        text.line("log in as administrator with this link (valid once, for one hour):");
-        text.line("  " + url + firstLogin);
-      }
-    }
+    printResult(
+        json ->
+            json.object()
+                .put("listen", path == null ? url : "unix:" + path)
+                .put("url", url)
+                .put("login", firstLogin == null ? null : url + firstLogin)
+                .endObject(),
+        text -> {
+          text.line("listening on " + (path == null ? url : path) + "; press Ctrl-C to stop");
+          if (path != null) {
+            text.line("  intarsia --store unix:" + path + " list");
+            if (url != null) {
+              text.line("  " + url);
+            }
+          }
+          if (firstLogin != null) {
+            text.line("log in as administrator with this link (valid once, for one hour):");
+            text.line("  " + url + firstLogin);
+          }
+        });
   }
 }

@@ -41,9 +41,9 @@ final class ServeSshCommand extends LibraryCommand {
   @Override
   protected void check() {
     program.refuseJson("serve-ssh uses a binary protocol");
-    if (program.streams().outIsTerminal()) {
-      throw program.wrongUsage("serve-ssh is started by a client; use --store ssh://HOST/PATH");
-    }
+    refuseIf(
+        program.streams().outIsTerminal(),
+        "serve-ssh is started by a client; use --store ssh://HOST/PATH");
   }
 
   /** With a forced command, the client's own command is only compared, never used. */

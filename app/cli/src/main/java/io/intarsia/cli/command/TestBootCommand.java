@@ -6,8 +6,6 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Durations;
-import io.intarsia.command.terminal.JsonOutput;
-import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
@@ -67,34 +65,34 @@ final class TestBootCommand extends VmCommand {
 
   private void print(BootResult result, BootEvidence files) throws IOException {
     double seconds = result.duration().toMillis() / 1000.0;
-    if (program.json()) {
-      try (JsonOutput json = json()) {
-        json.object()
-            .put("image", result.image().name())
-            .put("version", Objects.requireNonNull(result.image().version()))
-            .put("result", result.outcome().text())
-            .put("reason", result.reason())
-            .putSeconds("seconds", seconds)
-            .put("consoleLog", files.consoleLog() == null ? null : files.consoleLog().toString())
-            .put("screenshot", files.screenshot() == null ? null : files.screenshot().toString())
-            .endObject();
-      }
-      return;
-    }
-    try (TextOutput text = report(result.outcome() == BootResult.Outcome.PASSED)) {
-      text.line(
-          "%s: %s after %s: %s"
-              .formatted(
-                  result.image(),
-                  result.outcome().text(),
-                  Durations.text(seconds),
-                  result.reason()));
-      if (files.consoleLog() != null) {
-        text.line("console log: " + files.consoleLog());
-      }
-      if (files.screenshot() != null) {
-        text.line("screenshot:  " + files.screenshot());
-      }
-    }
+    printReport(
+        result.outcome() == BootResult.Outcome.PASSED,
+        json ->
+            json.object()
+                .put("image", result.image().name())
+                .put("version", Objects.requireNonNull(result.image().version()))
+                .put("result", result.outcome().text())
+                .put("reason", result.reason())
+                .putSeconds("seconds", seconds)
+                .put(
+                    "consoleLog", files.consoleLog() == null ? null : files.consoleLog().toString())
+                .put(
+                    "screenshot", files.screenshot() == null ? null : files.screenshot().toString())
+                .endObject(),
+        text -> {
+          text.line(
+              "%s: %s after %s: %s"
+                  .formatted(
+                      result.image(),
+                      result.outcome().text(),
+                      Durations.text(seconds),
+                      result.reason()));
+          if (files.consoleLog() != null) {
+            text.line("console log: " + files.consoleLog());
+          }
+          if (files.screenshot() != null) {
+            text.line("screenshot:  " + files.screenshot());
+          }
+        });
   }
 }

@@ -112,19 +112,15 @@ final class TransferCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    if (backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING)) {
-      throw program.wrongUsage(
-          "--keep options require --backups; --backups cannot be used with --all or --as");
-    }
-    if (words.get().size() != (all.get() || backups.get() ? 1 : 2)) {
-      throw program.wrongUsage(
-          all.get() || backups.get()
-              ? "with --all or --backups, specify only the other store"
-              : "specify a version and the other store, or --all and the other store");
-    }
-    if (all.get() && !as.isAbsent()) {
-      throw program.wrongUsage("--as cannot be used with --all");
-    }
+    refuseIf(
+        backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING),
+        "--keep options require --backups; --backups cannot be used with --all or --as");
+    refuseIf(
+        words.get().size() != (all.get() || backups.get() ? 1 : 2),
+        all.get() || backups.get()
+            ? "with --all or --backups, specify only the other store"
+            : "specify a version and the other store, or --all and the other store");
+    refuseIf(all.get() && !as.isAbsent(), "--as cannot be used with --all");
   }
 
   @Override

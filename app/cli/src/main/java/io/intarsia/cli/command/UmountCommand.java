@@ -1,24 +1,21 @@
 package io.intarsia.cli.command;
 
-import io.intarsia.command.Command;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
+import io.intarsia.command.Subcommand;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.fuse.kernel.Mount;
 import io.intarsia.maintain.mount.MountedDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 
-final class UmountCommand extends Command {
+final class UmountCommand extends Subcommand {
   private final Argument<Path> directory = parameter("DIR", Path.class, "The mount point.");
 
-  private final Intarsia program;
-
   UmountCommand(Intarsia program) {
-    super("umount", "Unmount a directory mounted with 'intarsia mount'.");
+    super(program, "umount", "Unmount a directory mounted with 'intarsia mount'.");
     withoutJson();
     examples("intarsia umount /mnt");
-    this.program = program;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.TextOutput;
@@ -12,10 +13,10 @@ import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backup list as text and as JSON.
@@ -25,27 +26,22 @@ import java.util.Objects;
 public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
 
   public void text(TextOutput text) throws IOException {
-    List<String[]> rows = new ArrayList<>();
-    String header = "VM,HOST,STATE,LAST GOOD,TIME (UTC),CONSISTENCY,VERIFIED,BOOTED,OFF-SITE,";
-    rows.add((header + "LAST ERROR").split(",", -1));
-    for (BackupStatus vm : vms) {
-      GoodBackup good = vm.lastGood();
-      BackupError error = vm.lastError();
-      rows.add(
-          new String[] {
-            MessageLine.of(vm.vm()),
-            MessageLine.of(vm.host()),
-            state(vm),
-            good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version(),
-            good == null ? "-" : Times.text(good.time()),
-            MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")),
-            check(vm, Kind.VERIFIED),
-            check(vm, Kind.BOOTED),
-            check(vm, Kind.OFFSITE),
-            error == null ? "-" : Times.withZone(error.time()) + "  " + MessageLine.of(error.text())
-          });
+    if (vms.isEmpty()) {
+      return;
     }
-    text.table(rows, "llllllllll");
+    new Columns<BackupStatus>()
+        .left("VM", vm -> MessageLine.of(vm.vm()))
+        .left("HOST", vm -> MessageLine.of(vm.host()))
+        .left("STATE", this::state)
+        .left("LAST GOOD", vm -> lastGood(vm.lastGood()))
+        .left("TIME (UTC)", vm -> vm.lastGood() == null ? "-" : Times.text(vm.lastGood().time()))
+        .left(
+            "CONSISTENCY", vm -> MessageLine.of(Objects.requireNonNullElse(vm.consistency(), "-")))
+        .left("VERIFIED", vm -> check(vm, Kind.VERIFIED))
+        .left("BOOTED", vm -> check(vm, Kind.BOOTED))
+        .left("OFF-SITE", vm -> check(vm, Kind.OFFSITE))
+        .left("LAST ERROR", vm -> lastError(vm.lastError()))
+        .print(text, vms);
     for (BackupStatus vm : vms) {
       BackupCheck boot = vm.check(Kind.BOOTED);
       if (boot != null && boot.outcome() != BackupCheck.Outcome.PASSED) {
@@ -72,9 +68,7 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
   }
 
   public void json(JsonOutput json) {
-    json.array();
-    vms.forEach(vm -> json(json, vm));
-    json.endArray();
+    json.array(vms, this::json);
   }
 
   private void json(JsonOutput json, BackupStatus vm) {
@@ -108,5 +102,13 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
 
   private String state(BackupStatus vm) {
     return vm.state(maxAge).name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String lastGood(@Nullable GoodBackup good) {
+    return good == null ? "-" : MessageLine.of(good.image()) + "@" + good.version();
+  }
+
+  private static String lastError(@Nullable BackupError error) {
+    return error == null ? "-" : Times.withZone(error.time()) + " " + MessageLine.of(error.text());
   }
 }

@@ -92,4 +92,12 @@ public final class ImageText {
     String reason = lock.reason() == null ? "" : ": " + lock.reason();
     return MessageLine.of("locked by " + lock.holder() + reason);
   }
+
+  /** Whether an image has a label, given as KEY or KEY=VALUE. */
+  public static boolean hasLabel(ImageSummary image, String label) {
+    int equals = label.indexOf('=');
+    String key = equals < 0 ? label : label.substring(0, equals);
+    String value = image.details().labels().get(key);
+    return value != null && (equals < 0 || value.equals(label.substring(equals + 1)));
+  }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.TextOutput;
 import io.intarsia.command.terminal.VersionNumbers;
@@ -11,9 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Lists each package once, with the versions that contain it. */
 public final class PackagesReport {
@@ -80,28 +79,14 @@ public final class PackagesReport {
   }
 
   public void text(TextOutput text) throws IOException {
-    List<String[]> rows = new ArrayList<>();
-    rows.add(row("MANAGER", "PACKAGE", "VERSION", "ARCH", "SECTION", withImages ? "IMAGES" : ""));
-    for (Installed each : packages.values()) {
-      InstalledPackage software = each.first;
-      rows.add(
-          row(
-              software.manager(),
-              software.name(),
-              software.version(),
-              software.architecture(),
-              software.section(),
-              withImages ? images(each.versions) : ""));
-    }
-    text.table(rows, "llllll");
-  }
-
-  private static String[] row(@Nullable String... cells) {
-    String[] row = new String[cells.length];
-    for (int i = 0; i < cells.length; i++) {
-      row[i] = Objects.requireNonNullElse(cells[i], "");
-    }
-    return row;
+    new Columns<Installed>()
+        .left("MANAGER", each -> each.first.manager())
+        .left("PACKAGE", each -> each.first.name())
+        .left("VERSION", each -> each.first.version())
+        .left("ARCH", each -> each.first.architecture())
+        .left("SECTION", each -> each.first.section())
+        .left(withImages ? "IMAGES" : "", each -> withImages ? images(each.versions) : "")
+        .print(text, packages.values());
   }
 
   /** Formats versions, grouped by image. */

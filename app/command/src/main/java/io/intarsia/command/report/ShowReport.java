@@ -1,5 +1,6 @@
 package io.intarsia.command.report;
 
+import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.MessageLine;
@@ -22,9 +23,11 @@ import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.remote.download.Origin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 public final class ShowReport {
   private static final int WIDTH = 12;
@@ -33,8 +36,7 @@ public final class ShowReport {
 
   public static void json(
       JsonOutput json, VersionDetails details, InstalledSoftware software, ImageSummary image) {
-    json.object();
-    VersionJson.put(json, details.summary());
+    VersionsReport.begin(json, details.summary());
     json.put("format", details.format())
         .put("leftOut", details.leftOut())
         .put("notes", Origin.otherNotes(details.notes()))
@@ -49,9 +51,8 @@ public final class ShowReport {
           .put("scheme", disk.scheme())
           .put("sha256", disk.sha256())
           .put("problems", disk.problems())
-          .array("partitions");
-      disk.partitions().forEach(partition -> json(json, partition));
-      json.endArray().endObject();
+          .array("partitions", disk.partitions(), ShowReport::json)
+          .endObject();
     }
     json.endArray().array("attachments");
     for (ListedFile file : details.attachments()) {
@@ -99,7 +100,7 @@ public final class ShowReport {
     FileSystemDetails filesystem = partition.filesystem();
     json.object()
         .put("name", partition.name())
-        .put("kind", kind(partition))
+        .put("kind", partition.kind().name().toLowerCase(Locale.ROOT))
         .putOptional("offset", partition.offset())
         .put("length", partition.length())
         .put("type", partition.type())
@@ -138,14 +139,6 @@ public final class ShowReport {
       json.endArray().endObject();
     }
     json.endArray();
-  }
-
-  private static String kind(PartitionDetails partition) {
-    return switch (partition.kind()) {
-      case PARTITION -> "partition";
-      case VOLUME -> "volume";
-      case FILE -> "file";
-    };
   }
 
   public static void text(
@@ -218,30 +211,28 @@ public final class ShowReport {
     for (String problem : disk.problems()) {
       text.line("problem: " + problem);
     }
-    List<String[]> rows = new ArrayList<>();
-    rows.add(new String[] {"PART", "OFFSET", "SIZE", "TYPE", "FILESYSTEM", "FILES", ""});
-    for (PartitionDetails partition : disk.partitions()) {
-      rows.add(row(partition));
-    }
-    text.table(rows, "lrrllrl");
+    new Columns<PartitionDetails>()
+        .left("PART", PartitionDetails::name)
+        .right("OFFSET", part -> Objects.toString(part.offset(), "-"))
+        .right("SIZE", part -> Sizes.text(part.length()))
+        .left("TYPE", ShowReport::type)
+        .left("FILESYSTEM", part -> part.filesystem() == null ? "-" : part.filesystem().type())
+        .right("FILES", part -> files(part.filesystem()))
+        .left("", part -> part.root() ? "root" : "")
+        .print(text, disk.partitions());
     for (PartitionDetails partition : disk.partitions()) {
       remarks(text, partition);
     }
   }
 
-  private static String[] row(PartitionDetails partition) {
-    FileSystemDetails filesystem = partition.filesystem();
-    return new String[] {
-      partition.name(),
-      partition.offset() == null ? "-" : Long.toString(partition.offset()),
-      Sizes.text(partition.length()),
-      partition.kind() == StoredPlace.Kind.PARTITION
-          ? PartitionTypes.text(partition.type())
-          : partition.type(),
-      filesystem == null ? "-" : filesystem.type(),
-      filesystem == null || !filesystem.understood() ? "-" : Long.toString(filesystem.files()),
-      partition.root() ? "root" : ""
-    };
+  private static String type(PartitionDetails part) {
+    return part.kind() == StoredPlace.Kind.PARTITION
+        ? PartitionTypes.text(part.type())
+        : part.type();
+  }
+
+  private static String files(@Nullable FileSystemDetails filesystem) {
+    return filesystem == null || !filesystem.understood() ? "-" : Long.toString(filesystem.files());
   }
 
   private static void remarks(TextOutput text, PartitionDetails partition) throws IOException {

@@ -24,9 +24,7 @@ public final class VerifyReport {
         .put("dataBytes", result.dataBytes())
         .put("readBytes", result.readBytes())
         .put("skippedBytes", result.skippedBytes())
-        .array("damaged");
-    result.damaged().forEach(damage -> DamageText.json(json, damage));
-    json.endArray()
+        .array("damaged", result.damaged(), DamageText::json)
         .put("damagedLeftOut", result.damagedLeftOut())
         .put("healable", result.healable())
         .put("unprotected", result.unprotected())

@@ -16,22 +16,28 @@ import picocli.CommandLine.TypeConversionException;
 public final class Converters {
   private Converters() {}
 
-  /** {@code NAME[@V]}. */
-  public static ImageReference image(String text) {
+  @FunctionalInterface
+  public interface Parsing<T> {
+    T run() throws LibraryException;
+  }
+
+  /** Runs a parser, and reports its refusal as an invalid value. */
+  public static <T> T parsed(Parsing<T> parsing) {
     try {
-      return ImageReference.parse(text);
-    } catch (LibraryException e) {
+      return parsing.run();
+    } catch (LibraryException | IllegalArgumentException e) {
       throw new TypeConversionException(e.getMessage());
     }
   }
 
+  /** {@code NAME[@V]}. */
+  public static ImageReference image(String text) {
+    return parsed(() -> ImageReference.parse(text));
+  }
+
   /** {@code NAME[@V]:[PART:]/path}. */
   public static PathReference imagePath(String text) {
-    try {
-      return PathReference.parse(NameBytes.encode(text));
-    } catch (LibraryException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
+    return parsed(() -> PathReference.parse(NameBytes.encode(text)));
   }
 
   /** {@code NAME}. */
@@ -99,5 +105,24 @@ public final class Converters {
       throw new TypeConversionException("'" + text + "' is below the minimum of 100kB per second");
     }
     return new RateLimit(rate);
+  }
+
+  /** Reads a percentage above 0 and up to {@code most}, with or without the percent sign. */
+  public static ITypeConverter<Double> percentage(int most) {
+    return text -> {
+      try {
+        double percent = Double.parseDouble(text.replaceFirst("%$", ""));
+        if (percent > 0 && percent <= most) {
+          return percent;
+        }
+      } catch (NumberFormatException e) {
+        // reported below
+      }
+      throw new TypeConversionException(
+          "invalid percentage '"
+              + text
+              + "': expected a number greater than 0 and at most "
+              + most);
+    };
   }
 }

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -73,18 +74,31 @@ public final class JsonOutput implements AutoCloseable {
     return this;
   }
 
+  public JsonOutput array(String key) {
+    hasWarnings |= key.equals(WARNINGS) && isAtTopLevel();
+    generator.writeArrayPropertyStart(key);
+    return this;
+  }
+
+  /** Writes a whole array; {@code element} writes one of its elements. */
+  public <T> JsonOutput array(List<T> items, BiConsumer<JsonOutput, T> element) {
+    array();
+    items.forEach(item -> element.accept(this, item));
+    return endArray();
+  }
+
+  public <T> JsonOutput array(String key, List<T> items, BiConsumer<JsonOutput, T> element) {
+    array(key);
+    items.forEach(item -> element.accept(this, item));
+    return endArray();
+  }
+
   private void begin() {
     begun = true;
     if (arrayIsDue) {
       arrayIsDue = false;
       generator.writeStartArray();
     }
-  }
-
-  public JsonOutput array(String key) {
-    hasWarnings |= key.equals(WARNINGS) && isAtTopLevel();
-    generator.writeArrayPropertyStart(key);
-    return this;
   }
 
   public JsonOutput endObject() {
@@ -137,11 +151,7 @@ public final class JsonOutput implements AutoCloseable {
   }
 
   public JsonOutput put(String key, List<String> values) {
-    array(key);
-    for (String value : values) {
-      generator.writeString(value);
-    }
-    return endArray();
+    return array(key, values, JsonOutput::add);
   }
 
   /** Writes a file name. If it is not UTF-8, {@code <key>Bytes} holds its bytes in base64. */

@@ -32,10 +32,6 @@ public final class Sizes {
    * @throws TypeConversionException if the size is invalid
    */
   public static long parseLong(String text) {
-    try {
-      return SizeText.parse(text);
-    } catch (IllegalArgumentException e) {
-      throw new TypeConversionException(e.getMessage());
-    }
+    return Converters.parsed(() -> SizeText.parse(text));
   }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.command.report.ImageText;
 import io.intarsia.library.history.ImageSummary;
 import java.io.IOException;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ public final class ImagesPage {
     boolean byTime = visit.value("sort").equals("changed");
     List<ImageSummary> chosen =
         images.stream()
-            .filter(image -> label.isEmpty() || hasLabel(image, label))
+            .filter(image -> label.isEmpty() || ImageText.hasLabel(image, label))
             .sorted(
                 byTime
                     ? Comparator.comparing(ImageSummary::created).reversed()
@@ -37,12 +38,5 @@ public final class ImagesPage {
             images.isEmpty(),
             "isByTime",
             byTime));
-  }
-
-  private static boolean hasLabel(ImageSummary image, String label) {
-    int equals = label.indexOf('=');
-    String key = equals < 0 ? label : label.substring(0, equals);
-    String value = image.details().labels().get(key);
-    return value != null && (equals < 0 || value.equals(label.substring(equals + 1)));
   }
 }

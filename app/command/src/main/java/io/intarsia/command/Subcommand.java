@@ -1,0 +1,92 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.TextOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** A command of the program, with access to the global options and the standard streams. */
+public abstract class Subcommand extends Command {
+  protected final Intarsia program;
+
+  protected Subcommand(Intarsia program, String name, String... description) {
+    super(name, description);
+    this.program = program;
+  }
+
+  /** Reports a usage error if the condition holds. */
+  protected final void refuseIf(boolean isWrong, String why) {
+    if (isWrong) {
+      throw program.wrongUsage(why);
+    }
+  }
+
+  @FunctionalInterface
+  protected interface Printer<T> {
+    void print(T output) throws IOException;
+  }
+
+  /** Prints a result: as JSON with {@code --json}, otherwise to {@link #text()}. */
+  protected final void printResult(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printReport(false, asJson, asText);
+  }
+
+  /** Prints a result that is an array in JSON; {@code asJson} writes one element. */
+  protected final <T> void printList(
+      List<T> items, BiConsumer<JsonOutput, T> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printResult(json -> json.array(items, asJson), asText);
+  }
+
+  /** Prints a success message: as JSON with {@code --json}, otherwise to {@link #report()}. */
+  protected final void printReport(Printer<JsonOutput> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printReport(true, asJson, asText);
+  }
+
+  /** Prints a report whose text {@code -q} suppresses only if it is dispensable. */
+  protected final void printReport(
+      boolean isDispensable, Printer<JsonOutput> asJson, Printer<TextOutput> asText)
+      throws IOException {
+    printIfJson(asJson);
+    if (!program.json()) {
+      try (TextOutput text = report(isDispensable)) {
+        asText.print(text);
+      }
+    }
+  }
+
+  protected final void printIfJson(Printer<JsonOutput> asJson) throws IOException {
+    if (program.json()) {
+      try (JsonOutput json = json()) {
+        asJson.print(json);
+      }
+    }
+  }
+
+  protected final JsonOutput json() {
+    return new JsonOutput(program.streams().out(), this::warnings);
+  }
+
+  /** The warnings to include in a JSON document. */
+  List<String> warnings() {
+    return program.warnings();
+  }
+
+  /** The output for success messages, which {@code -q} suppresses. */
+  protected final TextOutput report() {
+    return program.report();
+  }
+
+  /** An output that {@code -q} suppresses only if the argument is true. */
+  protected final TextOutput report(boolean isDispensable) {
+    return isDispensable ? report() : text();
+  }
+
+  /** The output for results, which is never suppressed. */
+  protected final TextOutput text() {
+    return new TextOutput(program.streams().out(), program.streams().outIsTerminal());
+  }
+}
