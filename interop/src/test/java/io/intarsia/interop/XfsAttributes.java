@@ -2,6 +2,7 @@ package io.intarsia.interop;
 
 import io.intarsia.bytes.FileSource;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -37,7 +38,8 @@ final class XfsAttributes {
   static Set<String> ofReader(Path image) throws IOException {
     TreeSet<String> lines = new TreeSet<>();
     try (FileSource source = FileSource.open(image)) {
-      FileSystem fileSystem = FileSystems.recognise(source).orElseThrow().open(source);
+      FileSystemReader reader = FileSystems.recognise(source).orElseThrow();
+      FileSystem fileSystem = reader.open(source);
       fileSystem.list(
           fileSystem.root(),
           (name, number) -> {

@@ -1,5 +1,6 @@
 package io.intarsia.bytes;
 
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,17 @@ public final class PageCache {
       }
     }
     return null;
+  }
+
+  /** The page, which is loaded and kept if it is not here. Not to be changed by the caller. */
+  public byte[] get(long number, RecentlyUsed.Loader<byte[], IOException> loader)
+      throws IOException {
+    byte[] page = get(number);
+    if (page == null) {
+      page = loader.load();
+      put(number, page);
+    }
+    return page;
   }
 
   /** Keeps a page; the array must not change any more. */

@@ -74,12 +74,7 @@ public final class PagedSource extends ForwardingSource {
   }
 
   private byte[] page(long number) throws IOException {
-    byte[] page = cache.get(number);
-    if (page == null) {
-      page = load(number, PAGE_BITS);
-      cache.put(number, page);
-    }
-    return page;
+    return cache.get(number, () -> load(number, PAGE_BITS));
   }
 
   /** The last one may be short. */

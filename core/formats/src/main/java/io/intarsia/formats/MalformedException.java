@@ -8,4 +8,9 @@ public final class MalformedException extends IOException {
   public MalformedException(String where, String what) {
     super(where + ": " + what);
   }
+
+  /** Keeps the error of the library that found the damage. */
+  public MalformedException(String where, String what, Exception cause) {
+    super(where + ": " + what, cause);
+  }
 }

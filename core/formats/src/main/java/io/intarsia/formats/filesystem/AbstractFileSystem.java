@@ -55,4 +55,11 @@ public abstract class AbstractFileSystem implements FileSystem {
   public List<Xattr> xattrs(Inode inode) throws IOException {
     return List.of();
   }
+
+  /** Rejects a caller's inode whose type, as {@code found} on disk, does not suit the operation. */
+  protected static void requireType(Inode inode, @Nullable FileType found, FileType wanted) {
+    if (found != wanted) {
+      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + wanted.label());
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.intarsia.formats.filesystem;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,5 +37,13 @@ public final class EntryNames {
       }
     }
     return names;
+  }
+
+  /** An extended attribute's name after its namespace, such as {@code user.}, in ASCII. */
+  public static byte[] prefixed(String prefix, byte[] name) {
+    byte[] full =
+        Arrays.copyOf(prefix.getBytes(StandardCharsets.US_ASCII), prefix.length() + name.length);
+    System.arraycopy(name, 0, full, prefix.length(), name.length);
+    return full;
   }
 }

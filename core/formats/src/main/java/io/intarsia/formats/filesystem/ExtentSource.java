@@ -108,7 +108,4 @@ public final class ExtentSource extends AbstractSource {
     }
     return ends[piece];
   }
-
-  @Override
-  public void close() {}
 }

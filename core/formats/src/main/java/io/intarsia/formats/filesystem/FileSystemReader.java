@@ -3,14 +3,23 @@ package io.intarsia.formats.filesystem;
 import io.intarsia.bytes.ByteSource;
 import java.io.IOException;
 
-/** Recognises and opens one family of file systems. */
-public interface FileSystemReader {
+/**
+ * Recognises and opens one family of file systems.
+ *
+ * @param version the name and revision, such as {@code ext4/1}. Increment it when the output
+ *     changes.
+ */
+public record FileSystemReader(String version, Step<Boolean> recogniser, Step<FileSystem> opener) {
 
-  /** The name and revision, such as {@code ext4/1}. Increment it when the output changes. */
-  String version();
+  @FunctionalInterface
+  public interface Step<R> {
+    R apply(ByteSource source) throws IOException;
+  }
 
   /** Whether the source has this family's signature. Reads at most a few sectors. */
-  boolean recognises(ByteSource source) throws IOException;
+  public boolean recognises(ByteSource source) throws IOException {
+    return recogniser.apply(source);
+  }
 
   /**
    * Opens a file system that was recognised.
@@ -19,5 +28,7 @@ public interface FileSystemReader {
    * @throws io.intarsia.formats.UnsupportedException when it uses an incompatible feature that is
    *     not known
    */
-  FileSystem open(ByteSource source) throws IOException;
+  public FileSystem open(ByteSource source) throws IOException {
+    return opener.apply(source);
+  }
 }

@@ -1,16 +1,16 @@
 package io.intarsia.formats.filesystem;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.filesystem.btrfs.BtrfsReader;
-import io.intarsia.formats.filesystem.exfat.ExfatReader;
-import io.intarsia.formats.filesystem.ext4.Ext4Reader;
-import io.intarsia.formats.filesystem.fat.FatReader;
-import io.intarsia.formats.filesystem.iso9660.IsoReader;
-import io.intarsia.formats.filesystem.ntfs.NtfsReader;
-import io.intarsia.formats.filesystem.reiserfs.ReiserReader;
-import io.intarsia.formats.filesystem.squashfs.SquashfsReader;
-import io.intarsia.formats.filesystem.udf.UdfReader;
-import io.intarsia.formats.filesystem.xfs.XfsReader;
+import io.intarsia.formats.filesystem.btrfs.BtrfsFileSystem;
+import io.intarsia.formats.filesystem.exfat.ExfatFileSystem;
+import io.intarsia.formats.filesystem.ext4.Ext4FileSystem;
+import io.intarsia.formats.filesystem.fat.FatFileSystem;
+import io.intarsia.formats.filesystem.iso9660.IsoFileSystem;
+import io.intarsia.formats.filesystem.ntfs.NtfsFileSystem;
+import io.intarsia.formats.filesystem.reiserfs.ReiserFileSystem;
+import io.intarsia.formats.filesystem.squashfs.SquashfsFileSystem;
+import io.intarsia.formats.filesystem.udf.UdfFileSystem;
+import io.intarsia.formats.filesystem.xfs.XfsFileSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,16 +23,16 @@ public final class FileSystems {
    */
   private static final List<FileSystemReader> READERS =
       List.of(
-          new Ext4Reader(),
-          new XfsReader(),
-          new ExfatReader(),
-          new NtfsReader(),
-          new UdfReader(),
-          new IsoReader(),
-          new FatReader(),
-          new SquashfsReader(),
-          new BtrfsReader(),
-          new ReiserReader());
+          Ext4FileSystem.READER,
+          XfsFileSystem.READER,
+          ExfatFileSystem.READER,
+          NtfsFileSystem.READER,
+          UdfFileSystem.READER,
+          IsoFileSystem.READER,
+          FatFileSystem.READER,
+          SquashfsFileSystem.READER,
+          BtrfsFileSystem.READER,
+          ReiserFileSystem.READER);
 
   private FileSystems() {}
 

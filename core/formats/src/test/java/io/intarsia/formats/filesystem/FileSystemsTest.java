@@ -15,6 +15,7 @@ class FileSystemsTest {
     LittleEndian.put16(bytes, 1024 + 56, 0xEF53);
     LittleEndian.put32(bytes, 1024 + 4, 1);
     assertThat(FileSystems.recognise(new MemorySource("ext", bytes)))
-        .hasValueSatisfying(reader -> assertThat(reader.version()).startsWith("ext4/"));
+        .map(FileSystemReader::version)
+        .hasValueSatisfying(version -> assertThat(version).startsWith("ext4/"));
   }
 }

@@ -3,9 +3,8 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.MalformedException;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import io.intarsia.formats.filesystem.FreeRanges;
 import java.io.IOException;
 
 /**
@@ -36,22 +35,22 @@ final class AllocationMap {
 
   private void requireValid() throws IOException {
     if ((superblock.compatRo() & ~COMPAT_RO_KNOWN) != 0) {
-      throw new UnsupportedException(
-          volume.source().description(), "unknown btrfs features prevent free space detection");
+      throw volume.unsupported("unknown btrfs features prevent free space detection");
     }
-    check(superblock.logRoot() == 0, "the log was not replayed");
-    check(superblock.checksum().verified(), "checksums were not verified");
-    check(
+    volume.checkMap(superblock.logRoot() == 0, "the log was not replayed");
+    volume.checkMap(superblock.checksum().verified(), "checksums were not verified");
+    volume.checkMap(
         !superblock.has(FLAG_ERROR | FLAG_CHANGING_BG_TREE),
         "the file system has errors or is being converted");
-    check(superblock.deviceBytes() >= 0, "bad device size");
-    check(superblock.deviceBytes() <= volume.source().size(), "the file system is truncated");
+    volume.checkMap(superblock.deviceBytes() >= 0, "bad device size");
+    volume.checkMap(
+        superblock.deviceBytes() <= volume.source().size(), "the file system is truncated");
   }
 
   private TreeRoot tree(long id) throws IOException {
     TreeRoot root = volume.tree(id);
     if (root == null) {
-      throw malformed("tree " + id + " is missing");
+      throw volume.unsound("tree " + id + " is missing");
     }
     return root;
   }
@@ -63,10 +62,11 @@ final class AllocationMap {
       long[] free = {0};
       sweepChunk(extents, chunk, (from, to) -> free[0] += to - from);
       long used = chunks.end(chunk) - chunks.start(chunk) - free[0];
-      check(used == usedOf(groups, chunk), "wrong usage in block group " + chunks.start(chunk));
+      volume.checkMap(
+          used == usedOf(groups, chunk), "wrong usage in block group " + chunks.start(chunk));
       total += used;
     }
-    check(total == superblock.bytesUsed(), "wrong total of used bytes");
+    volume.checkMap(total == superblock.bytesUsed(), "wrong total of used bytes");
   }
 
   private long usedOf(TreeRoot groups, int chunk) throws IOException {
@@ -74,7 +74,8 @@ final class AllocationMap {
     Key key = new Key(start, BLOCK_GROUP_ITEM, chunks.end(chunk) - start);
     Cursor cursor = volume.cursor(groups);
     boolean found = cursor.seekBack(key) && cursor.key().equals(key);
-    check(found && cursor.dataSize() >= BLOCK_GROUP_ITEM_SIZE, "bad block group " + start);
+    volume.checkMap(
+        found && cursor.dataSize() >= BLOCK_GROUP_ITEM_SIZE, "bad block group " + start);
     return LittleEndian.i64(cursor.bytes(), cursor.dataAt() + BG_USED);
   }
 
@@ -93,7 +94,8 @@ final class AllocationMap {
       if (type == EXTENT_ITEM || type == METADATA_ITEM) {
         long start = cursor.objectId();
         long length = type == EXTENT_ITEM ? cursor.offset() : superblock.nodeSize();
-        check(start >= free && length > 0 && length <= end - start, "bad extent at " + start);
+        volume.checkMap(
+            start >= free && length > 0 && length <= end - start, "bad extent at " + start);
         if (start > free) {
           visitor.gap(free, start);
         }
@@ -108,7 +110,7 @@ final class AllocationMap {
 
   /** Goes through the device from its start: what is no chunk's is free, and gaps in chunks are. */
   private void sweepDevice(TreeRoot extents, RangeVisitor visitor) throws IOException {
-    FreeRanges free = new FreeRanges(superblock.deviceBytes(), visitor);
+    FreeRanges free = new FreeRanges(visitor);
     long device = superblock.deviceId();
     Cursor cursor = volume.cursor(tree(DEV_TREE));
     boolean found = cursor.seek(new Key(device, DEV_EXTENT, 0));
@@ -117,24 +119,36 @@ final class AllocationMap {
     while (found && cursor.isAt(device, DEV_EXTENT)) {
       long place = cursor.offset();
       int chunk = chunkOf(cursor);
-      check(place >= end, "device extents overlap");
+      volume.checkMap(place >= end, "device extents overlap");
       long length = chunks.end(chunk) - chunks.start(chunk);
-      check(place <= superblock.deviceBytes() - length, "bad device extent at " + place);
-      free.add(end, place);
+      volume.checkMap(place <= superblock.deviceBytes() - length, "bad device extent at " + place);
+      addUnreserved(free, end, place);
       long shift = place - chunks.start(chunk);
-      sweepChunk(extents, chunk, (from, to) -> free.add(from + shift, to + shift));
+      sweepChunk(extents, chunk, (from, to) -> addUnreserved(free, from + shift, to + shift));
       end = place + length;
       seen++;
       found = cursor.next();
     }
-    check(seen == copies(), "wrong number of device extents");
-    free.add(end, superblock.deviceBytes());
+    volume.checkMap(seen == copies(), "wrong number of device extents");
+    addUnreserved(free, end, superblock.deviceBytes());
     free.finish();
+  }
+
+  /** Leaves out the device's start and the superblocks, which Linux reserves. */
+  private void addUnreserved(FreeRanges free, long from, long to) throws IOException {
+    long position = Math.max(from, DEVICE_RESERVED);
+    for (long copy : SUPERBLOCKS) {
+      if (copy < to) {
+        free.add(position, copy);
+        position = Math.max(position, copy + SUPERBLOCK_RESERVED);
+      }
+    }
+    free.add(position, Math.min(to, superblock.deviceBytes()));
   }
 
   /** The chunk of which the cursor's part of the device is a copy. */
   private int chunkOf(Cursor cursor) throws IOException {
-    check(cursor.dataSize() >= DEV_EXTENT_SIZE, "bad device extent");
+    volume.checkMap(cursor.dataSize() >= DEV_EXTENT_SIZE, "bad device extent");
     byte[] b = cursor.bytes();
     int at = cursor.dataAt();
     long start = LittleEndian.i64(b, at + DE_CHUNK_OFFSET);
@@ -144,7 +158,7 @@ final class AllocationMap {
         chunks.start(chunk) == start
             && chunks.end(chunk) - start == LittleEndian.i64(b, at + DE_LENGTH)
             && isCopyAt(chunk, place);
-    check(same, "bad device extent at " + place);
+    volume.checkMap(same, "bad device extent at " + place);
     return chunk;
   }
 
@@ -163,16 +177,5 @@ final class AllocationMap {
       copies += chunks.copies(chunk);
     }
     return copies;
-  }
-
-  private void check(boolean good, String what) throws IOException {
-    if (!good) {
-      throw malformed(what);
-    }
-  }
-
-  private MalformedException malformed(String what) {
-    return new MalformedException(
-        volume.source().description(), "allocation map is not sound: " + what);
   }
 }

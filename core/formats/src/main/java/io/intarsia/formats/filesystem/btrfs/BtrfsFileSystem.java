@@ -4,6 +4,7 @@ import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -12,8 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A btrfs file system as it is seen when its top level, subvolume 5, is mounted. */
-final class BtrfsFileSystem extends AbstractFileSystem {
+/** A single-device btrfs file system as seen when its top level, subvolume 5, is mounted. */
+public final class BtrfsFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("btrfs/3", Superblock::recognises, BtrfsFileSystem::open);
+
   private static final int MAX_LINK_TARGET = 65535;
 
   private final Volume volume;
@@ -34,7 +38,8 @@ final class BtrfsFileSystem extends AbstractFileSystem {
     this.compressed = new CompressedExtents(volume);
   }
 
-  static BtrfsFileSystem open(ByteSource source) throws IOException {
+  /** Falls back to the newest mirror if the superblock is damaged. */
+  private static BtrfsFileSystem open(ByteSource source) throws IOException {
     Volume volume = Volume.open(source);
     return new BtrfsFileSystem(volume, Subvolumes.read(volume));
   }
@@ -61,11 +66,11 @@ final class BtrfsFileSystem extends AbstractFileSystem {
   public Inode root() throws IOException {
     long directory = subvolumes.root(0).directory();
     if (!InodeNumber.hasNumber(directory)) {
-      throw volume.malformed("root directory");
+      throw volume.bad("root directory");
     }
     Inode root = inode(InodeNumber.of(0, directory));
     if (root.type() != FileType.DIRECTORY) {
-      throw volume.malformed("root directory");
+      throw volume.bad("root directory");
     }
     return root;
   }
@@ -108,7 +113,7 @@ final class BtrfsFileSystem extends AbstractFileSystem {
   public byte[] linkTarget(Inode link) throws IOException {
     InodeNumber number = require(link, FileType.SYMLINK);
     if (link.size() == 0 || link.size() > MAX_LINK_TARGET) {
-      throw volume.malformed("length of link target of inode " + number.objectId());
+      throw volume.bad("length of link target of inode " + number.objectId());
     }
     return content(link).read(0, (int) link.size());
   }
@@ -125,9 +130,7 @@ final class BtrfsFileSystem extends AbstractFileSystem {
   }
 
   private static InodeNumber require(Inode inode, FileType type) {
-    if (inode.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, inode.type(), type);
     return InodeNumber.of(inode.number());
   }
 }

@@ -1,7 +1,6 @@
 package io.intarsia.formats.filesystem.btrfs;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;
@@ -51,12 +50,10 @@ final class CompressedExtents {
                   volume.superblock().sectorSize(),
                   target);
           case Decoders.ZSTD -> Decoders.zstd(source, at, length, target);
-          default ->
-              throw new UnsupportedException(
-                  volume.source().description(), "unsupported compression " + stored.compression());
+          default -> throw volume.unsupported("unsupported compression " + stored.compression());
         };
     if (!good) {
-      throw volume.malformed("compressed extent at logical address " + stored.address());
+      throw volume.bad("compressed extent at logical address " + stored.address());
     }
     return target;
   }

@@ -17,15 +17,7 @@ final class Decoders {
   static boolean zlib(byte[] source, int at, int length, byte[] target) {
     try (Inflater inflater = new Inflater()) {
       inflater.setInput(source, at, length);
-      int done = 0;
-      while (done < target.length && !inflater.finished()) {
-        int n = inflater.inflate(target, done, target.length - done);
-        if (n == 0 && !inflater.finished()) {
-          return false;
-        }
-        done += n;
-      }
-      return true;
+      return inflater.inflate(target) == target.length || inflater.finished();
     } catch (DataFormatException e) {
       return false;
     }

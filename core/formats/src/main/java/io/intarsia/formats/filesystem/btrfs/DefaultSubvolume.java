@@ -89,7 +89,7 @@ final class DefaultSubvolume {
 
   private void check(boolean good) throws IOException {
     if (!good) {
-      throw volume.malformed("path of the default subvolume");
+      throw volume.bad("path of the default subvolume");
     }
   }
 }

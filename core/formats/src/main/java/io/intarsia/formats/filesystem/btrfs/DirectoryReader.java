@@ -37,7 +37,7 @@ final class DirectoryReader {
     while (found && cursor.isAt(directory.objectId(), DIR_INDEX)) {
       DirItem item = DirItem.parse(cursor.bytes(), cursor.dataAt(), cursor.dataSize());
       if (item == null || !EntryNames.isValid(item.name()) || !entry(item)) {
-        damage = volume.malformed("entry of directory inode " + directory.objectId());
+        damage = volume.bad("entry of directory inode " + directory.objectId());
       }
       found = cursor.next();
     }
@@ -75,7 +75,7 @@ final class DirectoryReader {
     }
     long root = subvolumes.root(child).directory();
     if (!InodeNumber.hasNumber(root)) {
-      throw volume.malformed("root directory of subvolume " + id);
+      throw volume.bad("root directory of subvolume " + id);
     }
     return InodeNumber.of(child, root);
   }

@@ -3,7 +3,6 @@ package io.intarsia.formats.filesystem.btrfs;
 import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import java.io.IOException;
@@ -104,8 +103,7 @@ record FileExtent(
     long ramBytes = LittleEndian.i64(b, at + FE_RAM_BYTES);
     check(volume, cursor, ramBytes > 0 && length <= ramBytes && skip <= ramBytes - length);
     if (ramBytes > MAX_COMPRESSED_EXTENT || diskBytes > MAX_COMPRESSED_EXTENT) {
-      throw new UnsupportedException(
-          volume.source().description(),
+      throw volume.unsupported(
           "compressed btrfs extent is larger than " + MAX_COMPRESSED_EXTENT + " bytes");
     }
     CompressedExtent stored =
@@ -120,7 +118,7 @@ record FileExtent(
   }
 
   private static IOException malformed(Volume volume, Cursor cursor) {
-    return volume.malformed("extent of inode " + cursor.objectId());
+    return volume.bad("extent of inode " + cursor.objectId());
   }
 
   long end() {

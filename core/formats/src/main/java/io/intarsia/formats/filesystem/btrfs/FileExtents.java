@@ -39,7 +39,7 @@ final class FileExtents {
       more = cursor.next();
       if (extent != null) {
         if (extent.start() < end) {
-          throw volume.malformed("extents of inode " + objectId + " (overlapping)");
+          throw volume.bad("extents of inode " + objectId + " (overlapping)");
         }
         end = extent.end();
         return extent;

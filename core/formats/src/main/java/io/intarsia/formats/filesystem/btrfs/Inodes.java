@@ -74,7 +74,7 @@ final class Inodes {
     int mode = LittleEndian.i32(b, at + INODE_MODE);
     FileType type = UnixMode.type(mode);
     if (type == null) {
-      throw volume.malformed("type of inode " + name.objectId());
+      throw volume.bad("type of inode " + name.objectId());
     }
     boolean device = type == FileType.CHARACTER_DEVICE || type == FileType.BLOCK_DEVICE;
     boolean sized = !device && type != FileType.FIFO && type != FileType.SOCKET;
@@ -101,7 +101,7 @@ final class Inodes {
 
   private void check(boolean good, InodeNumber name, String what) throws IOException {
     if (!good) {
-      throw volume.malformed(what + " of inode " + name.objectId());
+      throw volume.bad(what + " of inode " + name.objectId());
     }
   }
 }

@@ -11,19 +11,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /** The undeleted subvolumes and snapshots in id order, starting with the top level as number 0. */
-final class Subvolumes {
+record Subvolumes(Volume volume, long[] ids, TreeRoot[] roots) {
   /** At 100 bytes each, 6 MiB. */
   private static final int MAX_SUBVOLUMES = 1 << 16;
-
-  private final Volume volume;
-  private final long[] ids;
-  private final TreeRoot[] roots;
-
-  private Subvolumes(Volume volume, long[] ids, TreeRoot[] roots) {
-    this.volume = volume;
-    this.ids = ids;
-    this.roots = roots;
-  }
 
   static Subvolumes read(Volume volume) throws IOException {
     List<Long> ids = new ArrayList<>();
@@ -47,7 +37,7 @@ final class Subvolumes {
       found = cursor.next();
     }
     if (ids.isEmpty() || ids.getFirst() != FS_TREE) {
-      throw volume.malformed("root tree: no top-level subvolume");
+      throw volume.bad("root tree: no top-level subvolume");
     }
     long[] array = new long[ids.size()];
     Arrays.setAll(array, ids::get);
@@ -60,8 +50,7 @@ final class Subvolumes {
 
   private static void requireRoom(Volume volume, int count) throws UnsupportedException {
     if (count == MAX_SUBVOLUMES) {
-      throw new UnsupportedException(
-          volume.source().description(), "more than " + MAX_SUBVOLUMES + " btrfs subvolumes");
+      throw volume.unsupported("more than " + MAX_SUBVOLUMES + " btrfs subvolumes");
     }
   }
 
@@ -72,7 +61,7 @@ final class Subvolumes {
 
   TreeRoot root(int subvolume) throws MalformedException {
     if (subvolume >= roots.length) {
-      throw volume.malformed("subvolume ID");
+      throw volume.bad("subvolume ID");
     }
     return roots[subvolume];
   }

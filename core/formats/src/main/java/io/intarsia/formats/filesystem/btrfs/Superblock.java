@@ -140,4 +140,9 @@ record Superblock(
   @Nullable String label() {
     return VolumeIds.label(labelBytes, 0);
   }
+
+  static boolean recognises(ByteSource source) throws IOException {
+    return source.size() >= SUPERBLOCK_OFFSET + SUPERBLOCK_SIZE
+        && LittleEndian.i64(source.read(SUPERBLOCK_OFFSET + S_MAGIC, Long.BYTES), 0) == MAGIC;
+  }
 }

@@ -29,12 +29,7 @@ final class TreeBlocks {
 
   /** The block at an address; malformed if no copy matches what its parent expects. */
   Node get(long address, int level, long generation) throws IOException {
-    byte[] bytes = cache.get(address);
-    if (bytes == null) {
-      bytes = load(address, generation);
-      cache.put(address, bytes);
-    }
-    Node node = new Node(bytes);
+    Node node = new Node(cache.get(address, () -> load(address, generation)));
     if (node.level() != level || node.generation() != generation) {
       throw malformed(address, node.level() != level ? "level" : "generation");
     }

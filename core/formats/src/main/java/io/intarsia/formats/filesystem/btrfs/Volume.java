@@ -5,18 +5,18 @@ import static io.intarsia.formats.filesystem.btrfs.BtrfsLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The device with its chunks and trees. */
-final class Volume {
-  private final ByteSource source;
+final class Volume extends AbstractVolume {
   private final Superblock superblock;
   private final ChunkMap chunks;
   private final TreeBlocks blocks;
 
   private Volume(ByteSource source, Superblock superblock, ChunkMap chunks) {
-    this.source = source;
+    super(source);
     this.superblock = superblock;
     this.chunks = chunks;
     this.blocks = new TreeBlocks(source, superblock, chunks);
@@ -33,10 +33,6 @@ final class Volume {
       found = cursor.next();
     }
     return new Volume(source, superblock, chunks);
-  }
-
-  ByteSource source() {
-    return source;
   }
 
   Superblock superblock() {
@@ -65,7 +61,7 @@ final class Volume {
     boolean whole = cursor.dataSize() >= ROOT_ITEM_MIN_SIZE;
     int level = whole ? b[at + ROOT_LEVEL] & 0xFF : -1;
     if (!whole || level > MAX_LEVEL) {
-      throw malformed("root of tree " + Long.toUnsignedString(cursor.objectId()));
+      throw bad("root of tree " + Long.toUnsignedString(cursor.objectId()));
     }
     return new TreeRoot(
         LittleEndian.i64(b, at + ROOT_BYTENR),
@@ -82,7 +78,8 @@ final class Volume {
         (at, place, n) -> source.read(place, target, targetOffset + (int) (at - address), (int) n));
   }
 
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), "btrfs: bad " + what);
+  /** The error for a damaged structure. */
+  MalformedException bad(String what) {
+    return malformed("btrfs: bad " + what);
   }
 }

@@ -29,7 +29,7 @@ final class XattrReader {
     while (more && cursor.isAt(inode.objectId(), XATTR_ITEM)) {
       total += cursor.dataSize();
       if (total > MAX_TOTAL_BYTES || !items(cursor, found)) {
-        throw volume.malformed("attributes of inode " + inode.objectId());
+        throw volume.bad("attributes of inode " + inode.objectId());
       }
       more = cursor.next();
     }

@@ -5,6 +5,7 @@ import static io.intarsia.formats.filesystem.exfat.ExfatLayout.*;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
+import io.intarsia.formats.filesystem.fat.Chain;
 import java.io.IOException;
 
 /** A stream's first cluster, byte length, and whether it is contiguous without a FAT chain. */
@@ -29,35 +30,13 @@ record Allocation(long first, long length, boolean contiguous) {
     Chain chain = new Chain(volume, first, contiguous);
     if (contiguous) {
       long last = first + (limit - 1) / boot.clusterBytes();
-      if (!boot.isCluster(last)) {
+      if (!volume.isCluster(last)) {
         throw volume.malformed("cluster " + last + " does not exist");
       }
-      emit(volume, 0, limit, boot.clusterOffset(first), visitor);
-      return;
+      long place = volume.clusterOffset(first);
+      visitor.extent(volume.requireInside(new Extent(0, limit, Extent.Kind.PLAIN, place)));
+    } else if (!chain.visit(limit, visitor)) {
+      throw volume.malformed("the chain of cluster " + first + " is too short");
     }
-    long start = 0;
-    long place = boot.clusterOffset(first);
-    long end = boot.clusterBytes();
-    while (end < limit) {
-      if (!chain.advance()) {
-        throw volume.malformed("the chain of cluster " + first + " is too short");
-      }
-      long next = boot.clusterOffset(chain.cluster());
-      if (next != place + (end - start)) {
-        emit(volume, start, end, place, visitor);
-        start = end;
-        place = next;
-      }
-      end += boot.clusterBytes();
-    }
-    emit(volume, start, limit, place, visitor);
-  }
-
-  private static void emit(Volume volume, long start, long end, long place, ExtentVisitor visitor)
-      throws IOException {
-    if (place + (end - start) > volume.source().size()) {
-      throw volume.malformed("a file extends past the end of the device");
-    }
-    visitor.extent(new Extent(start, end - start, Extent.Kind.PLAIN, place));
   }
 }

@@ -8,23 +8,15 @@ import io.intarsia.bytes.PagedSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import io.intarsia.formats.filesystem.FreeRanges;
 import java.io.IOException;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** A bit for each cluster, from cluster 2 on: whether something uses it. */
-final class AllocationBitmap {
+record AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable String damage) {
   private static final int PIECE_BYTES = 1 << 16;
   private static final int MAX_CACHE_BYTES = 1 << 20;
-
-  private final Volume volume;
-  private final @Nullable ByteSource bits;
-  private final @Nullable String damage;
-
-  private AllocationBitmap(Volume volume, @Nullable ByteSource bits, @Nullable String damage) {
-    this.volume = volume;
-    this.bits = bits;
-    this.damage = damage;
-  }
 
   /** Damage comes to light when free space is asked for. */
   static AllocationBitmap of(Volume volume, SystemEntries system) throws IOException {
@@ -62,43 +54,22 @@ final class AllocationBitmap {
   /** Visits free ranges in bytes. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     BootRegion boot = volume.boot();
-    check(bits != null && damage == null, damage == null ? "unknown" : damage);
-    check(volume.isWhole(), "the file system is truncated");
-    check(!boot.backup(), "the main boot region is damaged");
-    check(!boot.has(FLAG_DIRTY), "the file system was not unmounted cleanly");
-    check(!boot.has(FLAG_MEDIA_FAILURE), "the media failure flag is set");
-    check(boot.fats() == 1, "it has two FATs (TexFAT)");
-    check(isAllocated(boot.rootCluster()), "the root directory is marked free");
+    volume.checkMap(bits != null && damage == null, damage == null ? "unknown" : damage);
+    volume.checkMap(volume.isWhole(), "the file system is truncated");
+    volume.checkMap(!boot.backup(), "the main boot region is damaged");
+    volume.checkMap(!boot.has(FLAG_DIRTY), "the file system was not unmounted cleanly");
+    volume.checkMap(!boot.has(FLAG_MEDIA_FAILURE), "the media failure flag is set");
+    volume.checkMap(boot.fats() == 1, "it has two FATs (TexFAT)");
+    volume.checkMap(isAllocated(boot.rootCluster()), "the root directory is marked free");
     ByteSource source = bits == null ? new MemorySource("none", new byte[0]) : bits;
-    long start = -1;
-    byte[] piece = new byte[PIECE_BYTES];
-    for (long cluster = 0; cluster < boot.clusters(); ) {
-      int size = (int) Math.min(PIECE_BYTES, source.size() - cluster / Byte.SIZE);
-      source.read(cluster / Byte.SIZE, piece, 0, size);
-      long end = Math.min(boot.clusters(), cluster + (long) size * Byte.SIZE);
-      for (int bit = 0; cluster < end; bit++, cluster++) {
-        boolean free = (piece[bit >> 3] >> (bit & 7) & 1) == 0;
-        if (free && start < 0) {
-          start = cluster;
-        } else if (!free && start >= 0) {
-          emit(start, cluster, visitor);
-          start = -1;
-        }
-      }
+    FreeRanges free = new FreeRanges(visitor);
+    for (long at = 0; at < source.size(); at += PIECE_BYTES) {
+      byte[] piece = source.read(at, (int) Math.min(PIECE_BYTES, source.size() - at));
+      long end = Math.min(boot.clusters(), (at + piece.length) * Byte.SIZE);
+      long from = volume.clusterOffset(FIRST_CLUSTER + at * Byte.SIZE);
+      long to = volume.clusterOffset(FIRST_CLUSTER + end);
+      free.addClear(BitSet.valueOf(piece), from, to, boot.clusterBytes());
     }
-    if (start >= 0) {
-      emit(start, boot.clusters(), visitor);
-    }
-  }
-
-  private void emit(long from, long to, RangeVisitor visitor) throws IOException {
-    long clusterBytes = volume.boot().clusterBytes();
-    visitor.range(volume.boot().clusterOffset(from + FIRST_CLUSTER), (to - from) * clusterBytes);
-  }
-
-  private void check(boolean good, String what) throws IOException {
-    if (!good) {
-      throw volume.malformed("allocation map is not sound: " + what);
-    }
+    free.finish();
   }
 }

@@ -128,15 +128,6 @@ record BootRegion(
     }
   }
 
-  boolean isCluster(long number) {
-    return number >= FIRST_CLUSTER && number < clusters + FIRST_CLUSTER;
-  }
-
-  /** Where a cluster begins, in bytes. */
-  long clusterOffset(long number) {
-    return heapOffset + (number - FIRST_CLUSTER) * clusterBytes;
-  }
-
   boolean has(int flag) {
     return (flags & flag) != 0;
   }
@@ -145,5 +136,9 @@ record BootRegion(
     if (!good) {
       throw new MalformedException(where, "exFAT boot region: bad " + what);
     }
+  }
+
+  static boolean recognises(ByteSource source) throws IOException {
+    return source.size() >= BOOT_SECTOR_BYTES && isNamed(source.read(0, BOOT_SECTOR_BYTES));
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.exfat;
 
 import static io.intarsia.formats.filesystem.exfat.ExfatLayout.*;
 
+import io.intarsia.formats.filesystem.fat.Chain;
 import java.io.IOException;
 
 /** A place in a directory that moves on entry by entry, from cluster to cluster. */
@@ -29,7 +30,7 @@ final class Entries {
 
   /** Where on the disk the entry that was read last begins. */
   long offset() {
-    return volume.boot().clusterOffset(chain.cluster()) + at - ENTRY_BYTES;
+    return volume.clusterOffset(chain.cluster()) + at - ENTRY_BYTES;
   }
 
   /** The bytes of the entry that was read last; overwritten by the next. */
@@ -46,13 +47,13 @@ final class Entries {
     if (left < ENTRY_BYTES) {
       return false;
     }
-    if (at == volume.boot().clusterBytes()) {
+    if (at == volume.clusterBytes()) {
       if (!chain.advance()) {
         return false;
       }
       at = 0;
     }
-    volume.read(volume.boot().clusterOffset(chain.cluster()) + at, entry, ENTRY_BYTES);
+    volume.read(volume.clusterOffset(chain.cluster()) + at, entry, ENTRY_BYTES);
     at += ENTRY_BYTES;
     left -= ENTRY_BYTES;
     return type() != TYPE_END;

@@ -3,25 +3,17 @@ package io.intarsia.formats.filesystem.exfat;
 import static io.intarsia.formats.filesystem.exfat.ExfatLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Utf16;
+import io.intarsia.formats.filesystem.fat.DosInodes;
 import io.intarsia.formats.filesystem.fat.DosTime;
 import org.jspecify.annotations.Nullable;
 
 /** The validated directory entries of one file: file, stream extension and names. */
-final class EntrySet {
-  private static final int MODE = 0755;
-  private static final int WRITE_BITS = 0222;
+record EntrySet(byte[] bytes) {
   private static final int OFFSET_VALID = 0x80;
   private static final int SECONDS_PER_OFFSET = 15 * 60;
   private static final int NANOS_PER_10MS = 10_000_000;
-
-  private final byte[] bytes;
-
-  private EntrySet(byte[] bytes) {
-    this.bytes = bytes;
-  }
 
   /** Returns null if the bytes are not a valid entry set. */
   static @Nullable EntrySet parse(byte[] bytes) {
@@ -84,35 +76,19 @@ final class EntrySet {
     return LittleEndian.i64(bytes, ENTRY_BYTES + STREAM_VALID_LENGTH);
   }
 
-  /** As Linux mounts it with a umask of 022; read-only directories can be written to. */
   Inode toInode(long number) {
     int attributes = LittleEndian.u16(bytes, FILE_ATTRIBUTES);
-    boolean readOnly = !isDirectory() && (attributes & ATTRIBUTE_READ_ONLY) != 0;
     int time = LittleEndian.u16(bytes, FILE_MODIFIED);
     int date = LittleEndian.u16(bytes, FILE_MODIFIED + 2);
     int hundredths = bytes[FILE_MODIFIED_10MS] & 0xFF;
-    return new Inode(
-        number,
-        isDirectory() ? FileType.DIRECTORY : FileType.FILE,
-        readOnly ? MODE & ~WRITE_BITS : MODE,
-        0,
-        0,
-        isDirectory() ? 0 : allocation().length(),
-        DosTime.seconds(date, time) + hundredths / 100 - offsetSeconds(),
-        hundredths % 100 * NANOS_PER_10MS,
-        1,
-        0,
-        0);
+    long seconds = DosTime.seconds(date, time) + hundredths / 100 - offsetSeconds();
+    int nanos = hundredths % 100 * NANOS_PER_10MS;
+    return DosInodes.of(number, attributes, allocation().length(), seconds, nanos);
   }
 
   /** The UTC offset, stored as a signed seven-bit number of quarter hours. */
   private int offsetSeconds() {
     int field = bytes[FILE_MODIFIED_OFFSET];
     return (field & OFFSET_VALID) == 0 ? 0 : (field << 25 >> 25) * SECONDS_PER_OFFSET;
-  }
-
-  /** The root directory, which has no entry and no time. */
-  static Inode root(long number) {
-    return new Inode(number, FileType.DIRECTORY, MODE, 0, 0, 0, 0, 0, 1, 0, 0);
   }
 }

@@ -6,14 +6,20 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.fat.DosInodes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class ExfatFileSystem extends AbstractFileSystem {
+/** Reads exFAT; {@link io.intarsia.formats.filesystem.exfat} says how much of it. */
+public final class ExfatFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("exfat/1", BootRegion::recognises, ExfatFileSystem::open);
+
   private final Volume volume;
   private final AllocationBitmap bitmap;
   private final Directory directories;
@@ -26,7 +32,8 @@ final class ExfatFileSystem extends AbstractFileSystem {
     this.directories = new Directory(volume, bitmap);
   }
 
-  static ExfatFileSystem open(ByteSource source) throws IOException {
+  /** Falls back to the backup boot region, with a note, if the main one is damaged. */
+  private static ExfatFileSystem open(ByteSource source) throws IOException {
     Volume volume = new Volume(source, BootRegion.read(source));
     List<String> notes = new ArrayList<>();
     if (volume.boot().backup()) {
@@ -45,7 +52,7 @@ final class ExfatFileSystem extends AbstractFileSystem {
 
   @Override
   public Inode root() {
-    return EntrySet.root(Directory.ROOT_NUMBER);
+    return DosInodes.root(Directory.ROOT_NUMBER);
   }
 
   @Override
@@ -90,10 +97,9 @@ final class ExfatFileSystem extends AbstractFileSystem {
   }
 
   private EntrySet set(Inode inode, FileType type) throws IOException {
-    EntrySet set = inode.type() == type ? directories.set(inode.number()) : null;
-    if (set == null || set.isDirectory() != (type == FileType.DIRECTORY)) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, inode.type(), type);
+    EntrySet set = directories.set(inode.number());
+    requireType(inode, set.isDirectory() ? FileType.DIRECTORY : FileType.FILE, type);
     return set;
   }
 }

@@ -58,7 +58,6 @@ final class ExfatLayout {
   static final int FILE_MODIFIED_OFFSET = 23;
   static final int MIN_SECONDARIES = 2;
   static final int MAX_SECONDARIES = 18;
-  static final int ATTRIBUTE_READ_ONLY = 0x01;
   static final int ATTRIBUTE_DIRECTORY = 0x10;
 
   // Stream extension entry

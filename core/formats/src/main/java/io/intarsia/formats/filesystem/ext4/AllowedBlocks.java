@@ -27,9 +27,9 @@ final class AllowedBlocks {
       if (first <= superblock.firstDataBlock() || first >= superblock.blocksCount()) {
         return false;
       }
-      long next = journal ? Long.MAX_VALUE : volume.metadata().next(first);
+      long end = superblock.blocksCount();
+      to = journal ? end : volume.metadata().ranges().next(first, end);
       from = first;
-      to = Math.min(next, superblock.blocksCount());
     }
     return count <= to - first;
   }

@@ -32,9 +32,9 @@ final class ChangedBlocks {
       return false;
     }
     int blockSize = volume.blockSize();
-    for (MetadataBlocks.Range range : volume.metadata().ranges()) {
-      explained.add(range.start() * blockSize, range.end() * blockSize);
-    }
+    RangeList metadata = volume.metadata().ranges();
+    metadata.visit(
+        0, Long.MAX_VALUE, (from, to) -> explained.add(from * blockSize, to * blockSize));
     RangeList rest = changed.without(explained.list());
     long end = superblock.blocksCount() * blockSize;
     for (long pos = rest.next(0, end); pos < end; ) {

@@ -9,18 +9,12 @@ import io.intarsia.formats.filesystem.FileSystemChanges;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-final class Ext4Changes implements FileSystemChanges {
+record Ext4Changes(InodeStates states) implements FileSystemChanges {
   /** Features that say nothing of how names, attributes and blocks are kept. */
   private static final int OTHER_INCOMPAT = INCOMPAT_RECOVER;
 
   private static final int OTHER_RO_COMPAT =
       RO_COMPAT_LARGE_FILE | RO_COMPAT_DIR_NLINK | RO_COMPAT_ORPHAN_PRESENT;
-
-  private final InodeStates states;
-
-  private Ext4Changes(InodeStates states) {
-    this.states = states;
-  }
 
   /** Compares the {@code changed} ranges, including replayed blocks; null if that is impossible. */
   static @Nullable Ext4Changes find(Volume now, Volume before, RangeList changed)

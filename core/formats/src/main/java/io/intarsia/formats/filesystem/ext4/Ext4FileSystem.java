@@ -13,6 +13,7 @@ import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileSystemChanges;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -23,7 +24,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An ext2, ext3 or ext4 file system, with its journal replayed. */
-final class Ext4FileSystem extends AbstractFileSystem {
+public final class Ext4FileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("ext4/4", Superblock::recognises, Ext4FileSystem::open);
+
   private final Volume volume;
   private final JournalReplay replay;
   private volatile boolean encryptedNames;
@@ -39,7 +43,8 @@ final class Ext4FileSystem extends AbstractFileSystem {
     this.replay = replay;
   }
 
-  static Ext4FileSystem open(ByteSource source) throws IOException {
+  /** Replays the journal in memory if needed. If that fails, reads without it and adds a note. */
+  private static Ext4FileSystem open(ByteSource source) throws IOException {
     Volume stored = new Volume(source, Superblock.read(source));
     JournalReplay replay = JournalReplay.of(stored);
     List<String> notes = new ArrayList<>(replay.notes());
@@ -91,11 +96,7 @@ final class Ext4FileSystem extends AbstractFileSystem {
 
   @Override
   public Inode root() throws IOException {
-    Inode root = inode(ROOT_INO);
-    if (root.type() != FileType.DIRECTORY) {
-      throw volume.malformed("the root is not a directory");
-    }
-    return root;
+    return volume.requireRoot(inode(ROOT_INO));
   }
 
   @Override
@@ -141,7 +142,7 @@ final class Ext4FileSystem extends AbstractFileSystem {
     RawInode inode = readable(file);
     return inode.has(FLAG_INLINE_DATA)
         ? InlineData.open(volume, inode)
-        : FileContent.open(volume, inode);
+        : FileExtents.open(volume, inode);
   }
 
   @Override
@@ -163,7 +164,7 @@ final class Ext4FileSystem extends AbstractFileSystem {
 
   private byte[] longTarget(RawInode inode, int length) throws IOException {
     if (!inode.has(FLAG_INLINE_DATA)) {
-      return FileContent.open(volume, inode).read(0, length);
+      return FileExtents.open(volume, inode).read(0, length);
     }
     byte[] target = InlineData.stored(volume, inode);
     if (target.length < length) {
@@ -180,7 +181,7 @@ final class Ext4FileSystem extends AbstractFileSystem {
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
     if (replay.doubt() != null) {
-      throw volume.malformed("allocation map is not sound: " + replay.doubt());
+      throw volume.unsound(replay.doubt());
     }
     new AllocationMap(volume).freeSpace(visitor);
   }
@@ -220,9 +221,7 @@ final class Ext4FileSystem extends AbstractFileSystem {
 
   private RawInode raw(Inode inode, FileType type) throws IOException {
     RawInode raw = volume.namedInode(inode.number());
-    if (raw.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, raw.type(), type);
     return raw;
   }
 }

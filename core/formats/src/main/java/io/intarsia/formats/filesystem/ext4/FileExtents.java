@@ -1,6 +1,8 @@
 package io.intarsia.formats.filesystem.ext4;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +10,19 @@ import org.jspecify.annotations.Nullable;
 /** Turns runs of blocks into extents, apart where blocks were replayed from the journal. */
 record FileExtents(int blockSize, long size, @Nullable Overlay overlay, ExtentVisitor visitor)
     implements RunVisitor {
+
+  /** The bytes of an inode whose data are in blocks. */
+  static ByteSource open(Volume volume, RawInode inode) throws IOException {
+    ByteSource disk = volume.source();
+    long size = inode.size();
+    return ExtentSource.of(
+        disk,
+        disk.description() + " > inode " + inode.number(),
+        size,
+        pieces ->
+            FileMap.visit(volume, inode, new FileExtents(volume.blockSize(), size, null, pieces)));
+  }
+
   @Override
   public void run(long logical, long physical, long count, boolean written) throws IOException {
     if (!written) {

@@ -2,7 +2,6 @@ package io.intarsia.formats.filesystem.ext4;
 
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
-import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 
 /** The blocks of an inode, whichever way they are mapped. */
@@ -16,8 +15,7 @@ final class FileMap {
   static void visit(Volume volume, RawInode inode, RunVisitor visitor) throws IOException {
     FileSize.require(volume, inode);
     if (inode.has(FLAG_COMPRESSED)) {
-      throw new UnsupportedException(
-          volume.source().description(), "inode " + inode.number() + " is compressed");
+      throw volume.unsupported("inode " + inode.number() + " is compressed");
     }
     if (inode.has(FLAG_INLINE_DATA)) {
       return;

@@ -53,7 +53,7 @@ record JournalReplay(@Nullable Overlay overlay, List<String> notes, @Nullable St
     if (inode.type() != FileType.FILE || inode.links() == 0 || inode.has(FLAG_INLINE_DATA)) {
       throw volume.malformed("the journal's inode is not a file");
     }
-    return FileContent.open(volume, inode);
+    return FileExtents.open(volume, inode);
   }
 
   private static JournalReplay replay(Volume volume, ByteSource journal) throws IOException {

@@ -2,12 +2,12 @@ package io.intarsia.formats.filesystem.ext4;
 
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
+import io.intarsia.bytes.RangeGathering;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.filesystem.ext4.MetadataBlocks.Range;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +33,9 @@ final class MetadataScan {
   private final List<Range> tables = new ArrayList<>();
   private final List<Range> others = new ArrayList<>();
   private @Nullable IOException problem;
+
+  /** Blocks {@code [start, end)}. */
+  private record Range(long start, long end) {}
 
   private MetadataScan(Volume volume) {
     this.volume = volume;
@@ -105,21 +108,11 @@ final class MetadataScan {
     }
   }
 
-  private List<Range> merged() {
-    List<Range> all = new ArrayList<>();
+  private RangeList merged() {
+    RangeGathering all = new RangeGathering();
     for (List<Range> kind : List.of(copies, blockBitmaps, inodeBitmaps, tables, others)) {
-      all.addAll(kind);
+      kind.forEach(range -> all.add(range.start(), range.end()));
     }
-    all.sort(Comparator.comparingLong(Range::start));
-    List<Range> merged = new ArrayList<>();
-    for (Range range : all) {
-      if (!merged.isEmpty() && merged.getLast().end() >= range.start()) {
-        Range last = merged.removeLast();
-        merged.add(new Range(last.start(), Math.max(last.end(), range.end())));
-      } else {
-        merged.add(range);
-      }
-    }
-    return List.copyOf(merged);
+    return all.list();
   }
 }

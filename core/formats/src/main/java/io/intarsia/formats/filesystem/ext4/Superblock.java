@@ -8,6 +8,7 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.VolumeIds;
 import java.io.IOException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,9 +130,7 @@ record Superblock(
   }
 
   private static byte[] bytes(byte[] b, int offset, int length) {
-    byte[] result = new byte[length];
-    System.arraycopy(b, offset, result, 0, length);
-    return result;
+    return Arrays.copyOfRange(b, offset, offset + length);
   }
 
   private void checkGeometry(String where) throws IOException {
@@ -182,5 +181,15 @@ record Superblock(
 
   int clustersPerGroup() {
     return blocksPerGroup / clusterRatio;
+  }
+
+  static boolean recognises(ByteSource source) throws IOException {
+    if (source.size() < SUPERBLOCK_OFFSET + SUPERBLOCK_SIZE) {
+      return false;
+    }
+    byte[] superblock = source.read(SUPERBLOCK_OFFSET, SUPERBLOCK_SIZE);
+    return LittleEndian.u16(superblock, S_MAGIC) == MAGIC
+        && LittleEndian.u32(superblock, S_LOG_BLOCK_SIZE) <= MAX_LOG_BLOCK_SIZE
+        && LittleEndian.u32(superblock, S_BLOCKS_COUNT_LO) != 0;
   }
 }

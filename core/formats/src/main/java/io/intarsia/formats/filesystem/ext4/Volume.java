@@ -5,16 +5,15 @@ import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Blocks, group descriptors and inodes of a file system by their numbers. */
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
   private static final int MAX_INODE_TABLES = 1 << 16;
 
-  private final ByteSource source;
   private final Superblock superblock;
   private final GroupLayout layout;
   private final ByteSource pages;
@@ -36,7 +35,7 @@ final class Volume {
   private volatile @Nullable RawInode lastInode;
 
   Volume(ByteSource source, Superblock superblock) {
-    this.source = source;
+    super(source);
     this.superblock = superblock;
     this.layout = new GroupLayout(superblock);
     this.pages = new PagedSource(source, MAX_CACHE_BYTES);
@@ -74,11 +73,6 @@ final class Volume {
     if (!right) {
       wrongChecksums.add(kind, number);
     }
-  }
-
-  /** The underlying source, for file contents. */
-  ByteSource source() {
-    return source;
   }
 
   int blockSize() {
@@ -186,9 +180,5 @@ final class Volume {
   /** Number of blocks that hold {@code bytes} bytes. */
   long blocksFor(long bytes) {
     return Math.ceilDiv(bytes, blockSize());
-  }
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
   }
 }

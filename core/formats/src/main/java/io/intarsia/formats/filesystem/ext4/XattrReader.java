@@ -3,9 +3,9 @@ package io.intarsia.formats.filesystem.ext4;
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -157,7 +157,7 @@ final class XattrReader {
     RawInode holder = volume.namedInode(number);
     check(holder.has(FLAG_EA_INODE) && !holder.has(FLAG_INLINE_DATA), "value inode");
     check(holder.size() == size, "value size");
-    return FileContent.open(volume, holder).read(0, size);
+    return FileExtents.open(volume, holder).read(0, size);
   }
 
   /** As getfattr shows it, or null when Linux does not show it. */
@@ -175,13 +175,7 @@ final class XattrReader {
           case 10 -> "gnu.";
           default -> "";
         };
-    if (prefix.isEmpty()) {
-      return null;
-    }
-    byte[] start = prefix.getBytes(StandardCharsets.US_ASCII);
-    byte[] result = Arrays.copyOf(start, start.length + name.length);
-    System.arraycopy(name, 0, result, start.length, name.length);
-    return result;
+    return prefix.isEmpty() ? null : EntryNames.prefixed(prefix, name);
   }
 
   private void check(boolean good, String what) throws IOException {

@@ -140,11 +140,6 @@ record BootSector(
     return number >= FIRST_CLUSTER && number < (long) clusters + FIRST_CLUSTER;
   }
 
-  /** Where a cluster begins, in bytes. */
-  long clusterOffset(int number) {
-    return dataOffset + (long) (number - FIRST_CLUSTER) * clusterBytes;
-  }
-
   /** The end of the last cluster. */
   long end() {
     return dataOffset + (long) clusters * clusterBytes;

@@ -3,13 +3,10 @@ package io.intarsia.formats.filesystem.fat;
 import static io.intarsia.formats.filesystem.fat.FatLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 
 /** A 32-byte directory entry at {@code at}. Only FAT32 ({@code width}) has a high cluster half. */
 record DirectoryEntry(byte[] bytes, int at, int width) {
-  private static final int MODE = 0755;
-  private static final int WRITE_BITS = 0222;
 
   int attributes() {
     return bytes[at + DIR_ATTRIBUTES] & 0xFF;
@@ -63,26 +60,9 @@ record DirectoryEntry(byte[] bytes, int at, int width) {
     return LittleEndian.u32(bytes, at + DIR_SIZE);
   }
 
-  /** As Linux mounts it with a umask of 022; read-only directories can be written to. */
   Inode toInode(long number) {
-    boolean readOnly = !isDirectory() && (attributes() & ATTR_READ_ONLY) != 0;
     int date = LittleEndian.u16(bytes, at + DIR_DATE);
     int time = LittleEndian.u16(bytes, at + DIR_TIME);
-    return new Inode(
-        number,
-        isDirectory() ? FileType.DIRECTORY : FileType.FILE,
-        readOnly ? MODE & ~WRITE_BITS : MODE,
-        0,
-        0,
-        isDirectory() ? 0 : size(),
-        DosTime.seconds(date, time),
-        0,
-        1,
-        0,
-        0);
-  }
-
-  static Inode root(long number) {
-    return new Inode(number, FileType.DIRECTORY, MODE, 0, 0, 0, 0, 0, 1, 0, 0);
+    return DosInodes.of(number, attributes(), size(), DosTime.seconds(date, time), 0);
   }
 }

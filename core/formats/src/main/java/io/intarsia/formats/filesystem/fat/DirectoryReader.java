@@ -20,7 +20,7 @@ final class DirectoryReader {
   DirectoryReader(Volume volume, EntryVisitor visitor) {
     this.volume = volume;
     this.visitor = visitor;
-    this.block = new byte[Math.min(volume.boot().clusterBytes(), 1 << 14)];
+    this.block = new byte[Math.min(volume.clusterBytes(), 1 << 14)];
   }
 
   /** The volume's label, when the directory that was listed has one. */
@@ -41,9 +41,9 @@ final class DirectoryReader {
 
   /** Like {@link #root}, for a directory that starts at a cluster. */
   void chain(long number, long start) throws IOException {
-    Chain chain = new Chain(volume, start);
-    int clusterBytes = volume.boot().clusterBytes();
-    while (cluster(number, chain.cluster()) && chain.advance()) {
+    Chain chain = new Chain(volume, start, false);
+    int clusterBytes = volume.clusterBytes();
+    while (cluster(number, (int) chain.cluster()) && chain.advance()) {
       bytes += clusterBytes;
       if (bytes >= MAX_DIRECTORY_BYTES) {
         throw volume.malformed("the directory at cluster " + start + " is longer than 2 MiB");
@@ -57,7 +57,7 @@ final class DirectoryReader {
     if (!volume.directoryClusters().claim(cluster, number)) {
       throw volume.malformed("cluster " + cluster + " is shared with another directory");
     }
-    return range(volume.boot().clusterOffset(cluster), volume.boot().clusterBytes());
+    return range(volume.clusterOffset(cluster), volume.clusterBytes());
   }
 
   private void finish() throws IOException {

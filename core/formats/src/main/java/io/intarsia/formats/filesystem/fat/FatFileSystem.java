@@ -3,8 +3,8 @@ package io.intarsia.formats.filesystem.fat;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
-import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import java.io.IOException;
@@ -12,7 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class FatFileSystem extends AbstractFileSystem {
+/** Reads FAT12, FAT16 and FAT32; see the package documentation. */
+public final class FatFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("fat/1", FatSignature::recognises, FatFileSystem::open);
+
   private static final String NO_NAME = "NO NAME";
 
   private final Volume volume;
@@ -22,7 +26,7 @@ final class FatFileSystem extends AbstractFileSystem {
     this.volume = volume;
   }
 
-  static FatFileSystem open(ByteSource source) throws IOException {
+  private static FatFileSystem open(ByteSource source) throws IOException {
     BootSector boot = BootSector.read(source);
     if (boot.dataOffset() > source.size()) {
       throw new MalformedException(source.description(), "the FATs do not fit on the device");
@@ -59,7 +63,7 @@ final class FatFileSystem extends AbstractFileSystem {
 
   @Override
   public Inode root() {
-    return DirectoryEntry.root(Volume.ROOT_NUMBER);
+    return DosInodes.root(Volume.ROOT_NUMBER);
   }
 
   @Override
@@ -81,34 +85,9 @@ final class FatFileSystem extends AbstractFileSystem {
   public void extents(Inode file, ExtentVisitor visitor) throws IOException {
     DirectoryEntry entry = entry(file, FileType.FILE);
     long size = entry.size();
-    if (size == 0) {
-      return;
+    if (size > 0 && !new Chain(volume, entry.cluster(), false).visit(size, visitor)) {
+      throw volume.malformed("file " + file.number() + ": cluster chain is too short");
     }
-    BootSector boot = volume.boot();
-    Chain chain = new Chain(volume, entry.cluster());
-    long start = 0;
-    long place = boot.clusterOffset(chain.cluster());
-    long end = boot.clusterBytes();
-    while (end < size) {
-      if (!chain.advance()) {
-        throw volume.malformed("file " + file.number() + ": cluster chain is too short");
-      }
-      long next = boot.clusterOffset(chain.cluster());
-      if (next != place + (end - start)) {
-        emit(start, end, place, visitor);
-        start = end;
-        place = next;
-      }
-      end += boot.clusterBytes();
-    }
-    emit(start, size, place, visitor);
-  }
-
-  private void emit(long start, long end, long place, ExtentVisitor visitor) throws IOException {
-    if (place + (end - start) > volume.source().size()) {
-      throw volume.malformed("a file extends past the end of the device");
-    }
-    visitor.extent(new Extent(start, end - start, Extent.Kind.PLAIN, place));
   }
 
   @Override
@@ -129,13 +108,9 @@ final class FatFileSystem extends AbstractFileSystem {
   }
 
   private DirectoryEntry entry(Inode inode, FileType type) throws IOException {
-    if (inode.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, inode.type(), type);
     DirectoryEntry entry = volume.entry(inode.number());
-    if (entry.isDirectory() != (type == FileType.DIRECTORY)) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, entry.isDirectory() ? FileType.DIRECTORY : FileType.FILE, type);
     return entry;
   }
 }

@@ -41,13 +41,9 @@ final class FatTable {
 
   private byte[] page(int cluster) throws IOException {
     long number = width == 12 ? 0 : ((long) cluster * (width / Byte.SIZE)) >> PAGE_BITS;
-    byte[] page = cache.get(number);
-    if (page == null) {
-      long start = number << PAGE_BITS;
-      page = source.read(offset + start, (int) Math.min(PAGE_BYTES, length - start));
-      cache.put(number, page);
-    }
-    return page;
+    long start = number << PAGE_BITS;
+    int count = (int) Math.min(PAGE_BYTES, length - start);
+    return cache.get(number, () -> source.read(offset + start, count));
   }
 
   private static int decode(byte[] page, int width, int cluster) {

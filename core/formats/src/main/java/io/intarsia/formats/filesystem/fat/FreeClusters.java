@@ -28,12 +28,12 @@ final class FreeClusters {
 
   /** Verifies the whole table, then visits the free byte ranges. */
   void visit(RangeVisitor visitor) throws IOException {
-    check(volume.isWhole(), "the file system is truncated");
-    check(!boot.dirty(), "the file system was not unmounted cleanly");
-    check(boot.mirrored(), "FAT mirroring is disabled");
-    check(table.value(0) == Links.mediaEntry(boot), "the first FAT is damaged");
+    volume.checkMap(volume.isWhole(), "the file system is truncated");
+    volume.checkMap(!boot.dirty(), "the file system was not unmounted cleanly");
+    volume.checkMap(boot.mirrored(), "FAT mirroring is disabled");
+    volume.checkMap(table.value(0) == Links.mediaEntry(boot), "the first FAT is damaged");
     int clean = boot.width() == 32 ? CLEAN_32 : boot.width() == 16 ? CLEAN_16 : 0;
-    check((table.value(1) & clean) == clean, "the file system was not unmounted cleanly");
+    volume.checkMap((table.value(1) & clean) == clean, "the file system was not unmounted cleanly");
     for (int copy = 1; copy < boot.fats(); copy++) {
       requireEqual(copy);
     }
@@ -50,7 +50,7 @@ final class FreeClusters {
       int size = (int) Math.min(PIECE_BYTES, length - done);
       source.read(boot.fatOffset() + done, first, 0, size);
       source.read(boot.fatOffset() + copy * boot.fatBytes() + done, other, 0, size);
-      check(Arrays.equals(first, 0, size, other, 0, size), "the FATs differ");
+      volume.checkMap(Arrays.equals(first, 0, size, other, 0, size), "the FATs differ");
     }
   }
 
@@ -64,18 +64,13 @@ final class FreeClusters {
         cluster++;
       }
       if (cluster > first) {
-        visitor.range(boot.clusterOffset(first), (long) (cluster - first) * boot.clusterBytes());
+        visitor.range(volume.clusterOffset(first), (long) (cluster - first) * boot.clusterBytes());
       } else {
         int value = table.value(cluster);
-        check(boot.isCluster(value) || value >= bad, "bad FAT entry for cluster " + cluster);
+        volume.checkMap(
+            boot.isCluster(value) || value >= bad, "bad FAT entry for cluster " + cluster);
         cluster++;
       }
-    }
-  }
-
-  private void check(boolean good, String what) throws IOException {
-    if (!good) {
-      throw volume.malformed("allocation map is not sound: " + what);
     }
   }
 }

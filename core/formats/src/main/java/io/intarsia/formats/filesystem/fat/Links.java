@@ -7,9 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows cluster chains, falling back to the second FAT for invalid links. */
 final class Links {
-  /** No cluster follows. */
-  static final int END = -1;
-
   private final String where;
   private final BootSector boot;
   private final FatTable table;
@@ -50,21 +47,21 @@ final class Links {
     return value >= lastValue(width) - 7;
   }
 
-  /** The next cluster, or {@link #END}; malformed if no copy of the FAT has a valid link. */
+  /** The next cluster, or {@code END}; malformed if no copy of the FAT has a valid link. */
   int after(int cluster) throws IOException {
     int value = table.value(cluster);
     if (boot.isCluster(value)) {
       return value;
     }
     if (isEnd(value, boot.width())) {
-      return END;
+      return ClusterVolume.END;
     }
     int other = copy == null ? 0 : copy.value(cluster);
     if (boot.isCluster(other)) {
       return other;
     }
     if (isEnd(other, boot.width())) {
-      return END;
+      return ClusterVolume.END;
     }
     throw new MalformedException(
         where, "FAT entry of cluster " + cluster + " has invalid value " + value);

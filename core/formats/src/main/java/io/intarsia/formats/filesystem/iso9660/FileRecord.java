@@ -4,7 +4,6 @@ import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
@@ -21,9 +20,6 @@ final class FileRecord {
 
   /** 4 GiB each. */
   private static final int MAX_EXTENTS = 1 << 14;
-
-  private static final int TYPE_BITS = 0170000;
-  private static final int PERMISSION_BITS = 07777;
 
   private final Volume volume;
   private final List<DirectoryRecord> records = new ArrayList<>(1);
@@ -71,42 +67,19 @@ final class FileRecord {
     if (first().has(FLAG_DIRECTORY)) {
       return FileType.DIRECTORY;
     }
-    if (rock == null || !rock.hasAttributes()) {
-      return FileType.FILE;
+    FileType type = rock == null ? FileType.FILE : rock.type();
+    if (type == null || type == FileType.DIRECTORY) {
+      throw volume.malformed("record " + first().position() + ": unknown type");
     }
-    return switch ((int) rock.mode() & TYPE_BITS) {
-      case 0120000 -> FileType.SYMLINK;
-      case 0020000 -> FileType.CHARACTER_DEVICE;
-      case 0060000 -> FileType.BLOCK_DEVICE;
-      case 0010000 -> FileType.FIFO;
-      case 0140000 -> FileType.SOCKET;
-      case 0100000 -> FileType.FILE;
-      default -> throw volume.malformed("record " + first().position() + ": unknown type");
-    };
+    return type;
   }
 
   Inode toInode() throws IOException {
     FileType type = type();
-    RockRidge rocky = rock;
-    if (rocky == null) {
-      return inode(type, DEFAULT_MODE, 0, 0, first().time(), 0, 0, 0);
-    }
-    boolean device = type == FileType.CHARACTER_DEVICE || type == FileType.BLOCK_DEVICE;
-    return inode(
-        type,
-        rocky.hasAttributes() ? (int) rocky.mode() & PERMISSION_BITS : DEFAULT_MODE,
-        rocky.uid(),
-        rocky.gid(),
-        rocky.hasTime() ? rocky.mtimeSeconds() : first().time(),
-        rocky.hasTime() ? rocky.mtimeNanos() : 0,
-        device ? rocky.deviceMajor() : 0,
-        device ? rocky.deviceMinor() : 0);
-  }
-
-  private Inode inode(
-      FileType type, int mode, long uid, long gid, long seconds, int nanos, int major, int minor) {
-    return new Inode(
-        first().position(), type, mode, uid, gid, size(type), seconds, nanos, 1, major, minor);
+    long number = first().position();
+    Inode plain =
+        new Inode(number, type, DEFAULT_MODE, 0, 0, size(type), first().time(), 0, 1, 0, 0);
+    return rock == null ? plain : rock.applyTo(plain);
   }
 
   private long size(FileType type) {
@@ -149,7 +122,7 @@ final class FileRecord {
     long done = 0;
     for (DirectoryRecord record : records) {
       if (record.isInterleaved()) {
-        throw new UnsupportedException(volume.source().description(), "file is interleaved");
+        throw volume.unsupported("file is interleaved");
       }
       long place = record.extent() * BLOCK;
       if (record.size() > 0 && !Ranges.fits(place, record.size(), volume.source().size())) {

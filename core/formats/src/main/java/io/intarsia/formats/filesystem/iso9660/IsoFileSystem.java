@@ -3,8 +3,10 @@ package io.intarsia.formats.filesystem.iso9660;
 import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import java.io.IOException;
@@ -12,7 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class IsoFileSystem extends AbstractFileSystem {
+/** Reads ISO 9660; see the package documentation. */
+public final class IsoFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("iso9660/1", IsoFileSystem::recognises, IsoFileSystem::open);
+
   private final Volume volume;
 
   private IsoFileSystem(Volume volume, Descriptors descriptors, List<String> notes) {
@@ -26,7 +32,7 @@ final class IsoFileSystem extends AbstractFileSystem {
     return longLabel == null ? descriptors.primary().label() : longLabel;
   }
 
-  static IsoFileSystem open(ByteSource source) throws IOException {
+  private static IsoFileSystem open(ByteSource source) throws IOException {
     List<String> notes = new ArrayList<>();
     Descriptors descriptors = Descriptors.read(source, notes);
     return new IsoFileSystem(Volume.of(source, descriptors), descriptors, List.copyOf(notes));
@@ -44,9 +50,7 @@ final class IsoFileSystem extends AbstractFileSystem {
 
   @Override
   public void list(Inode directory, EntryVisitor visitor) throws IOException {
-    if (directory.type() != FileType.DIRECTORY) {
-      throw new IllegalArgumentException("inode " + directory.number() + " is not a dir");
-    }
+    requireType(directory, directory.type(), FileType.DIRECTORY);
     new DirectoryReader(volume, visitor).list(directory.number() / BLOCK);
   }
 
@@ -67,14 +71,28 @@ final class IsoFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw new UnsupportedException(volume.source().description(), "no allocation map");
+    throw volume.unsupported("no allocation map");
   }
 
   private FileRecord record(Inode inode, FileType type) throws IOException {
     FileRecord record = FileRecord.read(volume, inode.number());
-    if (record.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, record.type(), type);
     return record;
+  }
+
+  /** Ignores the first 32 KiB, which on hybrid disks hold a boot sector and partition table. */
+  private static boolean recognises(ByteSource source) throws IOException {
+    return VolumeDescriptor.read(source, FIRST_DESCRIPTOR) != null;
+  }
+
+  /** Whether the source holds ISO 9660 with owners, permissions and links of Unix. */
+  public static boolean hasRockRidge(ByteSource source) throws IOException {
+    try {
+      return VolumeDescriptor.read(source, FIRST_DESCRIPTOR) != null
+          && Volume.of(source, Descriptors.read(source, new ArrayList<>())).form()
+              == Volume.NameForm.ROCK_RIDGE;
+    } catch (MalformedException | UnsupportedException e) {
+      return false;
+    }
   }
 }

@@ -4,6 +4,9 @@ import static io.intarsia.formats.filesystem.iso9660.IsoLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.FileType;
+import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.UnixMode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -191,37 +194,35 @@ final class RockRidge {
     return childBlock;
   }
 
-  /** Type and permissions as POSIX has them. */
-  long mode() {
-    return mode;
+  /** The type in the attributes, else a regular file; null if it is unknown. */
+  @Nullable FileType type() {
+    return hasAttributes ? UnixMode.type((int) mode) : FileType.FILE;
   }
 
-  long uid() {
-    return uid;
-  }
-
-  long gid() {
-    return gid;
-  }
-
-  boolean hasTime() {
-    return hasTime;
-  }
-
-  long mtimeSeconds() {
-    return mtimeSeconds;
-  }
-
-  int mtimeNanos() {
-    return mtimeNanos;
+  /** Adds the entries to an inode that was made from the directory record alone. */
+  Inode applyTo(Inode plain) {
+    boolean device =
+        plain.type() == FileType.CHARACTER_DEVICE || plain.type() == FileType.BLOCK_DEVICE;
+    return new Inode(
+        plain.number(),
+        plain.type(),
+        hasAttributes ? (int) mode & 07777 : plain.mode(),
+        uid,
+        gid,
+        plain.size(),
+        hasTime ? mtimeSeconds : plain.mtimeSeconds(),
+        mtimeNanos,
+        1,
+        device ? deviceMajor() : 0,
+        device ? deviceMinor() : 0);
   }
 
   /** Both halves of a device number stand apart, or together in the lower one as in Linux. */
-  int deviceMajor() {
+  private int deviceMajor() {
     return (int) (isSplit() ? deviceHigh : (deviceLow >>> 8) & 0xFFF);
   }
 
-  int deviceMinor() {
+  private int deviceMinor() {
     return (int) (isSplit() ? deviceLow : (deviceLow & 0xFF) | ((deviceLow >>> 12) & 0xFFF00));
   }
 
@@ -236,7 +237,7 @@ final class RockRidge {
 
   void requireReadable() throws UnsupportedException {
     if (sparse) {
-      throw new UnsupportedException(volume.source().description(), "unsupported sparse file (SF)");
+      throw volume.unsupported("unsupported sparse file (SF)");
     }
   }
 }

@@ -6,12 +6,12 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PageCache;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import io.intarsia.formats.filesystem.fat.DirectoryClusters;
 import java.io.IOException;
 
 /** Blocks and records of the tree that is shown. */
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 8 << 20;
 
   /** 4 MiB of blocks of directories. */
@@ -24,7 +24,6 @@ final class Volume {
     ROCK_RIDGE
   }
 
-  private final ByteSource source;
   private final ByteSource pages;
   private final DirectoryClusters directoryBlocks = new DirectoryClusters();
   private final PageCache blocks = new PageCache(MAX_BLOCKS);
@@ -33,7 +32,7 @@ final class Volume {
   private final int skip;
 
   private Volume(ByteSource source, ByteSource pages, long rootBlock, NameForm form, int skip) {
-    this.source = source;
+    super(source);
     this.pages = pages;
     this.rootBlock = rootBlock;
     this.form = form;
@@ -56,10 +55,6 @@ final class Volume {
     return joliet == null
         ? plain
         : new Volume(source, pages, joliet.rootBlock(), NameForm.JOLIET, 0);
-  }
-
-  ByteSource source() {
-    return source;
   }
 
   long rootBlock() {
@@ -85,13 +80,7 @@ final class Volume {
     if (!Ranges.fits(number, 1, source.size() / BLOCK)) {
       throw malformed("block " + number + " does not exist");
     }
-    byte[] block = blocks.get(number);
-    if (block == null) {
-      block = new byte[BLOCK];
-      pages.read(number * BLOCK, block, 0, BLOCK);
-      blocks.put(number, block);
-    }
-    return block;
+    return blocks.get(number, () -> pages.read(number * BLOCK, BLOCK));
   }
 
   /** The record that a directory has of itself, which is its first. */
@@ -115,9 +104,5 @@ final class Volume {
       throw malformed("record " + position + " of a directory is damaged");
     }
     return record;
-  }
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
   }
 }

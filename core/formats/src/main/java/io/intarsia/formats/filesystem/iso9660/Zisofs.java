@@ -3,7 +3,6 @@ package io.intarsia.formats.filesystem.iso9660;
 import static io.intarsia.formats.filesystem.iso9660.IsoLayout.SU_DATA;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
 
 /**
@@ -21,8 +20,7 @@ record Zisofs(int headerBytes, int blockShift, long size) {
   /** An unknown method is an error only when the data is read. */
   static Zisofs parse(Volume volume, byte[] b, int at) throws IOException {
     if (b[at + SU_DATA] != 'p' || b[at + SU_DATA + 1] != 'z') {
-      throw new UnsupportedException(
-          volume.source().description(),
+      throw volume.unsupported(
           "unsupported compression method " + (char) b[at + SU_DATA] + (char) b[at + SU_DATA + 1]);
     }
     int header = (b[at + 6] & 0xFF) * 4;

@@ -81,25 +81,16 @@ final class ZisofsSource extends AbstractSource {
   private void inflate(byte[] compressed, byte[] bytes, long number) throws IOException {
     try (Inflater inflater = new Inflater()) {
       inflater.setInput(compressed);
-      int done = 0;
-      while (done < bytes.length) {
-        int count = inflater.inflate(bytes, done, bytes.length - done);
-        if (count == 0) {
-          throw malformed("block " + number + " is too short");
-        }
-        done += count;
+      if (inflater.inflate(bytes) < bytes.length) {
+        throw malformed("block " + number + " is too short");
       }
     } catch (DataFormatException e) {
-      MalformedException damage = malformed("block " + number + " cannot be decompressed");
-      damage.initCause(e);
-      throw damage;
+      throw new MalformedException(
+          description, "zisofs: block " + number + " cannot be decompressed", e);
     }
   }
 
   private MalformedException malformed(String what) {
     return new MalformedException(stored.description(), "zisofs: " + what);
   }
-
-  @Override
-  public void close() {}
 }

@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
+import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.filesystem.Absence;
 import org.jspecify.annotations.Nullable;
 
@@ -30,21 +31,12 @@ final class AbsentData {
   private static boolean isWhole(Stream data) {
     byte[] resident = data.resident();
     if (resident != null) {
-      return !isZero(resident);
+      return !Zeros.isZero(resident, 0, resident.length);
     }
     if (data.unitClusters() > 0) {
       return data.runs().allocated() > 0;
     }
     return data.initialized() == data.size() && data.runs().allocated() == data.runs().end();
-  }
-
-  private static boolean isZero(byte[] bytes) {
-    for (byte b : bytes) {
-      if (b != 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static Absence reason(int flags, int tag) {

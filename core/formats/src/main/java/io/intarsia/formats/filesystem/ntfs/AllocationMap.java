@@ -22,10 +22,10 @@ final class AllocationMap {
   static void freeSpace(Mft mft, VolumeState state, RangeVisitor visitor) throws IOException {
     Volume volume = mft.volume();
     if (!state.unsettled().isEmpty()) {
-      throw volume.malformed("allocation map is not sound: " + state.unsettled().getFirst());
+      throw volume.unsound(state.unsettled().getFirst());
     }
     if (!volume.isWhole() || volume.boot().place() != 0 || mft.mirrorUsed()) {
-      throw volume.malformed("allocation map is not sound: the volume is truncated or damaged");
+      throw volume.unsound("the volume is truncated or damaged");
     }
     AllocationMap map = new AllocationMap(mft);
     map.checkBootSectors();
@@ -47,7 +47,7 @@ final class AllocationMap {
 
   private void requireInUse(long first, long count) throws IOException {
     if (!bitmap.isInUse(first, count)) {
-      throw volume.malformed("allocation map is not sound: cluster " + first + " is marked free");
+      throw volume.unsound("cluster " + first + " is marked free");
     }
   }
 
@@ -74,11 +74,11 @@ final class AllocationMap {
     }
     boolean empty = runs.end() == 0 && attribute.highestVcn() == 0;
     if (!empty && attribute.lowestVcn() + runs.end() - 1 != attribute.highestVcn()) {
-      throw volume.malformed("allocation map is not sound: a run list is too short");
+      throw volume.unsound("a run list is too short");
     }
     used += runs.allocated();
     if (!volume.holds(0, used)) {
-      throw volume.malformed("allocation map is not sound: clusters are cross-linked");
+      throw volume.unsound("clusters are cross-linked");
     }
     for (int run = 0; run < runs.count(); run++) {
       if (runs.place(run) != Runs.SPARSE) {

@@ -34,13 +34,9 @@ final class ClusterBitmap {
   }
 
   private byte[] page(long number) throws IOException {
-    byte[] page = pages.get(number);
-    if (page == null) {
-      long start = number * PAGE_BYTES;
-      page = bits.read(start, (int) Math.min(PAGE_BYTES, bits.size() - start));
-      pages.put(number, page);
-    }
-    return page;
+    long start = number * PAGE_BYTES;
+    int length = (int) Math.min(PAGE_BYTES, bits.size() - start);
+    return pages.get(number, () -> bits.read(start, length));
   }
 
   /** Whether all clusters of a range inside the volume are in use. */

@@ -61,11 +61,7 @@ final class CompressedContent extends AbstractSource {
     } else if (clusters == unitClusters) {
       raw.read(unit * unitBytes + inUnit, target, at, length);
     } else {
-      byte[] plain = units.get(unit);
-      if (plain == null) {
-        plain = decompress(unit, clusters);
-        units.put(unit, plain);
-      }
+      byte[] plain = units.get(unit, () -> decompress(unit, clusters));
       System.arraycopy(plain, inUnit, target, at, length);
     }
   }
@@ -104,7 +100,4 @@ final class CompressedContent extends AbstractSource {
   private boolean isZero(long offset) {
     return UnitMap.allocated(runs, offset / unitBytes * unitClusters, unitClusters) == 0;
   }
-
-  @Override
-  public void close() {}
 }

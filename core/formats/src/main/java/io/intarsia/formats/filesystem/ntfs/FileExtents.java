@@ -1,7 +1,7 @@
 package io.intarsia.formats.filesystem.ntfs;
 
-import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.ExtentJoiner;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 
@@ -9,27 +9,23 @@ import java.io.IOException;
 final class FileExtents {
   private final Volume volume;
   private final Stream stream;
-  private final ExtentVisitor visitor;
-  private long start;
-  private long end;
-  private Extent.Kind kind = Extent.Kind.ZERO;
-  private long place = -1;
+  private final ExtentJoiner extents;
 
   FileExtents(Volume volume, Stream stream, ExtentVisitor visitor) {
     this.volume = volume;
     this.stream = stream;
-    this.visitor = visitor;
+    this.extents = new ExtentJoiner(extent -> visitor.extent(volume.requireInside(extent)));
   }
 
   void visit() throws IOException {
     if (stream.resident() != null) {
-      add(0, stream.size(), Extent.Kind.ELSEWHERE, -1);
+      extents.add(0, stream.size(), Extent.Kind.ELSEWHERE, -1);
     } else if (stream.unitClusters() == 0) {
       plainRuns();
     } else {
       units();
     }
-    finish();
+    extents.finish();
   }
 
   private void plainRuns() throws IOException {
@@ -85,36 +81,11 @@ final class FileExtents {
   private void stored(long from, long to, Extent.Kind how, long where) throws IOException {
     long written = Math.min(to, stream.initialized());
     if (from < written) {
-      add(from, written, how, where);
+      extents.add(from, written - from, how, where);
     }
     long unwritten = Math.max(from, stream.initialized());
     if (unwritten < Math.min(to, stream.size())) {
-      add(unwritten, Math.min(to, stream.size()), Extent.Kind.ZERO, -1);
+      extents.add(unwritten, Math.min(to, stream.size()) - unwritten, Extent.Kind.ZERO, -1);
     }
-  }
-
-  private void add(long from, long to, Extent.Kind how, long where) throws IOException {
-    boolean joins =
-        from == end && how == kind && (where < 0 || where - place == from - start) && end > start;
-    if (!joins) {
-      finish();
-      start = from;
-      kind = how;
-      place = where;
-    }
-    end = to;
-  }
-
-  private void finish() throws IOException {
-    if (end <= start) {
-      return;
-    }
-    long length = end - start;
-    if (kind == Extent.Kind.PLAIN && place > volume.source().size() - length) {
-      throw new MalformedException(
-          volume.source().description(), "a file extends past the end of the device");
-    }
-    visitor.extent(new Extent(start, length, kind, place));
-    start = end;
   }
 }

@@ -2,21 +2,12 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import org.jspecify.annotations.Nullable;
 
-/** Canonical Huffman codes, decoded by one look-up of as many bits as the longest code may have. */
-final class HuffmanTable {
-  private final short[] symbols;
-
-  /** Bits of the code that the index begins with; 0 where none does. */
-  private final byte[] lengths;
-
-  private final int maxBits;
-
-  private HuffmanTable(short[] symbols, byte[] lengths, int maxBits) {
-    this.symbols = symbols;
-    this.lengths = lengths;
-    this.maxBits = maxBits;
-  }
-
+/**
+ * Canonical Huffman codes, decoded by one look-up of as many bits as the longest code may have.
+ *
+ * @param lengths bits of the code that the index begins with; 0 where none does
+ */
+record HuffmanTable(short[] symbols, byte[] lengths, int maxBits) {
   /** Builds a table from code lengths (0 if unused); returns null if they are oversubscribed. */
   static @Nullable HuffmanTable of(byte[] lengths, int from, int count, int maxBits) {
     int size = 1 << maxBits;

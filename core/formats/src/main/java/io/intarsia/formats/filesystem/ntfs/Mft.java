@@ -152,12 +152,9 @@ final class Mft {
   private byte[] raw(long number) throws IOException {
     long offset = number * recordSize;
     long group = offset / groupBytes;
-    byte[] bytes = groups.get(group);
-    if (bytes == null) {
-      long start = group * groupBytes;
-      bytes = content.read(start, (int) Math.min(groupBytes, content.size() - start));
-      groups.put(group, bytes);
-    }
+    long start = group * groupBytes;
+    int length = (int) Math.min(groupBytes, content.size() - start);
+    byte[] bytes = groups.get(group, () -> content.read(start, length));
     byte[] record = new byte[recordSize];
     System.arraycopy(bytes, (int) (offset % groupBytes), record, 0, recordSize);
     return record;

@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +25,6 @@ final class NamedStreams {
   private static final int MAX_VALUES = 1 << 20;
 
   private static final int MAX_REMEMBERED = 10_000;
-  private static final byte[] PREFIX = "user.".getBytes(StandardCharsets.US_ASCII);
 
   private final Set<String> tooLong = new HashSet<>();
   private @Nullable String firstTooLong;
@@ -46,17 +46,11 @@ final class NamedStreams {
         continue;
       }
       total += (int) stream.size();
-      streams.add(new Xattr(prefixed(name), stream.read(file.volume(), MAX_VALUE)));
+      byte[] full = EntryNames.prefixed("user.", Names.utf8(name, 0, name.length / 2));
+      streams.add(new Xattr(full, stream.read(file.volume(), MAX_VALUE)));
     }
-    streams.sort((a, b) -> Arrays.compareUnsigned(a.name(), b.name()));
+    streams.sort(Xattr.BY_NAME);
     return streams;
-  }
-
-  private static byte[] prefixed(byte[] name) {
-    byte[] utf8 = Names.utf8(name, 0, name.length / 2);
-    byte[] prefixed = Arrays.copyOf(PREFIX, PREFIX.length + utf8.length);
-    System.arraycopy(utf8, 0, prefixed, PREFIX.length, utf8.length);
-    return prefixed;
   }
 
   private synchronized void remember(long record, byte[] name) {

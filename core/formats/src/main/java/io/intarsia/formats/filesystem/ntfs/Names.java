@@ -2,6 +2,7 @@ package io.intarsia.formats.filesystem.ntfs;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.filesystem.Utf16;
+import java.nio.charset.StandardCharsets;
 
 /** Converts UTF-16LE names to WTF-8 as ntfs-3g does, so that lone surrogates stay distinct. */
 final class Names {
@@ -16,26 +17,8 @@ final class Names {
     return Utf16.toUtf8(chars, 0, units);
   }
 
-  /** Whether a directory may hold the name: not empty, without a zero or a slash, no dots alone. */
-  static boolean isPossible(byte[] name) {
-    for (byte b : name) {
-      if (b == 0 || b == '/') {
-        return false;
-      }
-    }
-    return switch (name.length) {
-      case 0 -> false;
-      case 1, 2 -> name[0] != '.' || name[name.length - 1] != '.';
-      default -> true;
-    };
-  }
-
   /** The 16-bit units of ASCII text as they stand on disk. */
   static byte[] utf16(String ascii) {
-    byte[] bytes = new byte[2 * ascii.length()];
-    for (int i = 0; i < ascii.length(); i++) {
-      LittleEndian.put16(bytes, 2 * i, ascii.charAt(i));
-    }
-    return bytes;
+    return ascii.getBytes(StandardCharsets.UTF_16LE);
   }
 }

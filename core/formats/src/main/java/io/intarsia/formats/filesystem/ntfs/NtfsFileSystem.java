@@ -3,21 +3,28 @@ package io.intarsia.formats.filesystem.ntfs;
 import static io.intarsia.formats.filesystem.ntfs.NtfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
+import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An NTFS volume as it stands on disk; its log is not replayed. */
-final class NtfsFileSystem extends AbstractFileSystem {
+public final class NtfsFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("ntfs/2", NtfsFileSystem::recognises, NtfsFileSystem::open);
+
   private static final int MAX_OPEN_FILES = 8;
   private static final byte[] WOF_STREAM = Names.utf16("WofCompressedData");
 
@@ -45,7 +52,7 @@ final class NtfsFileSystem extends AbstractFileSystem {
     this.kinds = new FileKinds(new LinkTargets(mft));
   }
 
-  static NtfsFileSystem open(ByteSource source) throws IOException {
+  private static NtfsFileSystem open(ByteSource source) throws IOException {
     BootSector boot = BootSector.find(source);
     if (boot == null) {
       throw new MalformedException(source.description(), "both boot sectors are invalid");
@@ -79,11 +86,7 @@ final class NtfsFileSystem extends AbstractFileSystem {
 
   @Override
   public Inode root() throws IOException {
-    Inode root = inode(RECORD_ROOT);
-    if (root.type() != FileType.DIRECTORY) {
-      throw volume.malformed("the root is not a directory");
-    }
-    return root;
+    return volume.requireRoot(inode(RECORD_ROOT));
   }
 
   @Override
@@ -106,9 +109,7 @@ final class NtfsFileSystem extends AbstractFileSystem {
 
   private FileKinds.Kind kind(Inode inode, FileType type) throws IOException {
     FileKinds.Kind kind = kind(inode.number());
-    if (kind.inode().type() != type) {
-      throw new IllegalArgumentException("file " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, kind.inode().type(), type);
     return kind;
   }
 
@@ -125,7 +126,7 @@ final class NtfsFileSystem extends AbstractFileSystem {
           }
           int units = DirectoryIndex.nameLength(key, at);
           byte[] name = Names.utf8(key, at + NAME_CHARS, units);
-          if (Names.isPossible(name)) {
+          if (EntryNames.isValid(name)) {
             visitor.entry(name, number);
           } else {
             impossible[0] = true;
@@ -205,5 +206,23 @@ final class NtfsFileSystem extends AbstractFileSystem {
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
     AllocationMap.freeSpace(mft, state, visitor);
+  }
+
+  /**
+   * Accepts the backup boot sector only if nothing else is recognized and the MFT is in place,
+   * because it survives reformatting.
+   */
+  private static boolean recognises(ByteSource source) throws IOException {
+    if (BootSector.isNamed(source, 0)) {
+      return true;
+    }
+    BootSector copy = BootSector.findCopy(source);
+    return copy != null && hasMft(source, copy) && Signatures.name(source) == null;
+  }
+
+  private static boolean hasMft(ByteSource source, BootSector boot) throws IOException {
+    long place = boot.mftCluster() * boot.clusterSize();
+    return place <= source.size() - boot.recordSize()
+        && LittleEndian.i32(source.read(place, Integer.BYTES), 0) == MAGIC_FILE;
   }
 }

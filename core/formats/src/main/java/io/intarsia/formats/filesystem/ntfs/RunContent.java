@@ -74,7 +74,4 @@ final class RunContent extends AbstractSource {
     }
     return Math.max(Math.min(offset, size), Math.min(at, initialized));
   }
-
-  @Override
-  public void close() {}
 }

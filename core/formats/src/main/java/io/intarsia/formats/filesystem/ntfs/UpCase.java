@@ -6,14 +6,8 @@ import io.intarsia.bytes.LittleEndian;
 import java.io.IOException;
 
 /** $UpCase: the upper-case letter of each 16-bit unit, by which names are ordered. */
-final class UpCase {
+record UpCase(byte[] table) {
   private static final int UNITS = 1 << 16;
-
-  private final byte[] table;
-
-  private UpCase(byte[] table) {
-    this.table = table;
-  }
 
   static UpCase read(Mft mft) throws IOException {
     FileRecord record = FileRecord.read(mft, RECORD_UPCASE);

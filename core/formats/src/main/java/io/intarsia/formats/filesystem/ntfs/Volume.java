@@ -3,18 +3,16 @@ package io.intarsia.formats.filesystem.ntfs;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.formats.MalformedException;
-import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 
-  private final ByteSource source;
   private final ByteSource pages;
   private final BootSector boot;
 
   Volume(ByteSource source, BootSector boot) {
-    this.source = source;
+    super(source);
     this.pages = new PagedSource(source, MAX_CACHE_BYTES);
     this.boot = boot;
   }
@@ -25,11 +23,6 @@ final class Volume {
 
   int clusterSize() {
     return boot.clusterSize();
-  }
-
-  /** The bytes for the contents of files. */
-  ByteSource source() {
-    return source;
   }
 
   /** The source, with a cache for small reads. */
@@ -45,13 +38,5 @@ final class Volume {
   /** Whether the source goes as far as the volume's clusters. */
   boolean isWhole() {
     return boot.clusters() <= source.size() / clusterSize();
-  }
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
-  }
-
-  UnsupportedException unsupported(String what) {
-    return new UnsupportedException(source.description(), what);
   }
 }

@@ -64,20 +64,11 @@ final class WofContent extends AbstractSource {
     while (done < length) {
       long number = (offset + done) / chunkSize;
       int inChunk = (int) ((offset + done) % chunkSize);
-      byte[] chunk = chunk(number);
+      byte[] chunk = chunks.get(number, () -> decompress(number));
       int n = Math.min(length - done, chunk.length - inChunk);
       System.arraycopy(chunk, inChunk, target, targetOffset + done, n);
       done += n;
     }
-  }
-
-  private byte[] chunk(long number) throws IOException {
-    byte[] chunk = chunks.get(number);
-    if (chunk == null) {
-      chunk = decompress(number);
-      chunks.put(number, chunk);
-    }
-    return chunk;
   }
 
   private byte[] decompress(long number) throws IOException {
@@ -107,7 +98,4 @@ final class WofContent extends AbstractSource {
     byte[] bytes = packed.read(entry * entrySize, entrySize);
     return entrySize == Long.BYTES ? LittleEndian.i64(bytes, 0) : LittleEndian.u32(bytes, 0);
   }
-
-  @Override
-  public void close() {}
 }

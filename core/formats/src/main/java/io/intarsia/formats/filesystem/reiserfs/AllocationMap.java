@@ -4,6 +4,7 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
+import io.intarsia.formats.filesystem.FreeRanges;
 import java.io.IOException;
 import java.util.BitSet;
 
@@ -68,19 +69,14 @@ final class AllocationMap implements Tree.Visitor {
   }
 
   private void visitFree(RangeVisitor visitor) throws IOException {
+    FreeRanges free = new FreeRanges(visitor);
+    long size = volume.blockSize();
     for (long first = 0; first < superblock.blocks(); first += blocksPerBitmap) {
       long own = superblock.bitmapBlock(first / blocksPerBitmap);
       requireUsed(own, own);
-      BitSet used = bitmapOf(first);
-      int count = (int) Math.min(blocksPerBitmap, superblock.blocks() - first);
-      int start = used.nextClearBit(0);
-      while (start < count) {
-        int next = used.nextSetBit(start);
-        int end = next < 0 ? count : Math.min(next, count);
-        visitor.range(
-            (first + start) * volume.blockSize(), (long) (end - start) * volume.blockSize());
-        start = used.nextClearBit(end);
-      }
+      long end = Math.min(first + blocksPerBitmap, superblock.blocks());
+      free.addClear(bitmapOf(first), first * size, end * size, size);
+      free.finish();
     }
   }
 

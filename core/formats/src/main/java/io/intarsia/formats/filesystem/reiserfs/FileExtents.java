@@ -4,6 +4,7 @@ import static io.intarsia.bytes.LittleEndian.u32;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.ExtentJoiner;
 import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import io.intarsia.formats.filesystem.Inode;
@@ -17,28 +18,22 @@ import java.io.IOException;
 final class FileExtents {
   private final Volume volume;
   private final Inode file;
-  private final ExtentVisitor visitor;
+  private final ExtentJoiner pieces;
 
   /** Where the items so far end in the file. */
   private long end;
 
-  /** The piece that may still grow. */
-  private long pieceStart;
-
-  private long pieceLength;
-  private long pieceOnDisk;
-
   private FileExtents(Volume volume, Inode file, ExtentVisitor visitor) {
     this.volume = volume;
     this.file = file;
-    this.visitor = visitor;
+    this.pieces = new ExtentJoiner(visitor);
   }
 
   static void visit(Tree tree, Inode file, ExtentVisitor visitor) throws IOException {
     FileExtents extents = new FileExtents(tree.volume(), file, visitor);
     Key first = new Key(file.number(), 1, Key.Type.STAT_DATA);
     tree.visit(first, new Key(file.number(), file.size(), Key.Type.UNKNOWN), extents::item);
-    extents.flush();
+    extents.pieces.finish();
   }
 
   static ByteSource open(Tree tree, Inode file) throws IOException {
@@ -81,19 +76,7 @@ final class FileExtents {
   }
 
   private void add(long diskOffset, int length) throws IOException {
-    if (pieceStart + pieceLength != end || pieceOnDisk + pieceLength != diskOffset) {
-      flush();
-      pieceStart = end;
-      pieceOnDisk = diskOffset;
-    }
-    pieceLength += Math.min(length, file.size() - end);
+    pieces.add(end, Math.min(length, file.size() - end), Extent.Kind.PLAIN, diskOffset);
     end += length;
-  }
-
-  private void flush() throws IOException {
-    if (pieceLength > 0) {
-      visitor.extent(new Extent(pieceStart, pieceLength, Extent.Kind.PLAIN, pieceOnDisk));
-      pieceLength = 0;
-    }
   }
 }

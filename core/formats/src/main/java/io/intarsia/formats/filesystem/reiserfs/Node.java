@@ -11,7 +11,7 @@ import java.util.Arrays;
  * A block of the tree, whose keys ascend. An internal node has keys, and one child more than keys.
  * A leaf has heads of items at its start, and their bodies from its end downwards.
  */
-final class Node {
+record Node(byte[] bytes, long diskOffset, Key[] keys) {
   static final int LEAF_LEVEL = 1;
 
   /** Linux makes 4 levels at most. */
@@ -30,16 +30,6 @@ final class Node {
 
   /** reiserfsck has flags in the other bits. */
   private static final int FORMAT_MASK = 0xF;
-
-  private final byte[] bytes;
-  private final long diskOffset;
-  private final Key[] keys;
-
-  private Node(byte[] bytes, long diskOffset, Key[] keys) {
-    this.bytes = bytes;
-    this.diskOffset = diskOffset;
-    this.keys = keys;
-  }
 
   static Node read(Volume volume, long block) throws IOException {
     byte[] bytes = volume.read(block);

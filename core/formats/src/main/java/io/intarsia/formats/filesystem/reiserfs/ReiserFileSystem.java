@@ -2,16 +2,32 @@ package io.intarsia.formats.filesystem.reiserfs;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
+import io.intarsia.formats.filesystem.signature.Signatures;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 /** A ReiserFS file system, with its journal replayed. */
-final class ReiserFileSystem extends AbstractFileSystem {
+public final class ReiserFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader(
+          "reiserfs/1",
+          ReiserFileSystem::recognises,
+          source -> new ReiserFileSystem(Volume.open(source)));
+
   private static final long ROOT = 1L << 32 | 2;
+
+  /**
+   * Older tools that make these leave the superblock of an earlier ReiserFS behind. mkreiserfs
+   * clears their signatures, so they are the newer ones.
+   */
+  private static final Set<String> SUCCESSORS =
+      Set.of("LVM2_member", "crypto_LUKS", "swap", "swsuspend");
 
   private final Volume volume;
   private final Tree tree;
@@ -89,5 +105,10 @@ final class ReiserFileSystem extends AbstractFileSystem {
       throw new IllegalArgumentException(Key.name(inode.number()) + " is not a " + type.label());
     }
     return inode;
+  }
+
+  private static boolean recognises(ByteSource source) throws IOException {
+    return Superblock.find(source) >= 0
+        && !SUCCESSORS.contains(String.valueOf(Signatures.name(source)));
   }
 }

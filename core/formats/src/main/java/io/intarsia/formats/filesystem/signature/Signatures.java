@@ -2,7 +2,7 @@ package io.intarsia.formats.filesystem.signature;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.filesystem.fat.FatReader;
+import io.intarsia.formats.filesystem.fat.FatSignature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -74,8 +74,6 @@ public final class Signatures {
           new Signature("VMFS_volume_member", 1 << 20, "\r\u00D0\u0001\u00C0"),
           new Signature("VMFS", 2 << 20, "^\u00F1\u00AB/"));
 
-  private static final FatReader FAT = new FatReader();
-
   private static final int SECTOR = 512;
   private static final int LVM_LABEL_SECTORS = 4;
   private static final byte[] LVM_LABEL = ascii("LABELONE");
@@ -114,7 +112,7 @@ public final class Signatures {
     if (swap != null) {
       return swap;
     }
-    if (FatReader.isBitLockerToGo(source)) {
+    if (FatSignature.isBitLockerToGo(source)) {
       return "BitLocker";
     }
     for (Signature signature : FIXED) {
@@ -126,7 +124,7 @@ public final class Signatures {
     if (ext != null) {
       return ext;
     }
-    if (FAT.recognises(source)) {
+    if (FatSignature.recognises(source)) {
       return "vfat";
     }
     return isZfs(source) ? "zfs_member" : null;

@@ -52,7 +52,7 @@ final class DataBlocks {
   /** Reads bytes of a data block of {@code length} bytes that is not plain. */
   void readData(long position, int size, int length, int from, byte[] to, int toOffset, int count)
       throws IOException {
-    byte[] block = block(data, position, size, length);
+    byte[] block = data.get(position, () -> decode(position, size, length));
     if (block.length != length) {
       throw new MalformedException(
           source.description(),
@@ -64,7 +64,7 @@ final class DataBlocks {
   /** Reads bytes of a fragment block that is not plain. */
   void readFragment(long position, int size, long from, byte[] to, int toOffset, int count)
       throws IOException {
-    byte[] block = block(fragments, position, size, superblock.blockSize());
+    byte[] block = fragments.get(position, () -> decode(position, size, superblock.blockSize()));
     if (from > block.length - count) {
       throw new MalformedException(
           source.description(), "the fragment block at byte " + position + " is too short");
@@ -72,13 +72,8 @@ final class DataBlocks {
     System.arraycopy(block, (int) from, to, toOffset, count);
   }
 
-  private byte[] block(PageCache cache, long position, int size, int maxBytes) throws IOException {
-    byte[] block = cache.get(position);
-    if (block == null) {
-      check(position, size);
-      block = decoders.decode(source.read(position, stored(size)), maxBytes, position);
-      cache.put(position, block);
-    }
-    return block;
+  private byte[] decode(long position, int size, int maxBytes) throws IOException {
+    check(position, size);
+    return decoders.decode(source.read(position, stored(size)), maxBytes, position);
   }
 }

@@ -3,7 +3,9 @@ package io.intarsia.formats.filesystem.squashfs;
 import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
-import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.ExtentJoiner;
+import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -47,8 +49,7 @@ final class FileBlocks {
         new FileBlocks(inode.reference(), inode.size(), blockSize, tail(volume, inode));
     long count = Math.ceilDiv(inode.size() - blocks.tail.length(), (long) blockSize);
     if (count > MAX_BLOCKS) {
-      throw new UnsupportedException(
-          volume.description(), "a file has more than " + MAX_BLOCKS + " blocks");
+      throw volume.unsupported("a file has more than " + MAX_BLOCKS + " blocks");
     }
     blocks.readSizes(volume, inode, (int) count);
     return blocks;
@@ -143,5 +144,28 @@ final class FileBlocks {
       position += DataBlocks.stored(sizes[i]);
     }
     return position;
+  }
+
+  /** Visits the blocks and the tail as extents that are as long as possible. */
+  void extents(ExtentVisitor visitor) throws IOException {
+    ExtentJoiner extents = new ExtentJoiner(visitor);
+    for (int i = 0; i < count; i++) {
+      if (!isHole(i)) {
+        add(
+            extents,
+            (long) i * blockSize,
+            length(i),
+            DataBlocks.isPlain(sizes[i]) ? position(i) : -1);
+      }
+    }
+    long place = DataBlocks.isPlain(tail.size) ? tail.position + tail.offset : -1;
+    add(extents, size - tail.length, tail.length, place);
+    extents.finish();
+  }
+
+  /** The disk position is -1 for bytes that are not stored in place. */
+  private static void add(ExtentJoiner extents, long start, int length, long place)
+      throws IOException {
+    extents.add(start, length, place < 0 ? Extent.Kind.ELSEWHERE : Extent.Kind.PLAIN, place);
   }
 }

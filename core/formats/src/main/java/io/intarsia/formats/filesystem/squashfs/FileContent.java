@@ -84,7 +84,4 @@ final class FileContent extends AbstractSource {
     long end = toTheEnd ? size() : (long) block * blocks.blockSize();
     return new HoleCache.Run(offset, end, hole);
   }
-
-  @Override
-  public void close() {}
 }

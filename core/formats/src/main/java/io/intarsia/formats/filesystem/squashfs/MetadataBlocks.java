@@ -29,12 +29,7 @@ final class MetadataBlocks {
   }
 
   byte[] at(long position) throws IOException {
-    byte[] block = cache.get(position);
-    if (block == null) {
-      block = read(position);
-      cache.put(position, block);
-    }
-    return block;
+    return cache.get(position, () -> read(position));
   }
 
   /** Number of a block's bytes. */

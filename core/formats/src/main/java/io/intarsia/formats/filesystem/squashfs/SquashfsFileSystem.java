@@ -3,8 +3,8 @@ package io.intarsia.formats.filesystem.squashfs;
 import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -13,28 +13,29 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-final class SquashfsFileSystem extends AbstractFileSystem {
+/** Reads squashfs; see the package documentation. */
+public final class SquashfsFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader(
+          "squashfs/1",
+          Superblock::recognises,
+          source -> new SquashfsFileSystem(new Volume(source, Superblock.read(source))));
+
   /** Callers read large files in pieces and open them for each. */
   private static final int KEPT_LISTS = 4;
 
-  private final ByteSource source;
   private final Volume volume;
   private final AtomicReferenceArray<@Nullable FileBlocks> lists =
       new AtomicReferenceArray<>(KEPT_LISTS);
 
-  SquashfsFileSystem(ByteSource source, Volume volume) {
+  SquashfsFileSystem(Volume volume) {
     super("squashfs", null, null, volume.superblock().blockSize(), List.of());
-    this.source = source;
     this.volume = volume;
   }
 
   @Override
   public Inode root() throws IOException {
-    Inode root = inode(volume.superblock().rootInode());
-    if (root.type() != FileType.DIRECTORY) {
-      throw volume.malformed("the root is not a directory");
-    }
-    return root;
+    return volume.requireRoot(inode(volume.superblock().rootInode()));
   }
 
   @Override
@@ -49,12 +50,12 @@ final class SquashfsFileSystem extends AbstractFileSystem {
 
   @Override
   public void extents(Inode file, ExtentVisitor visitor) throws IOException {
-    FileExtents.visit(blocks(file), visitor);
+    blocks(file).extents(visitor);
   }
 
   @Override
   public ByteSource open(Inode file) throws IOException {
-    return new FileContent(source, volume.data(), blocks(file));
+    return new FileContent(volume.source(), volume.data(), blocks(file));
   }
 
   private FileBlocks blocks(Inode file) throws IOException {
@@ -82,14 +83,12 @@ final class SquashfsFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw new UnsupportedException(source.description(), "no allocation map");
+    throw volume.unsupported("no allocation map");
   }
 
   private RawInode raw(Inode inode, FileType type) throws IOException {
     RawInode raw = volume.inode(inode.number());
-    if (raw.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, raw.type(), type);
     return raw;
   }
 }

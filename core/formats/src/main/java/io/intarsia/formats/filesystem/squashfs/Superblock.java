@@ -83,4 +83,9 @@ record Superblock(
   private boolean isInside(long table) {
     return table >= SUPERBLOCK_BYTES && table < bytesUsed;
   }
+
+  static boolean recognises(ByteSource source) throws IOException {
+    return source.size() >= SUPERBLOCK_BYTES
+        && LittleEndian.u32(source.read(0, Integer.BYTES), 0) == MAGIC;
+  }
 }

@@ -5,14 +5,13 @@ import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PagedSource;
-import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
 
 /** A file system's parts that all readers of structures share. */
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int PAGES_BYTES = 4 << 20;
 
-  private final ByteSource source;
   private final Superblock superblock;
   private final MetadataBlocks metadata;
   private final DataBlocks data;
@@ -20,7 +19,7 @@ final class Volume {
   private final LookupTable fragments;
 
   Volume(ByteSource source, Superblock superblock) {
-    this.source = source;
+    super(source);
     this.superblock = superblock;
     Decoders decoders = new Decoders(source.description(), superblock.compression());
     ByteSource pages = new PagedSource(source, PAGES_BYTES);
@@ -31,10 +30,6 @@ final class Volume {
     this.fragments =
         new LookupTable(
             "fragments", metadata, superblock.fragmentTable(), fragmentCount, FRAGMENT_ENTRY_BYTES);
-  }
-
-  String description() {
-    return source.description();
   }
 
   Superblock superblock() {
@@ -74,8 +69,4 @@ final class Volume {
 
   /** A fragment block's unchecked position and size, the latter encoded as for data blocks. */
   record Fragment(long start, int size) {}
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
-  }
 }

@@ -3,11 +3,10 @@ package io.intarsia.formats.filesystem.squashfs;
 import static io.intarsia.formats.filesystem.squashfs.SquashfsLayout.*;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -69,7 +68,7 @@ final class XattrReader {
       check(total <= MAX_TOTAL_BYTES, "total size");
       String prefix = prefix(type & TYPE_MASK);
       if (!prefix.isEmpty()) {
-        found.add(new Xattr(fullName(prefix, name), value));
+        found.add(new Xattr(EntryNames.prefixed(prefix, name), value));
       }
     }
     found.sort(Xattr.BY_NAME);
@@ -104,13 +103,6 @@ final class XattrReader {
       case 2 -> "security.";
       default -> "";
     };
-  }
-
-  private static byte[] fullName(String prefix, byte[] name) {
-    byte[] start = prefix.getBytes(StandardCharsets.US_ASCII);
-    byte[] result = Arrays.copyOf(start, start.length + name.length);
-    System.arraycopy(name, 0, result, start.length, name.length);
-    return result;
   }
 
   private void check(boolean good, String what) throws IOException {

@@ -5,7 +5,6 @@ import static io.intarsia.formats.filesystem.udf.UdfLayout.*;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.ExtentSource;
 import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
@@ -14,21 +13,9 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /** A file's or directory's entry: one block with its attributes and the places of its bytes. */
-final class FileEntry {
+record FileEntry(Volume volume, Partition partition, byte[] bytes, boolean isExtended) {
   /** Blocks of further places: at least 250,000 pieces. */
   private static final int MAX_CONTINUATIONS = 4096;
-
-  private final Volume volume;
-  private final Partition partition;
-  private final byte[] bytes;
-  private final boolean isExtended;
-
-  private FileEntry(Volume volume, Partition partition, byte[] bytes, boolean isExtended) {
-    this.volume = volume;
-    this.partition = partition;
-    this.bytes = bytes;
-    this.isExtended = isExtended;
-  }
 
   static FileEntry read(Volume volume, long number) throws IOException {
     return read(volume, volume.partitionOf(number), number & 0xFFFFFFFFL);
@@ -39,8 +26,7 @@ final class FileEntry {
     int kind = Tag.read(bytes);
     if (kind == INDIRECT_ENTRY || LittleEndian.u16(bytes, FE_STRATEGY) != DEFAULT_STRATEGY) {
       if (kind == INDIRECT_ENTRY || kind == FILE_ENTRY || kind == EXTENDED_FILE_ENTRY) {
-        throw new UnsupportedException(
-            volume.source().description(), "indirect entries (write-once media) are not supported");
+        throw volume.unsupported("indirect entries (write-once media) are not supported");
       }
     }
     if (kind != FILE_ENTRY && kind != EXTENDED_FILE_ENTRY) {
@@ -104,8 +90,7 @@ final class FileEntry {
       case 9 -> FileType.FIFO;
       case 10 -> FileType.SOCKET;
       case 12 -> FileType.SYMLINK;
-      default ->
-          throw new UnsupportedException(volume.source().description(), "bad file type " + type);
+      default -> throw volume.unsupported("bad file type " + type);
     };
   }
 
@@ -139,7 +124,7 @@ final class FileEntry {
       return;
     }
     if (form != SHORT_PIECES && form != LONG_PIECES) {
-      throw new UnsupportedException(volume.source().description(), "unsupported extent format");
+      throw volume.unsupported("unsupported extent format");
     }
     int width = form == SHORT_PIECES ? SHORT_BYTES : LONG_BYTES;
     byte[] places = bytes;

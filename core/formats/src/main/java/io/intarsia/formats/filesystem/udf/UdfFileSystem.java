@@ -1,14 +1,24 @@
 package io.intarsia.formats.filesystem.udf;
 
+import static io.intarsia.formats.filesystem.udf.UdfLayout.*;
+
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.UnsupportedException;
+import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
+import io.intarsia.formats.filesystem.iso9660.IsoFileSystem;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-final class UdfFileSystem extends AbstractFileSystem {
+/** Reads UDF; see the package documentation. */
+public final class UdfFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader(
+          "udf/1", UdfFileSystem::recognises, source -> new UdfFileSystem(Volume.open(source)));
+
   private static final int MAX_LINK_BYTES = 1 << 16;
 
   private final Volume volume;
@@ -78,14 +88,39 @@ final class UdfFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw new UnsupportedException(volume.source().description(), "free space of UDF");
+    throw volume.unsupported("free space of UDF");
   }
 
   private FileEntry entry(Inode inode, FileType type) throws IOException {
     FileEntry entry = FileEntry.read(volume, inode.number());
-    if (entry.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, entry.type(), type);
     return entry;
+  }
+
+  /** Disks whose ISO 9660 tree has more attributes are left to the reader of that. */
+  private static boolean recognises(ByteSource source) throws IOException {
+    return bearsSignature(source) && !IsoFileSystem.hasRockRidge(source);
+  }
+
+  private static boolean bearsSignature(ByteSource source) throws IOException {
+    for (int i = 0; i < MAX_RECOGNITION; i++) {
+      long at = RECOGNITION + (long) i * RECOGNITION_BYTES;
+      if (!Ranges.fits(at, RECOGNITION_BYTES, source.size())) {
+        return false;
+      }
+      byte[] bytes = source.read(at + IDENTIFIER, IDENTIFIER_BYTES);
+      switch (new String(bytes, StandardCharsets.ISO_8859_1)) {
+        case "NSR02", "NSR03" -> {
+          return true;
+        }
+        case "CD001", "BEA01", "BOOT2", "CDW02" -> {}
+        // blocks of 4096 bytes leave a gap behind each structure
+        case "\0\0\0\0\0" -> {}
+        default -> {
+          return false;
+        }
+      }
+    }
+    return false;
   }
 }

@@ -6,7 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.formats.MalformedException;
-import io.intarsia.formats.UnsupportedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.fat.DirectoryClusters;
 import java.io.IOException;
@@ -16,18 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A logical volume: partitions with blocks, which a number of a partition and a block name. */
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 8 << 20;
   private static final String METADATA = "*UDF Metadata Partition";
 
-  private final ByteSource source;
   private final ByteSource pages;
   private final VolumeDescriptors descriptors;
   private final List<Partition> partitions = new ArrayList<>();
   private final DirectoryClusters directoryBlocks = new DirectoryClusters();
 
   private Volume(ByteSource source, VolumeDescriptors descriptors) {
-    this.source = source;
+    super(source);
     this.pages = new PagedSource(source, MAX_CACHE_BYTES);
     this.descriptors = descriptors;
   }
@@ -37,8 +36,7 @@ final class Volume {
     byte[] logical = volume.descriptors.logical();
     long blockSize = LittleEndian.u32(logical, LVD_BLOCK_SIZE);
     if (blockSize != volume.blockSize()) {
-      throw new UnsupportedException(
-          source.description(),
+      throw volume.unsupported(
           "UDF block size " + blockSize + " differs from sector size " + volume.blockSize());
     }
     volume.addPartitions(logical);
@@ -69,7 +67,7 @@ final class Volume {
             : new String(logical, at + MAP_NAME, MAP_NAME_BYTES, StandardCharsets.ISO_8859_1)
                 .replace("\0", "");
     if (!name.equals(METADATA)) {
-      throw new UnsupportedException(source.description(), "unsupported UDF partition " + name);
+      throw unsupported("unsupported UDF partition " + name);
     }
     Partition holder = physical(LittleEndian.u16(logical, at + MAP_NAMED_PARTITION));
     long file = LittleEndian.u32(logical, at + MAP_METADATA_FILE);
@@ -132,10 +130,6 @@ final class Volume {
     return descriptors.blockSize();
   }
 
-  ByteSource source() {
-    return source;
-  }
-
   /** The source with a cache for small reads. */
   ByteSource pages() {
     return pages;
@@ -157,9 +151,5 @@ final class Volume {
     byte[] name =
         primary == null ? null : Text.field(primary, PVD_SET_IDENTIFIER, SET_IDENTIFIER_BYTES);
     return name == null ? null : VolumeId.of(name);
-  }
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
   }
 }

@@ -2,7 +2,6 @@ package io.intarsia.formats.filesystem.xfs;
 
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
-import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.FileSystem.RangeVisitor;
 import java.io.IOException;
 
@@ -23,14 +22,13 @@ record AllocationMap(Volume volume) {
   private void requireValid() throws IOException {
     Superblock superblock = volume.superblock();
     if ((superblock.roCompat() & ~RO_COMPAT_KNOWN) != 0) {
-      throw new UnsupportedException(
-          volume.source().description(), "unknown XFS features prevent free space detection");
+      throw volume.unsupported("unknown XFS features prevent free space detection");
     }
     if (superblock.hasIncompat(INCOMPAT_NEEDSREPAIR)) {
-      throw volume.malformed("allocation map is not sound: the file system needs repair");
+      throw volume.unsound("the file system needs repair");
     }
     if (superblock.dataBlocks() > volume.source().size() >> superblock.blockLog()) {
-      throw volume.malformed("allocation map is not sound: the file system is truncated");
+      throw volume.unsound("the file system is truncated");
     }
   }
 }

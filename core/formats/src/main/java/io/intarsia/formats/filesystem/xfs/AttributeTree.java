@@ -41,7 +41,7 @@ final class AttributeTree {
 
   void visit() throws IOException {
     ExtentSource content =
-        FileContent.open(volume, volume.source(), inode, inode.attributes(), MAX_FORK_BYTES);
+        FileMap.open(volume, volume.source(), inode, inode.attributes(), MAX_FORK_BYTES);
     long number = 0;
     byte[] block = block(content, number);
     for (int depth = 0; magic(block) == (five ? DA_NODE_MAGIC_V5 : DA_NODE_MAGIC); depth++) {

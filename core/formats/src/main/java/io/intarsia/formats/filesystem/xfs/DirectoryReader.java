@@ -67,7 +67,7 @@ final class DirectoryReader {
 
   private void blocks() throws IOException {
     ExtentSource content =
-        FileContent.open(volume, volume.source(), directory, directory.data(), DIR_LEAF_OFFSET);
+        FileMap.open(volume, volume.source(), directory, directory.data(), DIR_LEAF_OFFSET);
     int size = volume.superblock().directoryBlockSize();
     long at = content.nextData(0) & -size;
     while (at < content.size()) {

@@ -1,6 +1,9 @@
 package io.intarsia.formats.filesystem.xfs;
 
-import io.intarsia.formats.UnsupportedException;
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.ExtentSource;
+import io.intarsia.formats.filesystem.FileSystem.ExtentVisitor;
 import java.io.IOException;
 
 /** A fork's blocks: merges adjacent records, truncates them and checks that they exist. */
@@ -10,7 +13,8 @@ final class FileMap implements RunVisitor {
 
   private final Volume volume;
   private final RawInode inode;
-  private final RunVisitor next;
+  private final ExtentVisitor next;
+  private final long size;
   private final long limit;
   private long logical;
   private long physical;
@@ -18,22 +22,30 @@ final class FileMap implements RunVisitor {
   private boolean written;
   private long writtenTotal;
 
-  private FileMap(Volume volume, RawInode inode, long limit, RunVisitor next) {
+  private FileMap(Volume volume, RawInode inode, long size, ExtentVisitor next) {
     this.volume = volume;
     this.inode = inode;
-    this.limit = limit;
+    this.size = size;
+    this.limit = volume.blocksFor(size);
     this.next = next;
   }
 
   /**
-   * Visits the merged runs below block {@code limit}. A map that is out of bounds, unordered or
+   * Visits the extents of the first {@code size} bytes. A map that is out of bounds, unordered or
    * larger than the file system is malformed.
    */
-  static void visit(Volume volume, RawInode inode, Fork fork, long limit, RunVisitor visitor)
+  static void visit(Volume volume, RawInode inode, Fork fork, long size, ExtentVisitor visitor)
       throws IOException {
-    FileMap map = new FileMap(volume, inode, limit, visitor);
-    ExtentMap.visit(volume, inode, fork, limit, map);
+    FileMap map = new FileMap(volume, inode, size, visitor);
+    ExtentMap.visit(volume, inode, fork, map.limit, map);
     map.finish();
+  }
+
+  /** Opens the first {@code size} bytes of a fork, reading its blocks from {@code disk}. */
+  static ExtentSource open(Volume volume, ByteSource disk, RawInode inode, Fork fork, long size)
+      throws IOException {
+    String name = disk.description() + " > inode " + inode.number();
+    return ExtentSource.of(disk, name, size, pieces -> visit(volume, inode, fork, size, pieces));
   }
 
   @Override
@@ -70,8 +82,7 @@ final class FileMap implements RunVisitor {
       throw volume.malformed("inode " + inode.number() + ": too many blocks");
     }
     if (writtenTotal / MAX_SHARING > blocks) {
-      throw new UnsupportedException(
-          volume.source().description(),
+      throw volume.unsupported(
           "inode %d: file is more than %d times the size of the file system"
               .formatted(inode.number(), MAX_SHARING));
     }
@@ -79,7 +90,10 @@ final class FileMap implements RunVisitor {
 
   private void finish() throws IOException {
     if (count > 0) {
-      next.run(logical, physical, count, written);
+      long start = logical * volume.blockSize();
+      long length = volume.endInFile(logical + count, size) - start;
+      Extent.Kind kind = written ? Extent.Kind.PLAIN : Extent.Kind.ZERO;
+      next.extent(new Extent(start, length, kind, written ? volume.offset(physical) : -1));
       count = 0;
     }
   }

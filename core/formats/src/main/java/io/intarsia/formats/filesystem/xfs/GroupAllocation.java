@@ -117,8 +117,7 @@ final class GroupAllocation {
 
   private void check(boolean good, String what) throws IOException {
     if (!good) {
-      throw volume.malformed(
-          "allocation map is not sound: " + what + " in allocation group " + group);
+      throw volume.unsound(what + " in allocation group " + group);
     }
   }
 }

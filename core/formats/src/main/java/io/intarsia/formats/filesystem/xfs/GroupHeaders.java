@@ -6,19 +6,7 @@ import io.intarsia.bytes.BigEndian;
 import java.io.IOException;
 
 /** The AGF, AGI and AGFL of an allocation group, verified. */
-final class GroupHeaders {
-  private final Volume volume;
-  private final long group;
-  private final byte[] agf;
-  private final byte[] agi;
-
-  private GroupHeaders(Volume volume, long group, byte[] agf, byte[] agi) {
-    this.volume = volume;
-    this.group = group;
-    this.agf = agf;
-    this.agi = agi;
-  }
-
+record GroupHeaders(Volume volume, long group, byte[] agf, byte[] agi) {
   static GroupHeaders read(Volume volume, long group) throws IOException {
     GroupHeaders headers =
         new GroupHeaders(

@@ -48,8 +48,7 @@ record LogState(boolean clean, @Nullable ByteSource replayed, List<String> notes
   private static void requireKnown(Volume volume) throws UnsupportedException {
     int unknown = volume.superblock().logIncompat() & ~LOG_INCOMPAT_KNOWN;
     if (unknown != 0) {
-      throw new UnsupportedException(
-          volume.source().description(), "unknown log features 0x" + Integer.toHexString(unknown));
+      throw volume.unsupported("unknown log features 0x" + Integer.toHexString(unknown));
     }
   }
 

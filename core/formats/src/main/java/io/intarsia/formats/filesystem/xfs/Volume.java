@@ -6,7 +6,7 @@ import io.intarsia.bytes.BigEndian;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.PagedSource;
 import io.intarsia.bytes.Ranges;
-import io.intarsia.formats.MalformedException;
+import io.intarsia.formats.filesystem.AbstractVolume;
 import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Blocks, headers of allocation groups and inodes by their numbers. A block's number holds its
  * group in the upper bits and its place in the group in the lower ones.
  */
-final class Volume {
+final class Volume extends AbstractVolume {
   private static final int MAX_CACHE_BYTES = 16 << 20;
 
-  private final ByteSource source;
   private final Superblock superblock;
   private final ByteSource pages;
   private final boolean replayed;
@@ -32,19 +31,14 @@ final class Volume {
 
   /** With {@code replayed}, some of the bytes come from the log. */
   Volume(ByteSource source, Superblock superblock, boolean replayed) {
+    super(source);
     this.replayed = replayed;
-    this.source = source;
     this.superblock = superblock;
     this.pages = new PagedSource(source, MAX_CACHE_BYTES);
   }
 
   Superblock superblock() {
     return superblock;
-  }
-
-  /** The bytes below, for file contents. */
-  ByteSource source() {
-    return source;
   }
 
   int blockSize() {
@@ -169,9 +163,5 @@ final class Volume {
   /** The byte at which a file's block begins, or the file ends. */
   long endInFile(long block, long size) {
     return block >= blocksFor(size) ? size : block << superblock.blockLog();
-  }
-
-  MalformedException malformed(String what) {
-    return new MalformedException(source.description(), what);
   }
 }

@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.xfs;
 import static io.intarsia.formats.filesystem.xfs.XfsLayout.*;
 
 import io.intarsia.bytes.BigEndian;
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.Xattr;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,9 +82,7 @@ final class XattrReader {
       found.add(new Xattr(ascii("system.posix_acl_default"), acl(bytes)));
     } else {
       String prefix = root ? "trusted." : (flags & ATTR_SECURE) != 0 ? "security." : "user.";
-      byte[] full = Arrays.copyOf(ascii(prefix), prefix.length() + name.length);
-      System.arraycopy(name, 0, full, prefix.length(), name.length);
-      found.add(new Xattr(full, bytes));
+      found.add(new Xattr(EntryNames.prefixed(prefix, name), bytes));
     }
   }
 

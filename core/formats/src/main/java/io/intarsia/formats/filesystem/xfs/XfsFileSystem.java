@@ -10,6 +10,7 @@ import io.intarsia.formats.filesystem.Absence;
 import io.intarsia.formats.filesystem.AbsentDataException;
 import io.intarsia.formats.filesystem.AbstractFileSystem;
 import io.intarsia.formats.filesystem.Extent;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Xattr;
@@ -19,7 +20,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /** An XFS file system, with its log replayed. */
-final class XfsFileSystem extends AbstractFileSystem {
+public final class XfsFileSystem extends AbstractFileSystem {
+  public static final FileSystemReader READER =
+      new FileSystemReader("xfs/2", Superblock::recognises, XfsFileSystem::open);
+
   /** The source for file data, which is never in the log. */
   private final ByteSource disk;
 
@@ -38,7 +42,7 @@ final class XfsFileSystem extends AbstractFileSystem {
     this.log = log;
   }
 
-  static XfsFileSystem open(ByteSource source) throws IOException {
+  private static XfsFileSystem open(ByteSource source) throws IOException {
     Volume stored = new Volume(source, Superblock.read(source));
     LogState log = LogState.of(stored);
     List<String> notes = new ArrayList<>(log.notes());
@@ -73,11 +77,7 @@ final class XfsFileSystem extends AbstractFileSystem {
 
   @Override
   public Inode root() throws IOException {
-    Inode root = inode(volume.superblock().rootInode());
-    if (root.type() != FileType.DIRECTORY) {
-      throw volume.malformed("the root is not a directory");
-    }
-    return root;
+    return volume.requireRoot(inode(volume.superblock().rootInode()));
   }
 
   @Override
@@ -100,20 +100,7 @@ final class XfsFileSystem extends AbstractFileSystem {
       }
       return;
     }
-    long size = inode.size();
-    FileMap.visit(
-        volume,
-        inode,
-        inode.data(),
-        volume.blocksFor(size),
-        (logical, physical, count, written) -> {
-          long start = logical * blockSize();
-          long length = volume.endInFile(logical + count, size) - start;
-          visitor.extent(
-              written
-                  ? new Extent(start, length, Extent.Kind.PLAIN, volume.offset(physical))
-                  : new Extent(start, length, Extent.Kind.ZERO, -1));
-        });
+    FileMap.visit(volume, inode, inode.data(), inode.size(), visitor);
   }
 
   @Override
@@ -123,7 +110,7 @@ final class XfsFileSystem extends AbstractFileSystem {
       String name = disk.description() + " > inode " + inode.number();
       return new MemorySource(name, inlineData(inode));
     }
-    return FileContent.open(volume, disk, inode, inode.data(), inode.size());
+    return FileMap.open(volume, disk, inode, inode.data(), inode.size());
   }
 
   private byte[] inlineData(RawInode inode) throws IOException {
@@ -147,7 +134,7 @@ final class XfsFileSystem extends AbstractFileSystem {
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
     if (!log.clean()) {
-      throw volume.malformed("allocation map is not sound: the log was not replayed in place");
+      throw volume.unsound("the log was not replayed in place");
     }
     new AllocationMap(volume).freeSpace(visitor);
   }
@@ -163,9 +150,7 @@ final class XfsFileSystem extends AbstractFileSystem {
 
   private RawInode raw(Inode inode, FileType type) throws IOException {
     RawInode raw = volume.inode(inode.number());
-    if (raw.type() != type) {
-      throw new IllegalArgumentException("inode " + inode.number() + " is not a " + type.label());
-    }
+    requireType(inode, raw.type(), type);
     return raw;
   }
 }

@@ -11,19 +11,9 @@ import java.util.Arrays;
  * Where the bytes of a sparse tar member are: its parts stand in the archive one after the other,
  * and all between them is zero.
  */
-final class SparseParts implements DiskMap {
+record SparseParts(ByteSource stored, long[] starts, long[] places) implements DiskMap {
   /** 16 MiB of numbers. */
   static final int MAX_PARTS = 1 << 20;
-
-  private final ByteSource stored;
-  private final long[] starts;
-  private final long[] places;
-
-  private SparseParts(ByteSource stored, long[] starts, long[] places) {
-    this.stored = stored;
-    this.starts = starts;
-    this.places = places;
-  }
 
   /** Opens a sparse member; {@code parts} holds ascending pairs of offset and length. */
   static ByteSource open(ByteSource stored, long[] parts, long size) throws MalformedException {

@@ -141,7 +141,4 @@ public final class MappedDisk extends AbstractSource {
     long firstHole = source.nextHole(offset + shift) - shift;
     return new HoleCache.Run(offset, Math.min(end, firstHole), false);
   }
-
-  @Override
-  public void close() {}
 }

@@ -160,10 +160,7 @@ record OvfDescriptor(List<Disk> disks) {
     } catch (ParserConfigurationException e) {
       throw new IllegalStateException(e);
     } catch (SAXException | IOException | RuntimeException e) {
-      MalformedException damaged =
-          new MalformedException(where, "the OVF descriptor is damaged: " + e.getMessage());
-      damaged.initCause(e);
-      throw damaged;
+      throw new MalformedException(where, "the OVF descriptor is damaged: " + e.getMessage(), e);
     }
     if (!"Envelope".equals(document.getDocumentElement().getLocalName())) {
       throw new MalformedException(where, "the root element of the OVF descriptor is not Envelope");

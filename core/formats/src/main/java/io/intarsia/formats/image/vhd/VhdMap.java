@@ -62,15 +62,10 @@ final class VhdMap implements DiskMap {
   }
 
   private byte[] bitmap(long place) throws IOException {
-    byte[] bitmap = bitmaps.get(place);
-    if (bitmap == null) {
-      if (!Ranges.fits(place, bitmapBytes, file.size())) {
-        throw new MalformedException(file.description(), "a VHD block is outside the file");
-      }
-      bitmap = file.read(place, bitmapBytes);
-      bitmaps.put(place, bitmap);
+    if (!Ranges.fits(place, bitmapBytes, file.size())) {
+      throw new MalformedException(file.description(), "a VHD block is outside the file");
     }
-    return bitmap;
+    return bitmaps.get(place, () -> file.read(place, bitmapBytes));
   }
 
   /** The highest bit comes first. */

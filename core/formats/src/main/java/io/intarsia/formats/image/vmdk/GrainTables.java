@@ -55,11 +55,7 @@ final class GrainTables {
 
   /** The entries of a grain table; null when all of its grains are absent. */
   byte @Nullable [] table(long number) throws IOException {
-    byte[] table = tables.get(number);
-    if (table == null) {
-      table = load(number);
-      tables.put(number, table);
-    }
+    byte[] table = tables.get(number, () -> load(number));
     return table.length == 0 ? null : table;
   }
 

@@ -208,7 +208,7 @@ class BtrfsDamageTest {
     Random random = new Random(SEED);
     for (int i = 0; i < 40; i++) {
       byte[] cut = Arrays.copyOf(image, 70_000 + random.nextInt(3 << 20));
-      HostileWalk.damaged(new BtrfsReader(), cut);
+      HostileWalk.damaged(BtrfsFileSystem.READER, cut);
     }
   }
 }

@@ -37,7 +37,7 @@ class BtrfsFuzzTest {
         BtrfsImage.seal(damaged, place, BtrfsImage.NODE);
       }
     }
-    HostileWalk.damaged(new BtrfsReader(), damaged);
+    HostileWalk.damaged(BtrfsFileSystem.READER, damaged);
   }
 
   /** Of a tree block, or of some other block after the first mebibyte. */

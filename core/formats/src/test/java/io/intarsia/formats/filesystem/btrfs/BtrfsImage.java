@@ -66,7 +66,7 @@ final class BtrfsImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new BtrfsReader().open(new MemorySource("image", image));
+    return BtrfsFileSystem.READER.open(new MemorySource("image", image));
   }
 
   /** Makes the checksum of a superblock or tree block right again. */

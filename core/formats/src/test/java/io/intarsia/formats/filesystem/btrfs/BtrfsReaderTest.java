@@ -58,7 +58,8 @@ class BtrfsReaderTest {
   static void isRecognised() throws IOException {
     assertThat(FileSystems.recognise(new MemorySource("image", image)))
         .hasValueSatisfying(reader -> assertThat(reader.version()).isEqualTo("btrfs/3"));
-    assertThat(new BtrfsReader().recognises(new MemorySource("short", new byte[70_000]))).isFalse();
+    assertThat(BtrfsFileSystem.READER.recognises(new MemorySource("short", new byte[70_000])))
+        .isFalse();
   }
 
   @Test

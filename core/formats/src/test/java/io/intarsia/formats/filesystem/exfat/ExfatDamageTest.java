@@ -54,7 +54,7 @@ class ExfatDamageTest {
     assertThatThrownBy(() -> Survey.inodes(fileSystem))
         .isInstanceOf(MalformedException.class)
         .hasMessageContaining(what);
-    HostileWalk.damaged(new ExfatReader(), image);
+    HostileWalk.damaged(ExfatFileSystem.READER, image);
   }
 
   private void assertNoFreeSpace(String why) throws IOException {
@@ -160,7 +160,7 @@ class ExfatDamageTest {
   @Test
   void cutShort() throws IOException {
     for (int length : new int[] {0, 511, 512, 6000, 12_288, 1 << 20, (1 << 21) + 5000, 3 << 20}) {
-      HostileWalk.damaged(new ExfatReader(), Arrays.copyOf(image, length));
+      HostileWalk.damaged(ExfatFileSystem.READER, Arrays.copyOf(image, length));
     }
     image = Arrays.copyOf(image, image.length - (1 << 20));
     assertNoFreeSpace("truncated");
@@ -177,7 +177,7 @@ class ExfatDamageTest {
         int from = random.nextBoolean() ? fat : heap + random.nextInt(2) * (sub - heap);
         damaged[from + random.nextInt(20_000)] = (byte) random.nextInt(256);
       }
-      HostileWalk.damaged(new ExfatReader(), damaged, "seed " + seed + ", round " + round);
+      HostileWalk.damaged(ExfatFileSystem.READER, damaged, "seed " + seed + ", round " + round);
     }
   }
 }

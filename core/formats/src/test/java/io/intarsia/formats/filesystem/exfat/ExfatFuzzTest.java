@@ -50,6 +50,6 @@ class ExfatFuzzTest {
       int at = areas[data.consumeInt(0, areas.length - 1)] + data.consumeInt(0, REACH);
       System.arraycopy(change, 0, damaged, at, change.length);
     }
-    HostileWalk.damaged(new ExfatReader(), damaged);
+    HostileWalk.damaged(ExfatFileSystem.READER, damaged);
   }
 }

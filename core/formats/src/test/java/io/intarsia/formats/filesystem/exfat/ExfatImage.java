@@ -63,7 +63,7 @@ final class ExfatImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new ExfatReader().open(new MemorySource("image", image));
+    return ExfatFileSystem.READER.open(new MemorySource("image", image));
   }
 
   /** Takes clusters that are neighbours. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
 import io.intarsia.formats.filesystem.Survey;
@@ -112,7 +113,7 @@ class ExfatReaderTest {
   @Test
   void recognisesByItsName() throws IOException {
     byte[] bytes = ExfatImage.make(directory, 4, "-c 4K").bytes();
-    ExfatReader reader = new ExfatReader();
+    FileSystemReader reader = ExfatFileSystem.READER;
     assertThat(reader.version()).isEqualTo("exfat/1");
     assertThat(reader.recognises(new MemorySource("image", bytes))).isTrue();
     assertThat(Signatures.name(new MemorySource("image", bytes))).isEqualTo("exfat");

@@ -92,7 +92,7 @@ class Ext4ChangesTest {
   }
 
   private static FileSystem open(byte[] bytes) throws IOException {
-    return new Ext4Reader().open(new MemorySource("image", bytes));
+    return Ext4FileSystem.READER.open(new MemorySource("image", bytes));
   }
 
   private static void list(FileSystem fs, String path, Inode inode, Map<String, Long> into)

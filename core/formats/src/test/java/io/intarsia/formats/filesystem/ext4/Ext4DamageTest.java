@@ -214,6 +214,6 @@ class Ext4DamageTest {
 
   /** Walking ends soon, and with errors of the declared kinds only. */
   private static void assertBounded(byte[] image, String what) {
-    HostileWalk.damaged(new Ext4Reader(), image, what);
+    HostileWalk.damaged(Ext4FileSystem.READER, image, what);
   }
 }

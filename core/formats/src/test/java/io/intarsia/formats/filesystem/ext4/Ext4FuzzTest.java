@@ -40,6 +40,6 @@ class Ext4FuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, data.consumeInt(0, SIZE - 16), change.length);
     }
-    HostileWalk.damaged(new Ext4Reader(), damaged);
+    HostileWalk.damaged(Ext4FileSystem.READER, damaged);
   }
 }

@@ -128,7 +128,7 @@ class Ext4MatrixTest {
   }
 
   private static void assertTree(ExtImage image, ByteSource disk, String type) throws IOException {
-    FileSystem fileSystem = new Ext4Reader().open(disk);
+    FileSystem fileSystem = Ext4FileSystem.READER.open(disk);
     assertThat(fileSystem.type()).isEqualTo(type);
     assertThat(fileSystem.uuid()).isEqualTo("0f1e2d3c-0000-4000-8000-0123456789ab");
     assertThat(fileSystem.label()).isEqualTo("Marquetry");

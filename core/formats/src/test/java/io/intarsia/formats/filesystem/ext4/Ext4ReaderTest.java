@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class Ext4ReaderTest {
 
   @Test
   void recognisesBySignatureOnly() throws IOException {
-    Ext4Reader reader = new Ext4Reader();
+    FileSystemReader reader = Ext4FileSystem.READER;
     byte[] image = ExtImage.make(directory, 2, "-t ext2").bytes();
     assertThat(reader.version()).isEqualTo("ext4/4");
     assertThat(reader.recognises(new MemorySource("ext2", image))).isTrue();

@@ -118,7 +118,7 @@ final class ExtImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new Ext4Reader().open(new MemorySource("image", image));
+    return Ext4FileSystem.READER.open(new MemorySource("image", image));
   }
 
   /** Free blocks as dumpe2fs lists them; of a cluster it names the first block. */

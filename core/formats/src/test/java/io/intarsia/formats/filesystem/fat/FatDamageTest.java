@@ -117,7 +117,7 @@ class FatDamageTest {
     link(image, 2, 0, start, start);
     FileSystem fileSystem = FatImage.open(image);
     assertThatThrownBy(() -> Survey.inodes(fileSystem)).isInstanceOf(MalformedException.class);
-    HostileWalk.damaged(new FatReader(), image);
+    HostileWalk.damaged(FatFileSystem.READER, image);
   }
 
   @Test
@@ -177,7 +177,8 @@ class FatDamageTest {
   @Test
   void longNamesThatDoNotBelongToTheirShortOnes() throws IOException {
     byte[] image = image();
-    int start = (int) boot(image).clusterOffset(startOf(image, "SUB     "));
+    int cluster = startOf(image, "SUB     ") - FatLayout.FIRST_CLUSTER;
+    int start = (int) boot(image).dataOffset() + cluster * boot(image).clusterBytes();
     int name = start + 64;
     byte[] orphaned = image.clone();
     orphaned[name + 13]++;
@@ -207,7 +208,7 @@ class FatDamageTest {
   void cutShort() throws IOException {
     byte[] image = image();
     for (int length : new int[] {0, 511, 512, 5000, 40_000, 60_000, 100_000}) {
-      HostileWalk.damaged(new FatReader(), Arrays.copyOf(image, length));
+      HostileWalk.damaged(FatFileSystem.READER, Arrays.copyOf(image, length));
     }
     FileSystem most = FatImage.open(Arrays.copyOf(image, image.length - 10_000_000));
     assertThat(most.notes().getFirst()).contains("larger than its source");
@@ -231,7 +232,7 @@ class FatDamageTest {
         damaged[random.nextInt(metadata)] = (byte) random.nextInt(256);
       }
       System.arraycopy(bytes, 11, damaged, 11, round % 2 == 0 ? 80 : 0);
-      HostileWalk.damaged(new FatReader(), damaged, "seed " + seed + ", round " + round);
+      HostileWalk.damaged(FatFileSystem.READER, damaged, "seed " + seed + ", round " + round);
     }
   }
 }

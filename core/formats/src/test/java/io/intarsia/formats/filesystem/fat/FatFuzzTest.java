@@ -40,6 +40,6 @@ class FatFuzzTest {
       int reach = data.consumeBoolean() ? 512 : damaged.length / 4;
       System.arraycopy(change, 0, damaged, data.consumeInt(0, reach - 16), change.length);
     }
-    HostileWalk.damaged(new FatReader(), damaged);
+    HostileWalk.damaged(FatFileSystem.READER, damaged);
   }
 }

@@ -62,6 +62,6 @@ record FatImage(Path file) {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new FatReader().open(new MemorySource("image", image));
+    return FatFileSystem.READER.open(new MemorySource("image", image));
   }
 }

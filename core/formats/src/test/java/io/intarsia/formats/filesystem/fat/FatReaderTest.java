@@ -160,7 +160,7 @@ class FatReaderTest {
 
   private static void assertRecognised(byte[] bytes, boolean expected) throws IOException {
     MemorySource source = new MemorySource("image", bytes);
-    assertThat(new FatReader().recognises(source)).isEqualTo(expected);
+    assertThat(FatFileSystem.READER.recognises(source)).isEqualTo(expected);
     assertThat(Signatures.name(source)).isEqualTo(expected ? "vfat" : null);
   }
 

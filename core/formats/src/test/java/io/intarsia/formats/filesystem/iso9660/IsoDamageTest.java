@@ -97,7 +97,7 @@ class IsoDamageTest {
         (name, child) ->
             number[0] = new String(name, StandardCharsets.UTF_8).equals("sub") ? child : number[0]);
     assertThat(number[0]).isEqualTo(fileSystem.root().number());
-    HostileWalk.damaged(new IsoReader(), image);
+    HostileWalk.damaged(IsoFileSystem.READER, image);
   }
 
   /** Each block of a directory could begin one more that goes on to the end of the first. */
@@ -133,7 +133,7 @@ class IsoDamageTest {
   void cutShort() {
     for (int length : new int[] {0, 32_768, 34_816, 40_000, 60_000, 100_000}) {
       int kept = Math.min(length, image.length);
-      HostileWalk.damaged(new IsoReader(), Arrays.copyOf(image, kept));
+      HostileWalk.damaged(IsoFileSystem.READER, Arrays.copyOf(image, kept));
     }
   }
 
@@ -149,7 +149,7 @@ class IsoDamageTest {
         damaged[32768 + random.nextInt(50 * 2048)] = (byte) random.nextInt(256);
       }
       System.arraycopy(bytes, 32768, damaged, 32768, 6);
-      HostileWalk.damaged(new IsoReader(), damaged, "seed " + seed + ", round " + round);
+      HostileWalk.damaged(IsoFileSystem.READER, damaged, "seed " + seed + ", round " + round);
     }
   }
 }

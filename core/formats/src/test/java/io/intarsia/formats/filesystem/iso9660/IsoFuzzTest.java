@@ -32,6 +32,6 @@ class IsoFuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, DESCRIPTORS + data.consumeInt(0, REACH), change.length);
     }
-    HostileWalk.damaged(new IsoReader(), damaged);
+    HostileWalk.damaged(IsoFileSystem.READER, damaged);
   }
 }

@@ -71,6 +71,6 @@ final class IsoImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new IsoReader().open(new MemorySource("image", image));
+    return IsoFileSystem.READER.open(new MemorySource("image", image));
   }
 }

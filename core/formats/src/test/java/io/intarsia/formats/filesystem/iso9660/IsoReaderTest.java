@@ -233,7 +233,8 @@ class IsoReaderTest {
     assertThat(FileSystems.recognise(source))
         .hasValueSatisfying(reader -> assertThat(reader.version()).isEqualTo("iso9660/1"));
     assertThat(Signatures.name(source)).isEqualTo("iso9660");
-    assertThat(new IsoReader().recognises(new MemorySource("none", new byte[34_000]))).isFalse();
+    assertThat(IsoFileSystem.READER.recognises(new MemorySource("none", new byte[34_000])))
+        .isFalse();
   }
 
   @Test

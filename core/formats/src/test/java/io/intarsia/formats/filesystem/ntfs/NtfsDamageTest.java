@@ -220,7 +220,7 @@ class NtfsDamageTest {
   @ValueSource(ints = {0, 511, 512, 5000, 16_384, 100_000, 3_000_000})
   void cutShort(int length) throws IOException {
     byte[] cut = Arrays.copyOf(NtfsImage.tree(4096), length);
-    HostileWalk.damaged(new NtfsReader(), cut);
+    HostileWalk.damaged(NtfsFileSystem.READER, cut);
     if (length == 3_000_000) {
       FileSystem most = NtfsImage.open(cut);
       assertThat(most.notes()).anySatisfy(note -> assertThat(note).contains("larger than its"));
@@ -239,7 +239,7 @@ class NtfsDamageTest {
       for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
         damaged[table + random.nextInt(300 * 1024)] = (byte) random.nextInt(256);
       }
-      HostileWalk.damaged(new NtfsReader(), damaged);
+      HostileWalk.damaged(NtfsFileSystem.READER, damaged);
     }
   }
 }

@@ -31,6 +31,6 @@ class NtfsFuzzTest {
           };
       System.arraycopy(change, 0, damaged, place, change.length);
     }
-    HostileWalk.damaged(new NtfsReader(), damaged);
+    HostileWalk.damaged(NtfsFileSystem.READER, damaged);
   }
 }

@@ -53,7 +53,7 @@ final class NtfsImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new NtfsReader().open(new MemorySource("image", image));
+    return NtfsFileSystem.READER.open(new MemorySource("image", image));
   }
 
   static ByteBuffer at(byte[] image, int place) {

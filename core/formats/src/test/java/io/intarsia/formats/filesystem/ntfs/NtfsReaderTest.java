@@ -300,13 +300,13 @@ class NtfsReaderTest {
   void readsTheCopyOfTheBootSector() throws IOException {
     byte[] image = NtfsImage.tree(4096);
     Arrays.fill(image, 0, 512, (byte) 0);
-    assertThat(new NtfsReader().recognises(new MemorySource("image", image))).isTrue();
+    assertThat(NtfsFileSystem.READER.recognises(new MemorySource("image", image))).isTrue();
     FileSystem fileSystem = NtfsImage.open(image);
     assertThat(content(fileSystem, "/text")).isEqualTo(text(1500));
     assertThat(fileSystem.notes().getFirst()).contains("boot sector");
     assertThatThrownBy(() -> Survey.freeBytes(fileSystem)).isInstanceOf(MalformedException.class);
     ByteBuffer swap = NtfsImage.at(image, 4086);
     swap.put("SWAPSPACE2".getBytes(UTF_8));
-    assertThat(new NtfsReader().recognises(new MemorySource("image", image))).isFalse();
+    assertThat(NtfsFileSystem.READER.recognises(new MemorySource("image", image))).isFalse();
   }
 }

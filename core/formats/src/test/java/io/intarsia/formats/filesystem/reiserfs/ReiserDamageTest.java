@@ -177,7 +177,7 @@ class ReiserDamageTest {
               + random.nextInt(round % 2 == 0 ? 80 : blockSize);
       byte before = image[at];
       image[at] = (byte) random.nextInt();
-      HostileWalk.damaged(new ReiserReader(), image, "byte " + at + " is " + image[at]);
+      HostileWalk.damaged(ReiserFileSystem.READER, image, "byte " + at + " is " + image[at]);
       image[at] = before;
     }
   }
@@ -185,6 +185,6 @@ class ReiserDamageTest {
   @ParameterizedTest
   @ValueSource(ints = {0, SUPERBLOCK + 60, SUPERBLOCK + 200, 300_000, 700_000})
   void cutShort(int length) {
-    HostileWalk.damaged(new ReiserReader(), Arrays.copyOf(image, length));
+    HostileWalk.damaged(ReiserFileSystem.READER, Arrays.copyOf(image, length));
   }
 }

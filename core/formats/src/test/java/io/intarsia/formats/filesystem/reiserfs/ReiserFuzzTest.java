@@ -35,6 +35,6 @@ class ReiserFuzzTest {
       int at = data.pickValue(sample.blocks()) + data.consumeInt(0, sample.blockSize() - 8);
       System.arraycopy(change, 0, damaged, at, change.length);
     }
-    HostileWalk.damaged(new ReiserReader(), damaged);
+    HostileWalk.damaged(ReiserFileSystem.READER, damaged);
   }
 }

@@ -36,7 +36,7 @@ final class ReiserImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new ReiserReader().open(new MemorySource("image", image));
+    return ReiserFileSystem.READER.open(new MemorySource("image", image));
   }
 
   static Tree tree(byte[] image) throws IOException {

@@ -118,7 +118,7 @@ class SquashfsDamageTest {
         damaged[SquashfsLayout.SUPERBLOCK_BYTES + random.nextInt(image.length - 96)] ^=
             (byte) (1 << random.nextInt(8));
       }
-      HostileWalk.damaged(new SquashfsReader(), damaged);
+      HostileWalk.damaged(SquashfsFileSystem.READER, damaged);
     }
   }
 

@@ -50,6 +50,6 @@ class SquashfsFuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, data.consumeInt(0, damaged.length - 16), change.length);
     }
-    HostileWalk.damaged(new SquashfsReader(), damaged);
+    HostileWalk.damaged(SquashfsFileSystem.READER, damaged);
   }
 }

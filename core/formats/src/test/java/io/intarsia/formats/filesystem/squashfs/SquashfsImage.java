@@ -51,6 +51,6 @@ final class SquashfsImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new SquashfsReader().open(new MemorySource("image", image));
+    return SquashfsFileSystem.READER.open(new MemorySource("image", image));
   }
 }

@@ -8,6 +8,7 @@ import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.filesystem.Extent;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
@@ -191,7 +192,7 @@ class SquashfsReaderTest {
 
   @Test
   void isRecognisedByItsMagic() throws IOException {
-    SquashfsReader reader = new SquashfsReader();
+    FileSystemReader reader = SquashfsFileSystem.READER;
     assertThat(reader.version()).isEqualTo("squashfs/1");
     byte[] image = SquashfsImage.make(tree, "");
     assertThat(FileSystems.recognise(new MemorySource("image", image))).isPresent();

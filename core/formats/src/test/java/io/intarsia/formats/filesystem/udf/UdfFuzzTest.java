@@ -29,6 +29,6 @@ class UdfFuzzTest {
       System.arraycopy(change, 0, damaged, at, change.length);
     }
     UdfImage.seal(damaged);
-    HostileWalk.damaged(new UdfReader(), damaged);
+    HostileWalk.damaged(UdfFileSystem.READER, damaged);
   }
 }

@@ -111,7 +111,7 @@ class UdfReaderTest {
         damaged[UdfLayout.RECOGNITION + random.nextInt(350 * 2048)] = (byte) random.nextInt(256);
       }
       UdfImage.seal(damaged);
-      HostileWalk.damaged(new UdfReader(), damaged, "seed " + seed + ", round " + round);
+      HostileWalk.damaged(UdfFileSystem.READER, damaged, "seed " + seed + ", round " + round);
     }
   }
 }

@@ -131,7 +131,7 @@ class XfsDamageTest {
   @Test
   void anythingCutShort() throws IOException {
     for (int length : new int[] {264, 512, 4096, 100_000, 9_000_000, 12_000_000}) {
-      HostileWalk.damaged(new XfsReader(), Arrays.copyOf(image, length));
+      HostileWalk.damaged(XfsFileSystem.READER, Arrays.copyOf(image, length));
     }
   }
 
@@ -144,7 +144,7 @@ class XfsDamageTest {
         int at = SECTOR + random.nextInt((round % 2 == 0 ? 1 << 20 : changed.length) - SECTOR);
         changed[at] = (byte) random.nextInt();
       }
-      HostileWalk.damaged(new XfsReader(), changed);
+      HostileWalk.damaged(XfsFileSystem.READER, changed);
     }
   }
 }

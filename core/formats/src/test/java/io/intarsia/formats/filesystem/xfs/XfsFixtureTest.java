@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ class XfsFixtureTest {
 
   @Test
   void recognisesBySignatureOnly() throws IOException {
-    XfsReader reader = new XfsReader();
+    FileSystemReader reader = XfsFileSystem.READER;
     byte[] image = XfsImage.resource("kernel-made.img.gz");
     assertThat(reader.version()).isEqualTo("xfs/2");
     assertThat(reader.recognises(new MemorySource("xfs", image))).isTrue();

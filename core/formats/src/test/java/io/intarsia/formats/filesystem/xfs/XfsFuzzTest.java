@@ -42,6 +42,6 @@ class XfsFuzzTest {
       int range = data.consumeBoolean() ? 1 << 17 : image.length;
       System.arraycopy(change, 0, damaged, data.consumeInt(0, range - 16), change.length);
     }
-    HostileWalk.damaged(new XfsReader(), damaged);
+    HostileWalk.damaged(XfsFileSystem.READER, damaged);
   }
 }

@@ -49,7 +49,7 @@ final class XfsImage {
   }
 
   static FileSystem open(byte[] image) throws IOException {
-    return new XfsReader().open(new MemorySource("image", image));
+    return XfsFileSystem.READER.open(new MemorySource("image", image));
   }
 
   /** Free bytes as xfs_db counts them, without what is reserved for the trees. */

@@ -28,6 +28,6 @@ class XfsLogFuzzTest {
       byte[] change = data.consumeBytes(data.consumeInt(1, 16));
       System.arraycopy(change, 0, damaged, data.consumeInt(start, end - 16), change.length);
     }
-    HostileWalk.damaged(new XfsReader(), damaged);
+    HostileWalk.damaged(XfsFileSystem.READER, damaged);
   }
 }

@@ -76,7 +76,7 @@ class XfsMatrixTest {
     String links = longLinks ? "outside l--777 0 0 " + LONG_TARGET + "\n" : "";
     Path image = XfsImage.make(directory, mebibytes, options, links + proto);
     try (FileSource source = FileSource.open(image)) {
-      FileSystem fileSystem = new XfsReader().open(source);
+      FileSystem fileSystem = XfsFileSystem.READER.open(source);
       assertThat(fileSystem.notes()).isEmpty();
       TreeMap<String, Inode> inodes = new TreeMap<>();
       walk(fileSystem, fileSystem.root(), "", inodes);

@@ -93,7 +93,7 @@ class XfsReplayTest {
         int at = start + random.nextInt(end - start);
         changed[at] = (byte) (round % 2 == 0 ? random.nextInt() : changed[at] + 1);
       }
-      HostileWalk.damaged(new XfsReader(), changed, "round " + round);
+      HostileWalk.damaged(XfsFileSystem.READER, changed, "round " + round);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.library.checkin.kept;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.filesystem.FileSystem;
+import io.intarsia.formats.filesystem.FileSystemReader;
 import io.intarsia.formats.filesystem.FileSystems;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
@@ -44,7 +45,8 @@ record KeptWhole(ObjectSource objects) {
     }
     FileSystemManifest known = FileSystemManifest.get(objects, manifest);
     try (ByteSource source = fs.open(file)) {
-      return FileSystems.recognise(source).filter(r -> r.version().equals(known.reader())).isEmpty()
+      FileSystemReader found = FileSystems.recognise(source).orElse(null);
+      return found == null || !found.version().equals(known.reader())
           ? null
           : KeptFiles.all(manifest, contents(known), List.of());
     }

@@ -10,15 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the end of the log: where the cycle of the blocks falls. Records that were on their way to
  * the disk together may have arrived in any order, so that the last few may be incomplete.
  */
-final class LogHead {
-  private final LogRing ring;
-  private final byte[] uuid;
-
-  private LogHead(LogRing ring, byte[] uuid) {
-    this.ring = ring;
-    this.uuid = uuid;
-  }
-
+record LogHead(LogRing ring, byte[] uuid) {
   /** The last complete record, or null if the log was never written. */
   static @Nullable LogRecord lastRecord(LogRing ring, byte[] uuid) throws IOException {
     return new LogHead(ring, uuid).find();

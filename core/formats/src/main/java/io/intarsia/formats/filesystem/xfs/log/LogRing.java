@@ -13,16 +13,8 @@ import java.io.IOException;
  * The log as a ring of 512-byte blocks. Each holds its cycle (the number of wraps so far) in its
  * first word, or in its second at the start of a record.
  */
-final class LogRing {
+record LogRing(ByteSource log, int blocks) {
   private static final int MAX_CACHE_BYTES = 4 << 20;
-
-  private final ByteSource log;
-  private final int blocks;
-
-  private LogRing(ByteSource log, int blocks) {
-    this.log = log;
-    this.blocks = blocks;
-  }
 
   /** The internal log of a file system. */
   static LogRing of(Geometry geometry) throws IOException {
@@ -38,10 +30,6 @@ final class LogRing {
     }
     ByteSource log = whole.slice("log", geometry.logOffset(), geometry.logBytes());
     return new LogRing(new PagedSource(log, MAX_CACHE_BYTES), (int) count);
-  }
-
-  int blocks() {
-    return blocks;
   }
 
   String description() {

@@ -9,17 +9,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /** A record's body. The first word of each of its blocks is stored in the record's headers. */
-final class RecordBody {
-  private final LogRecord record;
-  private final byte[] headers;
-  private final byte[] stored;
-
-  private RecordBody(LogRecord record, byte[] headers, byte[] stored) {
-    this.record = record;
-    this.headers = headers;
-    this.stored = stored;
-  }
-
+record RecordBody(LogRecord record, byte[] headers, byte[] stored) {
   static RecordBody read(LogRing ring, LogRecord record) throws IOException {
     return new RecordBody(
         record,

@@ -6,15 +6,13 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
-import io.intarsia.formats.filesystem.FileSystem;
-import io.intarsia.formats.filesystem.FileSystemReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Reads FAT12, FAT16 and FAT32; see the package documentation. Stateless. */
-public final class FatReader implements FileSystemReader {
+/** Tells FAT from other contents of a boot sector. */
+public final class FatSignature {
   private static final int SIGNATURE = 0xAA55;
   private static final byte[] BITLOCKER = "-FVE-FS-".getBytes(StandardCharsets.US_ASCII);
 
@@ -24,17 +22,13 @@ public final class FatReader implements FileSystemReader {
   private static final byte[] TO_GO = HexFormat.of().parseHex("3bd66749292ed84a8399f6a339e3d001");
   private static final byte[] TYPE = "FAT".getBytes(StandardCharsets.US_ASCII);
 
-  @Override
-  public String version() {
-    return "fat/1";
-  }
+  private FatSignature() {}
 
   /**
    * FAT has no magic, so this looks for a plausible parameter block in a sector that has either a
    * jump and a boot signature, or the name of the type.
    */
-  @Override
-  public boolean recognises(ByteSource source) throws IOException {
+  public static boolean recognises(ByteSource source) throws IOException {
     if (source.size() < BOOT_SECTOR_BYTES) {
       return false;
     }
@@ -66,10 +60,5 @@ public final class FatReader implements FileSystemReader {
 
   private static boolean has(byte[] sector, int at, byte[] bytes) {
     return Arrays.equals(sector, at, at + bytes.length, bytes, 0, bytes.length);
-  }
-
-  @Override
-  public FileSystem open(ByteSource source) throws IOException {
-    return FatFileSystem.open(source);
   }
 }
