@@ -36,6 +36,7 @@ import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.rights.AtMost;
@@ -541,6 +542,26 @@ class OperationRightsTest {
           administrator.remove(removed, false);
           RecoveryService.of(user.library).undelete(removed, SILENT);
         });
+    of(OWNER, "PublishService.publish(Request,Progress)", user -> publish(user.library));
+    of(
+        OWNER,
+        "PublishService.unpublish(ImageReference,String)",
+        user -> {
+          publish(administrator);
+          PublishService.of(user.library).unpublish(SECRET, null);
+        });
+    of(
+        READER,
+        Barrier.SILENCE,
+        "PublishService.list()",
+        user -> {
+          publish(administrator);
+          return PublishService.of(user.library).list();
+        });
+    of(
+        ADMINISTRATOR,
+        "PublishService.setEnabled(boolean)",
+        user -> PublishService.of(user.library).setEnabled(true));
     of(
         OWNER,
         "RecoveryService.purge(String,List)",
@@ -948,6 +969,11 @@ class OperationRightsTest {
     return null;
   }
 
+  private static Object publish(Library library) throws IOException {
+    return PublishService.of(library)
+        .publish(new PublishService.Request(SECRET, false, 0, false), SILENT);
+  }
+
   private String machineMark() throws IOException {
     return new LiveStates(administrator).find("machine").mark();
   }
@@ -1044,6 +1070,7 @@ class OperationRightsTest {
             Contents.class,
             SpaceService.class,
             RecoveryService.class,
+            PublishService.class,
             BackupRecords.class)) {
       Stream.of(service.getDeclaredMethods())
           .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())

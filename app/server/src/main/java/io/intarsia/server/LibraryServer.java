@@ -23,6 +23,7 @@ import io.intarsia.server.notify.Notifications;
 import io.intarsia.server.notify.Notifier;
 import io.intarsia.server.page.LoginPage;
 import io.intarsia.server.page.PageHandler;
+import io.intarsia.server.publish.PublishHandler;
 import io.intarsia.server.remote.CallHandler;
 import io.intarsia.server.upload.Uploads;
 import io.intarsia.server.user.Logins;
@@ -164,6 +165,7 @@ public final class LibraryServer implements AutoCloseable {
                 new MonitorHandler(library, entrance, metrics),
                 calls,
                 new ApiHandler(new ApiServices(entrance, jobs, uploads)),
+                new PublishHandler(library, entrance),
                 new LoginPage(entrance, logins),
                 new GlanceHandler(library, entrance),
                 new PageHandler(Pages.ALL, library, entrance, jobs, uploads))));

@@ -14,10 +14,10 @@ public final class Passwords {
 
   private Passwords() {}
 
-  /** Replaces user names, passwords and tokens in URLs with dots. */
+  /** Replaces user names, passwords, tokens and secret links in URLs with dots. */
   public static String hidden(String text) {
     return PARAMETER
-        .matcher(USER.matcher(text).replaceAll("...@"))
+        .matcher(USER.matcher(text).replaceAll("...@").replaceAll("link-[0-9a-f]{16,}", "link-..."))
         .replaceAll(parameter -> parameter.group(1) + "...");
   }
 }

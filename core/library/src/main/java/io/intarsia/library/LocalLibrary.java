@@ -75,6 +75,8 @@ import io.intarsia.library.patch.PatchVersions;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.progress.Position;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.repair.AutomaticRepair;
@@ -151,8 +153,9 @@ import org.jspecify.annotations.Nullable;
 final class LocalLibrary
     implements Library,
         SpaceService.Provider,
-        RecoveryService.Provider,
         StableFiles.Provider,
+        PublishService.Provider,
+        RecoveryService.Provider,
         VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
@@ -322,6 +325,11 @@ final class LocalLibrary
   @Override
   public BackupRecords backups() {
     return new StoredBackups(workspaces);
+  }
+
+  @Override
+  public PublishService publishing() {
+    return new StoredPublications(workspaces, stableFiles);
   }
 
   @Override

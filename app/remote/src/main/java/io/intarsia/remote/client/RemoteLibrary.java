@@ -9,6 +9,7 @@ import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.Transfer;
@@ -70,6 +71,7 @@ public final class RemoteLibrary implements InvocationHandler {
               LiveService.Provider.class,
               AccountService.Provider.class,
               RecoveryService.Provider.class,
+              PublishService.Provider.class,
               SpaceService.Provider.class
             },
             this);
@@ -99,6 +101,7 @@ public final class RemoteLibrary implements InvocationHandler {
             Contents.class,
             BackupRecords.class,
             SpaceService.class,
+            PublishService.class,
             RecoveryService.class)
         .contains(method.getReturnType())) {
       return service(method.getReturnType());

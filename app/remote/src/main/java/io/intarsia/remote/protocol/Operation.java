@@ -46,14 +46,6 @@ public record Operation(String name, Class<?> service, Method method) {
   /** Message kind: a progress step has ended. */
   public static final String END = "end";
 
-  static Operation of(Class<?> service, String name, String method, Class<?>... parameters) {
-    try {
-      return new Operation(name, service, service.getMethod(method, parameters));
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   public List<Parameter> parameters() {
     Class<?>[] classes = method.getParameterTypes();
     Type[] types = method.getGenericParameterTypes();

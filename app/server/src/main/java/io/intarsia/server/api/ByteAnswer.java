@@ -9,6 +9,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Sends bytes with support for range and conditional requests, so that a download can resume, or
  * restart if the content has changed.
  */
-final class ByteAnswer {
+public final class ByteAnswer {
   private static final int STEP_BYTES = 1 << 20;
+  public static final String BINARY = "application/octet-stream";
   private static final Pattern TAG = Pattern.compile("(W/|)(\"[^\"]*\")");
 
   private ByteAnswer() {}
@@ -27,13 +29,14 @@ final class ByteAnswer {
    *
    * @param identity the entity tag; changes whenever the bytes do
    */
-  static void send(ApiRequest request, ByteSource bytes, String identity) throws IOException {
-    Response response = request.response();
+  public static void send(Response response, ByteSource bytes, String identity, String type)
+      throws IOException {
+    Request request = response.getRequest();
     String tag = '"' + identity + '"';
     HttpFields.Mutable headers = response.getHeaders();
     headers.put(HttpHeader.ACCEPT_RANGES, "bytes");
     headers.put(HttpHeader.ETAG, tag);
-    if (request.header("If-Match") != null && !isNamed(request, "If-Match", tag, true)) {
+    if (request.getHeaders().get("If-Match") != null && !isNamed(request, "If-Match", tag, true)) {
       response.setStatus(HttpStatus.PRECONDITION_FAILED_412);
       return;
     }
@@ -49,13 +52,13 @@ final class ByteAnswer {
     }
     long from = range == null ? 0 : range.from();
     long to = range == null ? bytes.size() : range.to();
-    headers.put(HttpHeader.CONTENT_TYPE, "application/octet-stream");
+    headers.put(HttpHeader.CONTENT_TYPE, type);
     headers.put(HttpHeader.CONTENT_LENGTH, to - from);
     if (range != null) {
       response.setStatus(HttpStatus.PARTIAL_CONTENT_206);
       headers.put(HttpHeader.CONTENT_RANGE, "bytes " + from + "-" + (to - 1) + "/" + bytes.size());
     }
-    if (!RequestMethod.isHead(request.request())) {
+    if (!RequestMethod.isHead(request)) {
       copy(bytes, from, to, Content.Sink.asOutputStream(response));
     }
   }
@@ -67,23 +70,23 @@ final class ByteAnswer {
    * @param isStrict whether to use strong comparison, which rejects tags that a proxy marked as
    *     weak
    */
-  private static boolean isNamed(ApiRequest request, String header, String tag, boolean isStrict) {
-    String given = String.join(",", request.request().getHeaders().getValuesList(header));
+  private static boolean isNamed(Request request, String header, String tag, boolean isStrict) {
+    String given = String.join(",", request.getHeaders().getValuesList(header));
     return given.strip().equals("*")
         || TAG.matcher(given)
             .results()
             .anyMatch(each -> each.group(2).equals(tag) && (each.group(1).isEmpty() || !isStrict));
   }
 
-  private static @Nullable ByteRange range(ApiRequest request, String tag, long size) {
-    String wanted = request.header("Range");
-    String condition = request.header("If-Range");
+  private static @Nullable ByteRange range(Request request, String tag, long size) {
+    String wanted = request.getHeaders().get("Range");
+    String condition = request.getHeaders().get("If-Range");
     return wanted == null || (condition != null && !condition.equals(tag))
         ? null
         : ByteRange.asked(wanted, size);
   }
 
-  private static void copy(ByteSource bytes, long from, long to, OutputStream out)
+  public static void copy(ByteSource bytes, long from, long to, OutputStream out)
       throws IOException {
     byte[] step = new byte[(int) Math.min(STEP_BYTES, to - from)];
     for (long at = from; at < to; at += step.length) {

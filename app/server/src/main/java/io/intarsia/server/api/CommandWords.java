@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,7 +20,12 @@ record CommandWords(List<String> template, Set<String> options) {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)}");
 
   static CommandWords of(String template, String... options) {
-    return new CommandWords(List.of(template.split(" ")), Set.of(options));
+    var names =
+        Pattern.compile("\\S+")
+            .matcher(String.join(" ", options))
+            .results()
+            .map(MatchResult::group);
+    return new CommandWords(List.of(template.split(" ")), Set.copyOf(names.toList()));
   }
 
   String name() {

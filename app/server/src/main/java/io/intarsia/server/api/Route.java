@@ -18,7 +18,7 @@ record Route(String method, PathPattern path, Endpoint endpoint) {
    * A route that returns a command's JSON document.
    *
    * @param command its words; {@code {name}} is a path or query parameter
-   * @param options the command options that the query may set
+   * @param options the command options that the query may set, separated by spaces
    */
   static Route of(String method, String path, String command, String... options) {
     return new Route(

@@ -2,18 +2,16 @@ package io.intarsia.server.glance;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.server.api.ByteAnswer;
 import io.intarsia.server.api.ByteRange;
 import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
-import java.io.OutputStream;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
 /** Downloads an image's file, or a range of it. */
 final class ImageDownload {
-  private static final int STEP_BYTES = 1 << 20;
-
   private ImageDownload() {}
 
   static void run(GlanceCall call) throws IOException {
@@ -67,16 +65,8 @@ final class ImageDownload {
     } else if (image.properties().get("checksum") instanceof String md5) {
       headers.put("Content-MD5", md5);
     }
-    if (RequestMethod.isHead(call.request())) {
-      return;
-    }
-    try (OutputStream out = Content.Sink.asOutputStream(call.response())) {
-      byte[] step = new byte[(int) Math.min(STEP_BYTES, to - from)];
-      for (long at = from; at < to; at += step.length) {
-        int length = (int) Math.min(step.length, to - at);
-        file.read(at, step, 0, length);
-        out.write(step, 0, length);
-      }
+    if (!RequestMethod.isHead(call.request())) {
+      ByteAnswer.copy(file, from, to, Content.Sink.asOutputStream(call.response()));
     }
   }
 }

@@ -26,23 +26,24 @@ public final class Admission {
   /** Each user queues separately and always leaves a slot for others. */
   private final Map<String, Semaphore> workOfUsers = new ConcurrentHashMap<>();
 
-  private final RequestRate rate = new RequestRate();
+  private final RequestRate rate;
   private final Map<String, Integer> requests = new HashMap<>();
 
-  Admission() {
-    this((int) Math.max(2, Runtime.getRuntime().maxMemory() / WORK_BYTES));
+  public Admission(double eachSecond) {
+    this((int) Math.max(2, Runtime.getRuntime().maxMemory() / WORK_BYTES), eachSecond);
   }
 
   /**
    * @param places the number of concurrent long operations; at least 2
    */
-  Admission(int places) {
+  Admission(int places, double eachSecond) {
+    this.rate = new RequestRate(eachSecond);
     this.places = places;
     this.work = new Semaphore(places, true);
   }
 
   /** An admitted request's slot. */
-  interface Place extends AutoCloseable {
+  public interface Place extends AutoCloseable {
     @Override
     void close();
   }
@@ -52,7 +53,7 @@ public final class Admission {
    *
    * @throws RefusedException if the user already has too many
    */
-  synchronized Place enter(Principal user) throws RefusedException {
+  public synchronized Place enter(Principal user) throws RefusedException {
     if (!rate.take(user.name(), System.nanoTime())) {
       throw new RefusedException(
           new Failure(Failure.Kind.TOO_MANY, "too many requests: try again in a moment"));

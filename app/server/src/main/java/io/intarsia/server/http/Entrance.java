@@ -1,5 +1,6 @@
 package io.intarsia.server.http;
 
+import io.intarsia.bytes.Passwords;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
@@ -10,6 +11,7 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EofException;
 import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gate for every request: authenticates the user, applies admission control, and opens the
@@ -22,7 +24,7 @@ public final class Entrance {
   private final Library library;
   private final Users users;
   private final Consumer<String> log;
-  private final Admission admission = new Admission();
+  private final Admission admission = new Admission(100);
 
   /**
    * @param log receives messages for the administrator
@@ -56,13 +58,21 @@ public final class Entrance {
    * @throws RefusedException if it has no credentials
    */
   public Principal user(Request request) throws IOException {
-    Principal user = users.of(request);
+    Principal user = optionalUser(request);
     if (user == null) {
       throw new RefusedException(
           new Failure(
               Failure.Kind.UNKNOWN_USER, "authentication required: provide a token or a password"));
     }
-    RequestLines.isOf(request, user);
+    return user;
+  }
+
+  /** Authenticates a request; null if it has no credentials. */
+  public @Nullable Principal optionalUser(Request request) throws IOException {
+    Principal user = users.of(request);
+    if (user != null) {
+      RequestLines.isOf(request, user);
+    }
     return user;
   }
 
@@ -118,7 +128,7 @@ public final class Entrance {
     boolean isOwn =
         failure.kind() == Failure.Kind.INTERNAL || failure.kind() == Failure.Kind.DAMAGED;
     if (isOwn && !(e instanceof EofException)) {
-      log.accept(what + ": " + failure.message() + causes(e));
+      log.accept(Passwords.hidden(what + ": " + failure.message() + causes(e)));
     }
     return failure;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.server.http;
 
+import io.intarsia.bytes.Passwords;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.protocol.Failure;
 import java.time.Instant;
@@ -66,7 +67,7 @@ public record RequestLines(Consumer<String> lines) implements RequestLog {
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             user == null ? "-" : user.toString(),
             request.getMethod(),
-            request.getHttpURI().getPath(),
+            Passwords.hidden(request.getHttpURI().getPath()),
             Integer.toString(response.getStatus()),
             whole.bytes + " B",
             TimeUnit.NANOSECONDS.toMillis(nanos)

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Records metrics for the requests that pass through to the wrapped handler. */
 public final class Metrics extends EventsHandler {
   private static final String BEGUN = Metrics.class.getName();
-  private static final List<String> PARTS = List.of("api", "library", "image", "assets", "metrics");
+  private static final List<String> PARTS =
+      List.of("api", "library", "image", "assets", "metrics", "files", "v2", "vagrant");
 
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final Counter requests =

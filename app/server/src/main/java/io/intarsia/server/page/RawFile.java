@@ -7,6 +7,7 @@ import io.intarsia.library.extract.ExtractResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.NameBytes;
 import io.intarsia.library.reference.PathReference;
+import io.intarsia.server.api.ByteAnswer;
 import io.intarsia.server.http.RequestMethod;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +21,7 @@ import org.eclipse.jetty.io.Content;
  * told to download it, or to display a picture and nothing more.
  */
 final class RawFile {
-  private static final int STEP_BYTES = 1 << 18;
+  private static final int HEAD_BYTES = 1 << 18;
 
   private RawFile() {}
 
@@ -45,23 +46,15 @@ final class RawFile {
   private static void sendFile(Visit visit, StoredPath path, HttpFields.Mutable headers)
       throws IOException {
     try (ByteSource file = path.tree().open(path.entry())) {
-      byte[] step = new byte[(int) Math.min(STEP_BYTES, file.size())];
-      file.read(0, step, 0, step.length);
-      String picture = PictureType.of(step);
+      byte[] head = new byte[(int) Math.min(HEAD_BYTES, file.size())];
+      file.read(0, head, 0, head.length);
+      String picture = PictureType.of(head);
       boolean isShown = picture != null && visit.query("show") != null;
       headers.put(HttpHeader.CONTENT_TYPE, isShown ? picture : "application/octet-stream");
       headers.put(HttpHeader.CONTENT_LENGTH, file.size());
       headers.put("Content-Disposition", disposition(isShown, path.names().getLast()));
-      if (RequestMethod.isHead(visit.request())) {
-        return;
-      }
-      try (OutputStream out = Content.Sink.asOutputStream(visit.response())) {
-        out.write(step);
-        for (long at = step.length; at < file.size(); at += step.length) {
-          int length = (int) Math.min(step.length, file.size() - at);
-          file.read(at, step, 0, length);
-          out.write(step, 0, length);
-        }
+      if (!RequestMethod.isHead(visit.request())) {
+        ByteAnswer.copy(file, 0, file.size(), Content.Sink.asOutputStream(visit.response()));
       }
     }
   }

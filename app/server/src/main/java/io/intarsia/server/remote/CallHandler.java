@@ -4,6 +4,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupRecords;
 import io.intarsia.library.cache.Contents;
 import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.space.SpaceService;
 import io.intarsia.library.transfer.Transfer;
 import io.intarsia.live.LiveImages;
@@ -138,6 +139,8 @@ public final class CallHandler extends Handler.Abstract implements AutoCloseable
       call.run(library.backups(), library);
     } else if (service == SpaceService.class) {
       call.run(SpaceService.of(library), library);
+    } else if (service == PublishService.class) {
+      call.run(PublishService.of(library), library);
     } else if (service == RecoveryService.class) {
       call.run(RecoveryService.of(library), library);
     } else if (service == AccountService.class) {

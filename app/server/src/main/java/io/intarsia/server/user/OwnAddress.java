@@ -100,7 +100,7 @@ public final class OwnAddress {
    * The client's address. Forwarding headers are trusted only from a local proxy. Empty for a local
    * program.
    */
-  static String ofClient(Request request) {
+  public static String ofClient(Request request) {
     SocketAddress peer = request.getConnectionMetaData().getRemoteSocketAddress();
     InetAddress address = peer instanceof InetSocketAddress inet ? inet.getAddress() : null;
     if (address != null && !address.isLoopbackAddress()) {

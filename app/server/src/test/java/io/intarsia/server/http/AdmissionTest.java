@@ -11,7 +11,7 @@ class AdmissionTest {
 
   @Test
   void oneUsersLongWorkLeavesAPlaceToOthers() throws Exception {
-    Admission admission = new Admission(2);
+    Admission admission = new Admission(2, 100);
     Principal anna = new Principal("anna");
     Admission.Place first = admission.beginWork(anna);
     CompletableFuture<Admission.Place> second = new CompletableFuture<>();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RequestRateTest {
   private static final long SECOND = 1_000_000_000L;
 
-  private final RequestRate rate = new RequestRate();
+  private final RequestRate rate = new RequestRate(100);
 
   private long taken(String user, int asked, long nanos) {
     return IntStream.range(0, asked).filter(_ -> rate.take(user, nanos)).count();

@@ -360,6 +360,14 @@ public record ImageRights(Principal principal) {
     }
   }
 
+  /** Checks that the user may publish an image, which no access list can grant. */
+  public void requireOwner(Image image) throws NotAllowedException {
+    if (!principal.administrator() && !principal.name().equals(image.owner())) {
+      throw new NotAllowedException("only the image's owner or an administrator may do that");
+    }
+    require(AccessRight.ADMIN, image);
+  }
+
   private NotAllowedException lacking(AccessRight needed, Image image) {
     String right = needed == AccessRight.WRITE ? "write" : "admin";
     return new NotAllowedException(

@@ -1,0 +1,80 @@
+package io.intarsia.server.publish;
+
+import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.remote.account.TryLaterException;
+import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.http.Admission;
+import io.intarsia.server.http.Entrance;
+import io.intarsia.server.http.PathPattern;
+import io.intarsia.server.http.RequestMethod;
+import io.intarsia.server.user.OwnAddress;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** Authenticates and limits downloads, and dispatches them to a {@link Site}. */
+public final class PublishHandler extends Handler.Abstract {
+  private final Map<String, Site> sites = Map.of("files", new FileSite());
+  private final Admission admission = new Admission(5000); // qemu-img reads in small ranges
+  private final Semaphore anonymous = new Semaphore(128); // leaves most connections to users
+  private final Library library;
+  private final Entrance entrance;
+
+  public PublishHandler(Library library, Entrance entrance) {
+    this.library = library;
+    this.entrance = entrance;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) throws IOException {
+    Site site = sites.get(request.getHttpURI().getPath().replaceFirst("^/([^/]*).*", "$1"));
+    if (site == null) {
+      return false;
+    }
+    try {
+      response.getHeaders().put("Cache-Control", "no-cache"); // links end, and names are reused
+      answer(site, request, response);
+    } catch (IOException | RuntimeException | Error e) {
+      Failure failure = entrance.failure(request, e);
+      if (response.isCommitted()) {
+        callback.failed(e); // aborts the connection, so that the file cannot look complete
+        return true;
+      }
+      response.reset();
+      if (failure.kind() == Failure.Kind.MISSING) {
+        failure = Failure.of(Download.missing());
+      } else if (failure.kind().status() == 409 || failure.kind().status() == 500) {
+        failure = new Failure(Failure.Kind.INTERNAL, "cannot read the image"); // reveals no paths
+      }
+      response.getHeaders().put("Cache-Control", "no-store");
+      site.fail(response, failure);
+    }
+    callback.succeeded();
+    return true;
+  }
+
+  private void answer(Site site, Request request, Response response) throws IOException {
+    List<String> path = PathPattern.parts(request);
+    path.removeFirst();
+    String login = request.getHeaders().get("Authorization"); // from registry clients without one:
+    boolean isEmpty = "Bearer anonymous".equals(login) || "Basic Og==".equals(login);
+    Principal user = isEmpty ? null : entrance.optionalUser(request);
+    if (!RequestMethod.of(request).equals("GET")) {
+      throw Download.missing();
+    } else if (user == null && !anonymous.tryAcquire()) {
+      throw new TryLaterException("too many anonymous downloads: try again later");
+    }
+    try (var _ =
+        admission.enter(user == null ? new Principal("@" + OwnAddress.ofClient(request)) : user)) {
+      site.answer(new Download(request, response, path, user, library));
+    } finally {
+      anonymous.release(user == null ? 1 : 0);
+    }
+  }
+}

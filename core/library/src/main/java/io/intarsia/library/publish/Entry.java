@@ -1,0 +1,127 @@
+package io.intarsia.library.publish;
+
+import io.intarsia.catalog.CatalogChange;
+import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.manifest.Texts;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A publication, as of one record. Replaying the later records brings it up to date. */
+final class Entry {
+  long image;
+  long record;
+  long version; // 0: follows the default version
+  long pinned; // 0: the newest version is the default
+  long expires; // seconds since 1970; 0: never
+  boolean backups;
+  String hash = ""; // of the secret; empty if public
+  final TreeSet<Long> present = new TreeSet<>(); // empty once the publication has ended
+  final TreeSet<Long> readable = new TreeSet<>();
+
+  /** Returns whether the record concerns this publication. */
+  boolean apply(long number, CatalogChange change) {
+    if (number <= record || present.isEmpty()) {
+      return false;
+    }
+    record = number;
+    switch (change) {
+      case CatalogChange.VersionAdded c when c.id().imageId() == image ->
+          present.add(c.id().number());
+      case CatalogChange.VersionUndeleted(var id) when id.imageId() == image ->
+          present.add(id.number());
+      case CatalogChange.VersionRemoved(var id, _) when id.imageId() == image ->
+          present.remove(id.number());
+      case CatalogChange.DefaultSet(long id, Long to) when id == image ->
+          pinned = to == null ? 0 : to;
+      case CatalogChange.ImageRenamed(long id, _) when id == image -> present.clear();
+      case CatalogChange.OwnerChanged(long id, _) when id == image -> present.clear();
+      default -> {
+        return false;
+      }
+    }
+    present.removeIf(each -> version != 0 && each != version);
+    readable.retainAll(present);
+    pinned = present.contains(pinned) ? pinned : 0;
+    return true;
+  }
+
+  /** 0 unless it follows the default version. */
+  long defaultVersion() {
+    return version != 0 || present.isEmpty() ? 0 : pinned == 0 ? present.last() : pinned;
+  }
+
+  /** Replaces an equal publication, whose numbered links stay valid. */
+  void addTo(List<Entry> all) {
+    for (Entry old : List.copyOf(all)) {
+      if (old.image == image
+          && old.version == version
+          && old.hash.equals(hash)
+          && all.remove(old)) {
+        readable.addAll(old.readable);
+      }
+    }
+    all.add(this);
+  }
+
+  /** Ends the publications of an image, or only those with that version or link. */
+  static void end(List<Entry> all, long image, long version, @Nullable String link)
+      throws LibraryException {
+    List<Entry> ended = new ArrayList<>(all);
+    ended.removeIf(each -> each.image != image || (link != null && !link.equals(each.link())));
+    ended.removeIf(each -> version != 0 && !each.readable.contains(version));
+    if (ended.isEmpty()) {
+      throw new LibraryException("there is no such publication; 'intarsia publish' lists them");
+    }
+    for (Entry each : ended) {
+      each.readable.remove(version);
+      if (version == 0 || each.version != 0 || link != null) {
+        all.remove(each);
+      } else if (each.defaultVersion() == version) {
+        throw new LibraryException("it is the published default: change that, or omit the version");
+      }
+    }
+  }
+
+  @Nullable String link() {
+    return hash.isEmpty() ? null : hash.substring(0, 8);
+  }
+
+  PublishService.Publication describe(String name) {
+    Instant end = expires == 0 ? null : Instant.ofEpochSecond(expires);
+    return new PublishService.Publication(name, version == 0, numbers(readable), link(), end);
+  }
+
+  static List<Integer> numbers(Collection<Long> versions) {
+    return versions.stream().map(Long::intValue).toList();
+  }
+
+  void write(BodyWriter body) {
+    body.i64(image).i64(record).i64(version).i64(pinned).i64(expires).u8(backups ? 1 : 0);
+    Texts.write(body, hash);
+    present.forEach(each -> body.signed(readable.contains(each) ? each : -each));
+    body.signed(0);
+  }
+
+  Entry read(BodyReader body) throws InvalidObjectException {
+    image = body.i64();
+    record = body.i64();
+    version = body.i64();
+    pinned = body.i64();
+    expires = body.i64();
+    backups = body.u8() != 0;
+    hash = Texts.read(body);
+    for (long number = body.signed(); number != 0; number = body.signed()) {
+      present.add(Math.abs(number));
+      readable.add(number);
+    }
+    readable.retainAll(present);
+    return this;
+  }
+}
