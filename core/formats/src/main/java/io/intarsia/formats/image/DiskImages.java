@@ -162,6 +162,10 @@ public final class DiskImages {
       return ApplianceImage.openArchive(file, members, opener, options.checksManifests());
     }
     requireRoom(file, depth);
+    DiskImage box = ApplianceImage.openBox(file, members, opener);
+    if (box != null) {
+      return box;
+    }
     Member disk = Archives.disk(file.description(), members);
     ArchiveFiles files = ArchiveFiles.around(file.description(), members, disk);
     files.opened().add(disk.name());

@@ -72,10 +72,11 @@ final class ApplianceDisks implements AutoCloseable {
     }
   }
 
-  private void add(BackingFiles.Backing backing) throws IOException {
+  void add(BackingFiles.Backing backing) throws IOException {
     DiskImage image = opener.openOrClose(backing, null);
     images.add(image);
-    if (image.format().equals(ApplianceImage.OVA) || image.format().equals(ApplianceImage.OVF)) {
+    if (List.of(ApplianceImage.OVA, ApplianceImage.OVF, ApplianceImage.BOX)
+        .contains(image.format())) {
       throw new UnsupportedException(
           backing.source().description(), "nested appliances are not supported");
     }

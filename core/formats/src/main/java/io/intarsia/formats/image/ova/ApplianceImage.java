@@ -7,15 +7,19 @@ import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileReferences;
+import io.intarsia.formats.image.archive.ArchiveFiles;
 import io.intarsia.formats.image.archive.Member;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** An opened appliance: an OVA archive, or an OVF descriptor with files beside it. */
+/** An opened appliance: an OVA archive, an OVF descriptor with its files, or a Vagrant box. */
 public final class ApplianceImage implements DiskImage {
   public static final String OVA = "ova";
   public static final String OVF = "ovf";
+  public static final String BOX = "box";
 
   /** An archive with a descriptor behind more files is of something else. */
   private static final int MAX_BEFORE_DESCRIPTOR = 64;
@@ -68,6 +72,29 @@ public final class ApplianceImage implements DiskImage {
     try {
       notes.addAll(disks.openAll(archive.descriptor(), archive.files(), !checksFiles));
       return new ApplianceImage(OVA, file, disks, archive.attachments(), archive.leftOut(), notes);
+    } catch (IOException | RuntimeException e) {
+      try (disks) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Opens an archive like {@link #openArchive} if it is a box that can be kept whole; else null.
+   */
+  public static @Nullable ApplianceImage openBox(
+      ByteSource file, List<Member> members, BackingOpener opener) throws IOException {
+    String where = file.description();
+    VagrantBox box = VagrantBox.read(members);
+    if (box == null) {
+      return null;
+    }
+    ApplianceDisks disks = new ApplianceDisks(where, opener);
+    try {
+      for (String name : box.disks()) {
+        disks.add(new ArchiveFiles(where, members, "", new HashSet<>()).open(name));
+      }
+      return new ApplianceImage(BOX, file, disks, box.files(), List.of(), List.of());
     } catch (IOException | RuntimeException e) {
       try (disks) {
         throw e;

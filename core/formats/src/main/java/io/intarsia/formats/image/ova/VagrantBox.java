@@ -1,7 +1,11 @@
 package io.intarsia.formats.image.ova;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.Attachment;
+import io.intarsia.formats.image.archive.Member;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,18 +20,43 @@ public record VagrantBox(
   private static final Pattern NAME =
       Pattern.compile("(?![/%]|.*\\.\\.|domain\\.xml$)[\\w.+/%-]{1,100}");
 
+  /** Null unless the archive is such a box, and each member is a disk or fits an attachment. */
+  static @Nullable VagrantBox read(List<Member> members) throws IOException {
+    if (members.size() > 64
+        || members.stream().noneMatch(m -> m.name().endsWith("metadata.json"))) {
+      return null;
+    }
+    List<Attachment> files = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    for (Member member : members) {
+      String name = member.name().replaceFirst("^\\./", "");
+      others.add(name);
+      if (member.size() <= Attachment.MAX_BYTES) {
+        try (ByteSource source = member.open()) {
+          files.add(new Attachment(name.replace('/', '%'), source.read(0, (int) member.size())));
+        }
+      }
+    }
+    List<String> disks = disks(files);
+    files.removeIf(file -> disks.contains(file.name().replace('%', '/')));
+    files.forEach(file -> others.remove(file.name().replace('%', '/')));
+    return others.stream().sorted().toList().equals(disks.stream().sorted().toList())
+        ? of(files)
+        : null;
+  }
+
+  private static List<String> disks(List<Attachment> files) {
+    List<String> paths = strings(files, "path");
+    return paths.isEmpty() ? List.of("box.img") : paths;
+  }
+
   /** Null unless these are the files of such a box. */
   public static @Nullable VagrantBox of(List<Attachment> files) {
     List<String> provider = strings(files, "provider");
-    List<String> paths = strings(files, "path");
     return (provider.equals(List.of("libvirt")) || provider.equals(List.of("qemu")))
-            && paths.stream().allMatch(NAME.asMatchPredicate())
+            && disks(files).stream().allMatch(NAME.asMatchPredicate())
             && files.stream().map(Attachment::name).allMatch(NAME.asMatchPredicate())
-        ? new VagrantBox(
-            provider.getFirst(),
-            strings(files, "architecture"),
-            paths.isEmpty() ? List.of("box.img") : paths,
-            files)
+        ? new VagrantBox(provider.getFirst(), strings(files, "architecture"), disks(files), files)
         : null;
   }
 
