@@ -3,6 +3,7 @@ package io.intarsia.bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.UUID;
 
 /** Little-endian integers in byte arrays. Unsigned values come back in the next wider type. */
 public final class LittleEndian {
@@ -41,5 +42,12 @@ public final class LittleEndian {
 
   public static void put64(byte[] bytes, int offset, long value) {
     LONG.set(bytes, offset, value);
+  }
+
+  /** A GUID as Microsoft and UEFI store it: only the first three fields are little-endian. */
+  public static UUID guid(byte[] bytes, int offset) {
+    long high =
+        u32(bytes, offset) << 32 | (long) u16(bytes, offset + 4) << 16 | u16(bytes, offset + 6);
+    return new UUID(high, BigEndian.i64(bytes, offset + 8));
   }
 }

@@ -12,22 +12,11 @@ import java.io.IOException;
  * A commit of a live image that nobody has open. It reads sealed layers only, so a VM may start
  * meanwhile.
  */
-final class OfflineCommit implements SealedImage {
-  private final Library library;
-  private final LiveRecord live;
-  private final LayerStack disk;
-  private final Rebase rebase;
-
+record OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase rebase)
+    implements SealedImage {
   @FunctionalInterface
   interface Rebase {
     void run(LiveRecord live, ImageReference version, int nextLayer) throws IOException;
-  }
-
-  private OfflineCommit(Library library, LiveRecord live, LayerStack disk, Rebase rebase) {
-    this.library = library;
-    this.live = live;
-    this.disk = disk;
-    this.rebase = rebase;
   }
 
   /** Opens the sealed layers, which are those before {@code nextLayer}. */
@@ -42,16 +31,6 @@ final class OfflineCommit implements SealedImage {
             OpenImage.base(library, live),
             library.liveRecords().key(live));
     return new OfflineCommit(library, live, disk, rebase);
-  }
-
-  @Override
-  public LiveRecord live() {
-    return live;
-  }
-
-  @Override
-  public LayerStack disk() {
-    return disk;
   }
 
   @Override

@@ -16,26 +16,13 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 
 /** A commit of a live image that another process has open, and may write to meanwhile. */
-final class RemoteCommit implements SealedImage {
-  private final Library library;
-  private final LiveDirectory directory;
-  private final LiveRecord live;
-  private final SocketChannel channel;
-  private final LayerStack disk;
-
-  private RemoteCommit(
-      Library library,
-      LiveDirectory directory,
-      LiveRecord live,
-      SocketChannel channel,
-      LayerStack disk) {
-    this.library = library;
-    this.directory = directory;
-    this.live = live;
-    this.channel = channel;
-    this.disk = disk;
-  }
-
+record RemoteCommit(
+    Library library,
+    LiveDirectory directory,
+    LiveRecord live,
+    SocketChannel channel,
+    LayerStack disk)
+    implements SealedImage {
   /** Asks the owner to seal the live image, and opens the sealed layers. */
   static RemoteCommit begin(Library library, LiveDirectory directory, String name, Owner owner)
       throws IOException {
@@ -89,16 +76,6 @@ final class RemoteCommit implements SealedImage {
       throw new LibraryException(answer.substring(CommitSocket.FAILED.length()));
     }
     return answer;
-  }
-
-  @Override
-  public LiveRecord live() {
-    return live;
-  }
-
-  @Override
-  public LayerStack disk() {
-    return disk;
   }
 
   @Override

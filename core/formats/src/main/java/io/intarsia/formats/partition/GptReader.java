@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.formats.MalformedException;
 import java.io.IOException;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a GPT: the primary one, or the backup at the end of the disk when that is damaged. */
@@ -106,24 +105,10 @@ final class GptReader {
           i + 1,
           first * header.sectorSize(),
           (last - first + 1) * header.sectorSize(),
-          guid(entries, at),
-          guid(entries, at + 16),
+          LittleEndian.guid(entries, at).toString(),
+          LittleEndian.guid(entries, at + 16).toString(),
           name(entries, at + NAME_OFFSET));
     }
-  }
-
-  /** The first three fields are little-endian, the rest is in order (RFC 9562, UEFI appendix A). */
-  private static String guid(byte[] bytes, int at) {
-    HexFormat hex = HexFormat.of();
-    return hex.toHexDigits(LittleEndian.i32(bytes, at))
-        + '-'
-        + hex.toHexDigits((short) LittleEndian.u16(bytes, at + 4))
-        + '-'
-        + hex.toHexDigits((short) LittleEndian.u16(bytes, at + 6))
-        + '-'
-        + hex.formatHex(bytes, at + 8, at + 10)
-        + '-'
-        + hex.formatHex(bytes, at + 10, at + 16);
   }
 
   private static String name(byte[] bytes, int at) {

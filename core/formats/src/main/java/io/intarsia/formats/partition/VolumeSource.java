@@ -41,27 +41,23 @@ public final class VolumeSource extends AbstractSource {
 
   @Override
   public long nextData(long offset) throws IOException {
-    for (long pos = offset; pos < size(); ) {
-      VolumeMap.Run run = map.runAt(pos);
-      long data = space.nextData(run.place());
-      if (data < run.place() + run.length()) {
-        return pos + (data - run.place());
-      }
-      pos += run.length();
-    }
-    return size();
+    return next(true, offset);
   }
 
   @Override
   public long nextHole(long offset) throws IOException {
-    for (long pos = offset; pos < size(); ) {
+    return next(false, offset);
+  }
+
+  private long next(boolean data, long offset) throws IOException {
+    for (long pos = offset; pos < size; ) {
       VolumeMap.Run run = map.runAt(pos);
-      long hole = space.nextHole(run.place());
-      if (hole < run.place() + run.length()) {
-        return pos + (hole - run.place());
+      long found = data ? space.nextData(run.place()) : space.nextHole(run.place());
+      if (found < run.place() + run.length()) {
+        return pos + (found - run.place());
       }
       pos += run.length();
     }
-    return size();
+    return size;
   }
 }

@@ -8,17 +8,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /** Encrypts the blocks of the underlying files. Holes read as zeros. */
-final class EncryptedBlocks implements BlockBytes {
+record EncryptedBlocks(BlockBytes files, BlockCipher cipher) implements BlockBytes {
   /** Bounds the memory for a request. */
   private static final int MAX_BYTES = 32 * BLOCK;
-
-  private final BlockBytes files;
-  private final BlockCipher cipher;
-
-  EncryptedBlocks(BlockBytes files, BlockCipher cipher) {
-    this.files = files;
-    this.cipher = cipher;
-  }
 
   @Override
   public void read(long offset, byte[] target, int targetOffset, int length) throws IOException {

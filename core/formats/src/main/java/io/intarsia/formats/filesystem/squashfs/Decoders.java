@@ -8,6 +8,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.tukaani.xz.ArrayCache;
@@ -22,6 +25,7 @@ final class Decoders {
   private final String where;
   private final int compression;
   private final ArrayCache arrays = new BasicArrayCache();
+  private final Queue<Inflater> idle = new ConcurrentLinkedQueue<>();
 
   Decoders(String where, int compression) {
     this.where = where;
@@ -58,8 +62,9 @@ final class Decoders {
   }
 
   /** Deflate with zlib's header and checksum. */
-  private static int zlib(byte[] block, byte[] target) throws IOException {
-    try (Inflater inflater = new Inflater()) {
+  private int zlib(byte[] block, byte[] target) throws IOException {
+    Inflater inflater = Objects.requireNonNullElseGet(idle.poll(), Inflater::new);
+    try {
       inflater.setInput(block);
       int length = inflater.inflate(target);
       if (!inflater.finished()) {
@@ -68,6 +73,9 @@ final class Decoders {
       return length;
     } catch (DataFormatException e) {
       throw new IOException(e);
+    } finally {
+      inflater.reset();
+      idle.add(inflater);
     }
   }
 

@@ -28,19 +28,11 @@ interface ClusterDecoder extends AutoCloseable {
         byte[] source, int sourceLength, byte[] target, int targetOffset, int clusterSize) {
       inflater.reset();
       inflater.setInput(source, 0, sourceLength);
-      int done = 0;
       try {
-        while (done < clusterSize) {
-          int n = inflater.inflate(target, targetOffset + done, clusterSize - done);
-          if (n == 0) {
-            return false;
-          }
-          done += n;
-        }
+        return inflater.inflate(target, targetOffset, clusterSize) == clusterSize;
       } catch (DataFormatException e) {
         return false;
       }
-      return true;
     }
 
     @Override

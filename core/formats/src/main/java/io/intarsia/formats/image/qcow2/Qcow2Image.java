@@ -7,7 +7,6 @@ import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.mapped.ContainerImage;
-import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,27 +17,19 @@ public final class Qcow2Image extends ContainerImage {
   public static final String FORMAT = "qcow2";
 
   private final Qcow2Header header;
-  private final Below below;
+  private final @Nullable ByteSource dataFile;
   private final CompressedClusters compressed;
 
-  private record Below(@Nullable ByteSource dataFile, @Nullable DiskImage backing) {
-    void close() throws IOException {
-      try (dataFile;
-          backing) {
-        // Both are closed, whichever fails.
-      }
-    }
-  }
-
-  private Qcow2Image(ByteSource file, Qcow2Header header, Below below) {
+  private Qcow2Image(
+      ByteSource file,
+      Qcow2Header header,
+      @Nullable ByteSource dataFile,
+      @Nullable DiskImage backing) {
     CompressedClusters compressed = new CompressedClusters(file, header);
-    ByteSource data = below.dataFile == null ? file : below.dataFile;
-    ByteSource backing = below.backing == null ? null : below.backing.disk();
-    Qcow2Map map = new Qcow2Map(file, data, header, compressed);
-    String name = file.description() + " > disk";
-    super(FORMAT, file, new MappedDisk(name, header.virtualSize(), map, backing));
+    Qcow2Map map = new Qcow2Map(file, dataFile == null ? file : dataFile, header, compressed);
+    super(FORMAT, file, mapped(file, header.virtualSize(), map, backing), backing);
     this.header = header;
-    this.below = below;
+    this.dataFile = dataFile;
     this.compressed = compressed;
   }
 
@@ -48,7 +39,7 @@ public final class Qcow2Image extends ContainerImage {
     Qcow2Header header = Qcow2Header.parse(file);
     ByteSource dataFile = openDataFile(file, header, files);
     try {
-      return new Qcow2Image(file, header, new Below(dataFile, openBacking(header, files, opener)));
+      return new Qcow2Image(file, header, dataFile, openBacking(header, files, opener));
     } catch (IOException | RuntimeException e) {
       if (dataFile != null) {
         dataFile.close();
@@ -118,9 +109,7 @@ public final class Qcow2Image extends ContainerImage {
     if (header.has(Qcow2Layout.FEATURE_DIRTY)) {
       sentences.add("The image was not closed properly; its disk was read as it is.");
     }
-    if (below.backing != null) {
-      sentences.addAll(below.backing.notes());
-    }
+    sentences.addAll(super.notes());
     return sentences;
   }
 
@@ -131,8 +120,8 @@ public final class Qcow2Image extends ContainerImage {
   @Override
   public void close() throws IOException {
     compressed.close();
-    try (file) {
-      below.close();
+    try (dataFile) {
+      super.close();
     }
   }
 }

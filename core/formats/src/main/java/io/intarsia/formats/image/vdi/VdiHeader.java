@@ -7,9 +7,6 @@ import io.intarsia.bytes.Zeros;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.UUID;
 
 /**
  * What a header says.
@@ -60,7 +57,7 @@ record VdiHeader(
       throw new UnsupportedException(
           where,
           "it is a differencing VDI image whose parent has UUID "
-              + uuid(bytes, VdiLayout.PARENT_UUID_OFFSET)
+              + LittleEndian.guid(bytes, VdiLayout.PARENT_UUID_OFFSET)
               + "; convert it to a full image with VirtualBox");
     }
     if (kind != VdiLayout.KIND_DYNAMIC && kind != VdiLayout.KIND_FIXED) {
@@ -70,16 +67,6 @@ record VdiHeader(
     if (sector != VdiLayout.SECTOR) {
       throw new UnsupportedException(where, "unsupported VDI sector size of " + sector + " bytes");
     }
-  }
-
-  /** The first three groups are little-endian. */
-  private static UUID uuid(byte[] bytes, int offset) {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    long high =
-        ((long) buffer.getInt(offset) << 32)
-            | (buffer.getShort(offset + 4) & 0xFFFFL) << 16
-            | (buffer.getShort(offset + 6) & 0xFFFFL);
-    return new UUID(high, buffer.order(ByteOrder.BIG_ENDIAN).getLong(offset + 8));
   }
 
   private void requireValid(String where, long fileSize, long blocks) throws MalformedException {

@@ -2,7 +2,6 @@ package io.intarsia.formats.image.vdi;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.formats.image.mapped.ContainerImage;
-import io.intarsia.formats.image.mapped.MappedDisk;
 import java.io.IOException;
 import java.util.List;
 
@@ -13,11 +12,7 @@ public final class VdiImage extends ContainerImage {
   private final VdiHeader header;
 
   private VdiImage(ByteSource file, VdiHeader header) {
-    super(
-        FORMAT,
-        file,
-        new MappedDisk(
-            file.description() + " > disk", header.diskSize(), new VdiMap(file, header), null));
+    super(FORMAT, file, mapped(file, header.diskSize(), new VdiMap(file, header), null), null);
     this.header = header;
   }
 

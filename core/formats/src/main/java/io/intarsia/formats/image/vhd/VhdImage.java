@@ -18,12 +18,10 @@ public final class VhdImage extends ContainerImage {
   public static final String FORMAT = "vhd";
 
   private final VhdFooter footer;
-  private final @Nullable DiskImage parent;
 
   private VhdImage(ByteSource file, VhdFooter footer, @Nullable DiskImage parent, ByteSource disk) {
-    super(FORMAT, file, disk);
+    super(FORMAT, file, disk, parent);
     this.footer = footer;
-    this.parent = parent;
   }
 
   /** Opens an image and its parents. Takes ownership of the file on success. */
@@ -41,15 +39,8 @@ public final class VhdImage extends ContainerImage {
     DynamicHeader header = DynamicHeader.read(file, footer.dynamicHeader(), size);
     boolean differencing = footer.kind() == VhdLayout.KIND_DIFFERENCING;
     DiskImage parent = differencing ? openParent(file, header, files, opener) : null;
-    return new VhdImage(
-        file,
-        footer,
-        parent,
-        new MappedDisk(
-            file.description() + " > disk",
-            size,
-            new VhdMap(file, header, differencing),
-            parent == null ? null : parent.disk()));
+    VhdMap map = new VhdMap(file, header, differencing);
+    return new VhdImage(file, footer, parent, mapped(file, size, map, parent));
   }
 
   private static DiskImage openParent(
@@ -85,9 +76,7 @@ public final class VhdImage extends ContainerImage {
               + disk.size()
               + " bytes of its geometry.");
     }
-    if (parent != null) {
-      sentences.addAll(parent.notes());
-    }
+    sentences.addAll(super.notes());
     return sentences;
   }
 
@@ -97,14 +86,6 @@ public final class VhdImage extends ContainerImage {
       mapped.visitRuns(file, runs);
     } else {
       runs.plain(0, 0, disk.size());
-    }
-  }
-
-  @Override
-  public void close() throws IOException {
-    try (file;
-        parent) {
-      // Both are closed, whichever fails.
     }
   }
 }

@@ -25,9 +25,9 @@ record ParentLocator(String name, Set<String> linkages) {
   private static final int ENTRY_BYTES = 12;
 
   static ParentLocator parse(String where, byte[] bytes) throws IOException {
-    if (!VhdxLayout.guid(bytes, 0).equals(VhdxLayout.VHDX_LOCATOR)) {
+    if (!LittleEndian.guid(bytes, 0).equals(VhdxLayout.VHDX_LOCATOR)) {
       throw new UnsupportedException(
-          where, "unsupported VHDX parent locator " + VhdxLayout.guid(bytes, 0));
+          where, "unsupported VHDX parent locator " + LittleEndian.guid(bytes, 0));
     }
     String relative = null;
     String absolute = null;

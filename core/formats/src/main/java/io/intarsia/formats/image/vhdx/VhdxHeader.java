@@ -46,8 +46,8 @@ record VhdxHeader(
     }
     return new VhdxHeader(
         LittleEndian.i64(bytes, VhdxLayout.SEQUENCE_OFFSET),
-        VhdxLayout.guid(bytes, VhdxLayout.DATA_WRITE_OFFSET),
-        VhdxLayout.guid(bytes, VhdxLayout.LOG_ID_OFFSET),
+        LittleEndian.guid(bytes, VhdxLayout.DATA_WRITE_OFFSET),
+        LittleEndian.guid(bytes, VhdxLayout.LOG_ID_OFFSET),
         LittleEndian.u16(bytes, VhdxLayout.LOG_VERSION_OFFSET),
         LittleEndian.u16(bytes, VhdxLayout.VERSION_OFFSET),
         LittleEndian.i64(bytes, VhdxLayout.LOG_PLACE_OFFSET),

@@ -19,7 +19,6 @@ public final class VhdxImage extends ContainerImage {
 
   private final VhdxHeader header;
   private final VhdxMetadata metadata;
-  private final @Nullable DiskImage parent;
 
   private VhdxImage(
       ByteSource file,
@@ -27,10 +26,9 @@ public final class VhdxImage extends ContainerImage {
       VhdxMetadata metadata,
       @Nullable DiskImage parent,
       MappedDisk disk) {
-    super(FORMAT, file, disk);
+    super(FORMAT, file, disk, parent);
     this.header = header;
     this.metadata = metadata;
-    this.parent = parent;
   }
 
   /** Opens an image and its parents. Takes ownership of the file on success. */
@@ -47,12 +45,7 @@ public final class VhdxImage extends ContainerImage {
     VhdxMap map = new VhdxMap(replayed, regions.blockTable(), metadata);
     ParentLocator locator = metadata.parent();
     DiskImage parent = locator == null ? null : openParent(file, locator, files, opener);
-    MappedDisk disk =
-        new MappedDisk(
-            file.description() + " > disk",
-            metadata.diskSize(),
-            map,
-            parent == null ? null : parent.disk());
+    MappedDisk disk = mapped(file, metadata.diskSize(), map, parent);
     return new VhdxImage(file, header, metadata, parent, disk);
   }
 
@@ -90,17 +83,7 @@ public final class VhdxImage extends ContainerImage {
     if (header.hasLog()) {
       sentences.add("The VHDX image was not closed properly; its log was replayed in memory.");
     }
-    if (parent != null) {
-      sentences.addAll(parent.notes());
-    }
+    sentences.addAll(super.notes());
     return sentences;
-  }
-
-  @Override
-  public void close() throws IOException {
-    try (file;
-        parent) {
-      // Both are closed, whichever fails.
-    }
   }
 }

@@ -99,15 +99,6 @@ final class VhdxLayout {
     return LittleEndian.i32(bytes, CHECKSUM_OFFSET) == checksum(bytes);
   }
 
-  /** A GUID: its first three groups are little-endian. */
-  static UUID guid(byte[] bytes, int offset) {
-    long high =
-        LittleEndian.u32(bytes, offset) << 32
-            | (long) LittleEndian.u16(bytes, offset + 4) << 16
-            | LittleEndian.u16(bytes, offset + 6);
-    return new UUID(high, Long.reverseBytes(LittleEndian.i64(bytes, offset + 8)));
-  }
-
   static void putGuid(byte[] bytes, int offset, UUID guid) {
     long high = guid.getMostSignificantBits();
     LittleEndian.put32(bytes, offset, (int) (high >>> 32));

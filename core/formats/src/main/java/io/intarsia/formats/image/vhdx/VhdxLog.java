@@ -153,7 +153,7 @@ final class VhdxLog {
         || length % SECTOR != 0
         || length > logBytes
         || sequence == 0
-        || !VhdxLayout.guid(head, 32).equals(header.logId())) {
+        || !LittleEndian.guid(head, 32).equals(header.logId())) {
       return null;
     }
     byte[] bytes = whole(place, (int) length);

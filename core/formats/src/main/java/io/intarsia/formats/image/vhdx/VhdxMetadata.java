@@ -45,7 +45,7 @@ record VhdxMetadata(
     int foreign = 0;
     for (int i = 0; i < count; i++) {
       int at = VhdxLayout.METADATA_ENTRIES_OFFSET + i * VhdxLayout.ENTRY_BYTES;
-      UUID id = VhdxLayout.guid(table, at);
+      UUID id = LittleEndian.guid(table, at);
       int flags = LittleEndian.i32(table, at + 24);
       if (KNOWN.contains(id) && (flags & VhdxLayout.METADATA_USER) == 0) {
         items.put(id, item(region, table, at));

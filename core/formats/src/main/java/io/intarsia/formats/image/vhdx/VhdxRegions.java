@@ -25,7 +25,7 @@ record VhdxRegions(ByteSource blockTable, ByteSource metadata) {
     }
     for (int i = 0; i < count; i++) {
       int at = VhdxLayout.REGIONS_OFFSET + i * VhdxLayout.ENTRY_BYTES;
-      UUID id = VhdxLayout.guid(table, at);
+      UUID id = LittleEndian.guid(table, at);
       if (id.equals(VhdxLayout.BLOCK_TABLE)) {
         blockTable = region(file, "block table", table, at);
       } else if (id.equals(VhdxLayout.METADATA)) {

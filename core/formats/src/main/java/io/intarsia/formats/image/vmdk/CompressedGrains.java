@@ -7,16 +7,17 @@ import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.mapped.PackedBlocks;
 import java.io.IOException;
-import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads grains compressed with deflate in zlib's form. Whole grains are decompressed in place; of
  * those that are read in pieces a few are kept. Safe for use by several threads.
  */
-final class CompressedGrains implements PackedBlocks, AutoCloseable {
+final class CompressedGrains implements PackedBlocks {
   private static final int CACHE_BYTES = 4 << 20;
   private static final int MIN_CACHED = 8;
   private static final int ZLIB_HEADER_BYTES = 2;
@@ -27,8 +28,9 @@ final class CompressedGrains implements PackedBlocks, AutoCloseable {
   private final SparseHeader header;
   private final int grainBytes;
   private final PageCache cache;
-  private final ArrayDeque<Inflater> idle = new ArrayDeque<>();
-  private boolean closed;
+
+  /** Inflaters that are not at work. The garbage collector frees them with the image. */
+  private final Queue<Inflater> idle = new ConcurrentLinkedQueue<>();
 
   CompressedGrains(ByteSource file, SparseHeader header) {
     this.file = file;
@@ -58,41 +60,27 @@ final class CompressedGrains implements PackedBlocks, AutoCloseable {
   private void decode(long place, long grain, byte[] target, int targetOffset, int wanted)
       throws IOException {
     byte[] input = header.hasMarkers() ? markedInput(place, grain) : unmarkedInput(place);
-    Inflater inflater = take();
-    try {
-      inflater.setInput(input);
-      if (!inflate(inflater, target, targetOffset, wanted)) {
-        throw new MalformedException(
-            file.description(), "the compressed VMDK grain at byte " + place + " is damaged");
-      }
-    } finally {
-      giveBack(inflater);
+    if (!inflate(input, target, targetOffset, wanted)) {
+      throw new MalformedException(
+          file.description(), "the compressed VMDK grain at byte " + place + " is damaged");
     }
   }
 
   /** Inflates up to the final checksum, even if only part of the disk's last grain is needed. */
-  private boolean inflate(Inflater inflater, byte[] target, int targetOffset, int wanted) {
+  private boolean inflate(byte[] input, byte[] target, int targetOffset, int wanted) {
+    Inflater inflater = Objects.requireNonNullElseGet(idle.poll(), Inflater::new);
     try {
-      int done = 0;
-      while (done < wanted) {
-        int n = inflater.inflate(target, targetOffset + done, wanted - done);
-        if (n == 0) {
-          return false;
-        }
-        done += n;
+      inflater.setInput(input);
+      if (inflater.inflate(target, targetOffset, wanted) < wanted) {
+        return false;
       }
       byte[] rest = new byte[grainBytes - wanted + 1];
-      int surplus = 0;
-      while (!inflater.finished()) {
-        int n = inflater.inflate(rest, surplus, rest.length - surplus);
-        surplus += n;
-        if ((n == 0 && !inflater.finished()) || surplus == rest.length) {
-          return false;
-        }
-      }
-      return true;
+      return inflater.finished() || (inflater.inflate(rest) < rest.length && inflater.finished());
     } catch (DataFormatException e) {
       return false;
+    } finally {
+      inflater.reset();
+      idle.add(inflater);
     }
   }
 
@@ -125,34 +113,5 @@ final class CompressedGrains implements PackedBlocks, AutoCloseable {
 
   private byte[] unmarkedInput(long place) throws IOException {
     return file.read(place, (int) Math.min(2L * grainBytes, file.size() - place));
-  }
-
-  private Inflater take() {
-    Inflater inflater;
-    synchronized (idle) {
-      inflater = idle.poll();
-    }
-    return inflater != null ? inflater : new Inflater();
-  }
-
-  private void giveBack(Inflater inflater) {
-    inflater.reset();
-    synchronized (idle) {
-      if (!closed) {
-        idle.push(inflater);
-        return;
-      }
-    }
-    inflater.end();
-  }
-
-  @Override
-  public void close() {
-    synchronized (idle) {
-      closed = true;
-      for (@Nullable Inflater inflater = idle.poll(); inflater != null; inflater = idle.poll()) {
-        inflater.end();
-      }
-    }
   }
 }

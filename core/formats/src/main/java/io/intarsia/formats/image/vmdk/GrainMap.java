@@ -17,11 +17,11 @@ final class GrainMap implements DiskMap {
   private final long grainBytes;
   private final long tableSpan;
 
-  GrainMap(ByteSource file, SparseHeader header, GrainTables tables, CompressedGrains compressed) {
+  GrainMap(ByteSource file, SparseHeader header, GrainTables tables) {
     this.file = file;
     this.header = header;
     this.tables = tables;
-    this.compressed = compressed;
+    this.compressed = new CompressedGrains(file, header);
     this.grainBytes = header.grainBytes();
     this.tableSpan = grainBytes * header.tableEntries();
   }

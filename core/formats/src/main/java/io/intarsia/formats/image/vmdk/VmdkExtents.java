@@ -6,6 +6,7 @@ import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
+import io.intarsia.formats.image.mapped.MappedDisk;
 import io.intarsia.formats.image.mapped.ZeroDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ final class VmdkExtents implements AutoCloseable {
   private final String description;
   private final @Nullable ByteSource parent;
   private final List<ByteSource> files = new ArrayList<>();
-  private final List<SparseExtent> sparse = new ArrayList<>();
+  private final List<GrainTables> sparse = new ArrayList<>();
   private final List<ByteSource> parts = new ArrayList<>();
   private long size;
 
@@ -29,9 +30,11 @@ final class VmdkExtents implements AutoCloseable {
 
   /** Adds a sparse extent, whose file stays the caller's. */
   void addSparse(ByteSource file, SparseHeader header) throws IOException {
-    SparseExtent extent = SparseExtent.open(file, header, parentAt(size, header.diskBytes()));
-    sparse.add(extent);
-    add(extent.disk());
+    ByteSource below = parentAt(size, header.diskBytes());
+    GrainTables tables = new GrainTables(file, header);
+    sparse.add(tables);
+    GrainMap map = new GrainMap(file, header, tables);
+    add(new MappedDisk(file.description() + " > disk", header.diskBytes(), map, below));
   }
 
   /** Opens what a descriptor names and adds it. */
@@ -101,13 +104,13 @@ final class VmdkExtents implements AutoCloseable {
     return parts.size() == 1 ? parts.getFirst() : new JoinedDisks(description + " > disk", parts);
   }
 
+  /** Whether a part of the map was read from its redundant copy so far. */
   boolean redundantUsed() {
-    return sparse.stream().anyMatch(SparseExtent::redundantUsed);
+    return sparse.stream().anyMatch(GrainTables::redundantUsed);
   }
 
   @Override
   public void close() throws IOException {
-    sparse.forEach(SparseExtent::close);
     IOException failure = null;
     for (ByteSource file : files) {
       try {

@@ -18,7 +18,6 @@ public final class VmdkImage extends ContainerImage {
   public static final String FORMAT = "vmdk";
 
   private final @Nullable VmdkDescriptor descriptor;
-  private final @Nullable DiskImage parent;
   private final VmdkExtents extents;
 
   private VmdkImage(
@@ -27,9 +26,8 @@ public final class VmdkImage extends ContainerImage {
       @Nullable DiskImage parent,
       VmdkExtents extents)
       throws IOException {
-    super(FORMAT, file, extents.disk());
+    super(FORMAT, file, extents.disk(), parent);
     this.descriptor = descriptor;
-    this.parent = parent;
     this.extents = extents;
   }
 
@@ -140,18 +138,14 @@ public final class VmdkImage extends ContainerImage {
     if (extents.redundantUsed()) {
       sentences.add("A grain directory is damaged; its redundant copy was used.");
     }
-    if (parent != null) {
-      sentences.addAll(parent.notes());
-    }
+    sentences.addAll(super.notes());
     return sentences;
   }
 
   @Override
   public void close() throws IOException {
-    try (file;
-        parent;
-        extents) {
-      // All are closed, whichever fails.
+    try (extents) {
+      super.close();
     }
   }
 }

@@ -95,7 +95,7 @@ public final class LvmReader {
     for (String name : root.names()) {
       if (root.isSection(name)) {
         Section group = root.section(name);
-        if (!Names.isValid(name)) {
+        if (!VolumeGroup.isValidName(name)) {
           throw new MalformedException(where, "invalid volume group name in LVM metadata");
         }
         Text found = new Text(name, group.number("seqno", Long.MAX_VALUE), group);

@@ -49,7 +49,7 @@ final class VolumeGroup {
       }
       try {
         Section section = all.section(volume);
-        if (isVisible(section) && Names.isValid(volume) && snapshotStore(section) == null) {
+        if (isVisible(section) && isValidName(volume) && snapshotStore(section) == null) {
           LogicalVolume found = volume(name + "/" + volume, section);
           volumes.add(snapshots.contains(volume) ? found.ofKind("snapshot") : found);
         }
@@ -90,6 +90,11 @@ final class VolumeGroup {
 
   private static boolean isVisible(Section volume) throws MalformedException {
     return volume.array("status").contains(new Section.Value.Text("VISIBLE"));
+  }
+
+  /** Whether LVM allows the name: letters, digits and {@code + _ . -}, but not {@code ..}. */
+  static boolean isValidName(String name) {
+    return name.matches("[\\w+.-]{1,127}") && !name.equals(".") && !name.equals("..");
   }
 
   private LogicalVolume volume(String path, Section volume) throws MalformedException {

@@ -84,7 +84,7 @@ class VhdxImageTest {
     int count = LittleEndian.u16(file, table + 10);
     for (int i = 0; i < count; i++) {
       int at = table + 32 + 32 * i;
-      if (VhdxLayout.guid(file, at).toString().equals(id)) {
+      if (LittleEndian.guid(file, at).toString().equals(id)) {
         return table + LittleEndian.i32(file, at + 16);
       }
     }
@@ -225,7 +225,7 @@ class VhdxImageTest {
     long entry = LittleEndian.i64(child, table);
     LittleEndian.put64(child, table, (entry & -8) | 7);
     LittleEndian.put64(child, table + 4096 * 8, (long) end | 6);
-    addParent(child, "..\\base.vhdx", VhdxLayout.guid(parent, newest(parent) + 32).toString());
+    addParent(child, "..\\base.vhdx", LittleEndian.guid(parent, newest(parent) + 32).toString());
     byte[] image = child;
     BackingFiles allowed =
         asked -> {
