@@ -1,0 +1,4 @@
+@NullMarked
+package io.intarsia.server.publish;
+
+import org.jspecify.annotations.NullMarked;
