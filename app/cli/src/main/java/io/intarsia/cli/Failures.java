@@ -1,16 +1,11 @@
 package io.intarsia.cli;
 
 import io.intarsia.bytes.Passwords;
-import io.intarsia.catalog.CatalogDamagedException;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.command.terminal.StandardOutput;
 import io.intarsia.command.terminal.Streams;
-import io.intarsia.library.error.DamagedVersionException;
-import io.intarsia.remote.protocol.DamagedRemotelyException;
-import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
+import io.intarsia.remote.protocol.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -57,16 +52,9 @@ final class Failures {
       e.printStackTrace(new PrintWriter(trace));
       streams.err().print(Passwords.hidden(trace.toString()));
     }
-    return isDamage(e) ? ExitStatus.DAMAGE_FOUND : ExitStatus.FAILED;
-  }
-
-  private static boolean isDamage(Throwable e) {
-    return e instanceof DamagedVersionException
-        || e instanceof DamagedException
-        || e instanceof MissingChunkException
-        || e instanceof InvalidObjectException
-        || e instanceof DamagedRemotelyException
-        || e instanceof CatalogDamagedException;
+    return Failure.of(e).kind() == Failure.Kind.DAMAGED
+        ? ExitStatus.DAMAGE_FOUND
+        : ExitStatus.FAILED;
   }
 
   private static String message(Throwable e) {
@@ -78,7 +66,7 @@ final class Failures {
               + StoreOwner.remedy(Path.of(String.valueOf(denied.getFile())));
       case FileAlreadyExistsException exists -> exists.getFile() + ": already exists";
       case NotDirectoryException file -> file.getFile() + ": not a directory";
-      case FileSystemException other -> fileSystemMessage(other);
+      case FileSystemException other -> Failure.of(other).message();
       case InvalidPathException _ ->
           "'"
               + MessageLine.printable(String.valueOf(e.getMessage()))
@@ -97,10 +85,5 @@ final class Failures {
               + TRACE
               + "=1 for a stack trace, and please report this bug";
     };
-  }
-
-  private static String fileSystemMessage(FileSystemException e) {
-    String reason = e.getReason();
-    return e.getFile() + ": " + (reason == null ? e.getClass().getSimpleName() : reason);
   }
 }

@@ -50,10 +50,7 @@ final class CheckOutCommand extends LibraryCommand {
               .converters(Formats::toWrite)
               .completionCandidates(CheckOutRequest.formats()));
   private final Argument<String> disk =
-      option(
-          "--disk",
-          "DISK",
-          ChosenDisk::parse,
+      diskOption(
           "The disk to write: " + ChosenDisk.FORMS + ".",
           "Default: all disks; if there are several, they are written to FILE.0, FILE.1 and so on.");
   private final Argument<CompressOption> compress =

@@ -24,11 +24,7 @@ public class CloneCommand extends LibraryCommand {
           "The disk size, such as 20GiB. A clone can be larger than the version, but not"
               + " smaller. Default: the size of the version.");
   protected final Argument<String> disk =
-      option(
-          "--disk",
-          "DISK",
-          ChosenDisk::parse,
-          "The disk to clone if the version has several: " + ChosenDisk.FORMS + ".");
+      diskOption("The disk to clone if the version has several: " + ChosenDisk.FORMS + ".");
 
   protected CloneCommand(Intarsia program) {
     super(

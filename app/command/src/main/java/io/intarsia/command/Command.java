@@ -106,30 +106,18 @@ public abstract class Command implements Callable<Integer> {
   /** Declares a list of zero or more parameters. */
   protected final <T> Argument<List<T>> parameters(
       String label, ITypeConverter<T> reader, String... description) {
-    PositionalParamSpec.Builder builder =
-        nextParameter("0..*", label, description).index("0..*").type(List.class).converters(reader);
-    return new Argument<>(add(builder), List.of());
+    return words(nextParameter("0..*", label, description).converters(reader));
   }
 
   /** Declares a list of all remaining parameters, which may be empty. */
   protected final Argument<List<String>> optionalParameters(String label, String... description) {
-    PositionalParamSpec.Builder builder = nextParameter("0..*", label, description);
-    return new Argument<>(
-        add(builder.index(parameters - 1 + "..*").type(List.class).auxiliaryTypes(String.class)),
-        List.of());
+    return words(nextParameter("0..*", label, description).auxiliaryTypes(String.class));
   }
 
   /** Declares a list of all remaining parameters; at least one is required. */
   protected final Argument<List<String>> furtherParameters(String label, String... description) {
-    PositionalParamSpec.Builder builder = nextParameter("1..*", label, description);
-    return new Argument<>(
-        add(
-            builder
-                .index(parameters - 1 + "..*")
-                .required(true)
-                .type(List.class)
-                .auxiliaryTypes(String.class)),
-        List.of());
+    return words(
+        nextParameter("1..*", label, description).required(true).auxiliaryTypes(String.class));
   }
 
   private PositionalParamSpec.Builder nextParameter(
@@ -144,6 +132,11 @@ public abstract class Command implements Callable<Integer> {
 
   private <T> Argument<T> word(PositionalParamSpec.Builder parameter) {
     return new Argument<>(add(parameter), null);
+  }
+
+  /** Lets the parameter that was just begun take all remaining words. */
+  private <T> Argument<List<T>> words(PositionalParamSpec.Builder parameter) {
+    return new Argument<>(add(parameter.index(parameters - 1 + "..*").type(List.class)), List.of());
   }
 
   /** Declares an option without a value. */

@@ -4,9 +4,7 @@ import io.intarsia.command.terminal.Streams;
 import io.intarsia.remote.protocol.DamagedRemotelyException;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,10 +35,7 @@ public final class CommandDocuments {
     if (!command.getFirst().equals("cat") && !command.getFirst().equals("extract")) {
       words.addFirst(Command.JSON);
     }
-    PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
-    Intarsia program =
-        new Intarsia(
-            new Streams(InputStream.nullInputStream(), out, silent, false, false, Map.of()), given);
+    Intarsia program = new Intarsia(Streams.silent(out, Map.of()), given);
     String[] args = words.toArray(String[]::new);
     CommandLine line = LibraryCommands.ALL.line(program, args);
     line.setExpandAtFiles(false); // a request must never name a file on the server
@@ -81,23 +76,10 @@ public final class CommandDocuments {
   }
 
   public static CommandHelp help(String command) {
-    PrintStream silent = new PrintStream(OutputStream.nullOutputStream());
-    Streams none =
-        new Streams(
-            InputStream.nullInputStream(),
-            OutputStream.nullOutputStream(),
-            silent,
-            false,
-            false,
-            Map.of());
+    Intarsia program = new Intarsia(Streams.silent(OutputStream.nullOutputStream(), Map.of()));
+    CommandLine line = LibraryCommands.ALL.line(program, new String[] {command});
     CommandSpec spec =
-        Objects.requireNonNull(
-                LibraryCommands.ALL
-                    .line(new Intarsia(none), new String[] {command})
-                    .getSubcommands()
-                    .get(command),
-                command)
-            .getCommandSpec();
+        Objects.requireNonNull(line.getSubcommands().get(command), command).getCommandSpec();
     List<CommandHelp.Option> options = new ArrayList<>();
     for (OptionSpec option : spec.options()) {
       String name = option.longestName().replaceFirst("^--?", "");

@@ -8,7 +8,6 @@ import io.intarsia.library.reference.NearestName;
 import io.intarsia.store.StoreSettings;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.TypeConversionException;
 
 final class ConfigCommand extends LibraryCommand {
@@ -44,7 +43,7 @@ final class ConfigCommand extends LibraryCommand {
     Setting found = Setting.of(named);
     if (found == null) {
       String meant = NearestName.question(named, Setting.keys());
-      throw wrong(
+      throw program.wrongUsage(
           "unknown setting '"
               + named
               + "'"
@@ -55,13 +54,9 @@ final class ConfigCommand extends LibraryCommand {
       try {
         number = found.parse(value.get());
       } catch (TypeConversionException e) {
-        throw wrong(e.getMessage());
+        throw program.wrongUsage(String.valueOf(e.getMessage()));
       }
     }
-  }
-
-  private ParameterException wrong(@Nullable String message) {
-    return program.wrongUsage(String.valueOf(message));
   }
 
   @Override
@@ -91,7 +86,7 @@ final class ConfigCommand extends LibraryCommand {
     try {
       return library.changeSettings(settings -> changed.with(settings, number));
     } catch (IllegalArgumentException e) {
-      throw wrong(e.getMessage());
+      throw program.wrongUsage(String.valueOf(e.getMessage()));
     }
   }
 

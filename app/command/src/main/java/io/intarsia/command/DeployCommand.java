@@ -26,11 +26,7 @@ final class DeployCommand extends LibraryCommand {
               + " Where possible, data is copied from these local files instead of being"
               + " read from the store.");
   private final Argument<String> disk =
-      option(
-          "--disk",
-          "DISK",
-          ChosenDisk::parse,
-          "The disk to deploy if the version has several: " + ChosenDisk.FORMS + ".");
+      diskOption("The disk to deploy if the version has several: " + ChosenDisk.FORMS + ".");
 
   DeployCommand(Intarsia program) {
     super(

@@ -10,11 +10,7 @@ final class DigestCommand extends LibraryCommand {
   private final Argument<ImageReference> image = imageParameter();
 
   private final Argument<String> disk =
-      option(
-          "--disk",
-          "DISK",
-          ChosenDisk::parse,
-          "The disk to hash: " + ChosenDisk.FORMS + ". Default: 0.");
+      diskOption("The disk to hash: " + ChosenDisk.FORMS + ". Default: 0.");
 
   DigestCommand(Intarsia program) {
     super(

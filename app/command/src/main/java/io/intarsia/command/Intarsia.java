@@ -61,21 +61,14 @@ public final class Intarsia extends Command {
                       + " set, otherwise prompt.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
-  private final Argument<Boolean> json =
-      flag(
-          OptionSpec.builder(JSON)
-              .description("Print the result as JSON.")
-              .scopeType(ScopeType.INHERIT));
+  private final Argument<Boolean> json = globalFlag("Print the result as JSON.", JSON);
   private final Argument<Boolean> quiet =
-      flag(
-          OptionSpec.builder("-q", "--quiet")
-              .description("Suppress progress and success messages.")
-              .scopeType(ScopeType.INHERIT));
+      globalFlag("Suppress progress and success messages.", "-q", "--quiet");
   private final Argument<Boolean> verbose =
-      flag(
-          OptionSpec.builder("-v", "--verbose")
-              .description("Log the store location and each long-running step to standard error.")
-              .scopeType(ScopeType.INHERIT));
+      globalFlag(
+          "Log the store location and each long-running step to standard error.",
+          "-v",
+          "--verbose");
 
   private final Streams streams;
   private final Locator locator;
@@ -125,6 +118,10 @@ public final class Intarsia extends Command {
     this.given = given;
   }
 
+  private Argument<Boolean> globalFlag(String description, String... names) {
+    return flag(OptionSpec.builder(names).description(description).scopeType(ScopeType.INHERIT));
+  }
+
   @Override
   public Integer call() {
     throw wrongUsage("missing command");
@@ -171,20 +168,16 @@ public final class Intarsia extends Command {
   }
 
   /** Receives the progress and the warnings of a long operation. */
-  public Messages progress() {
-    return messages();
-  }
-
-  /** Removes the progress bar of work that failed. */
-  void endProgress() {
-    messages().clear();
-  }
-
-  private synchronized Messages messages() {
+  public synchronized Messages progress() {
     if (messages == null) {
       messages = newMessages();
     }
     return messages;
+  }
+
+  /** Removes the progress bar of work that failed. */
+  void endProgress() {
+    progress().clear();
   }
 
   private Messages newMessages() {
@@ -205,7 +198,7 @@ public final class Intarsia extends Command {
   }
 
   List<String> warnings() {
-    return messages().warnings();
+    return progress().warnings();
   }
 
   /** Whether success messages are suppressed. */
@@ -222,7 +215,7 @@ public final class Intarsia extends Command {
   void nameStore() {
     if (isVerbose()) {
       ServerAddress server = server();
-      messages().inform("using store " + (server == null ? storeDirectory() : server));
+      progress().inform("using store " + (server == null ? storeDirectory() : server));
     }
   }
 
@@ -235,7 +228,7 @@ public final class Intarsia extends Command {
   /** Prints an informational message, unless {@code -q} is given. */
   public void hint(String message) {
     if (!isQuiet()) {
-      messages().inform(message);
+      progress().inform(message);
     }
   }
 
@@ -248,7 +241,7 @@ public final class Intarsia extends Command {
 
   /** Prints a warning, even with {@code -q}, and adds it to the JSON document. */
   public void note(String message) {
-    messages().note(message);
+    progress().note(message);
   }
 
   /**

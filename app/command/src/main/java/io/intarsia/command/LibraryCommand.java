@@ -86,6 +86,10 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter("NAME", Converters::name, "The image name.");
   }
 
+  protected final Argument<String> diskOption(String... description) {
+    return option("--disk", "DISK", ChosenDisk::parse, description);
+  }
+
   protected final Argument<String> messageOption() {
     return option("--message", "TEXT", "A message to store with the version.");
   }

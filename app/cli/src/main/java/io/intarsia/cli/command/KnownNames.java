@@ -13,9 +13,7 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.live.LiveImage;
 import io.intarsia.live.LiveService;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,15 +96,7 @@ final class KnownNames {
   }
 
   private void run(Query query, List<String> names) {
-    OutputStream nowhere = OutputStream.nullOutputStream();
-    Streams silent =
-        new Streams(
-            InputStream.nullInputStream(),
-            nowhere,
-            new PrintStream(nowhere),
-            false,
-            false,
-            environment);
+    Streams silent = Streams.silent(OutputStream.nullOutputStream(), environment);
     List<String> words = new ArrayList<>(List.of("names"));
     words.addAll(storeOptions);
     String[] args = words.toArray(String[]::new);

@@ -3,6 +3,7 @@ package io.intarsia.cli.command;
 import io.intarsia.boot.login.Run;
 import io.intarsia.boot.login.RunRequest;
 import io.intarsia.boot.qemu.Launch.Forward;
+import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.terminal.Argument;
@@ -16,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.TypeConversionException;
 
 final class RunCommand extends VmCommand {
@@ -99,7 +99,7 @@ final class RunCommand extends VmCommand {
     Run run = new Run(library, request(), program::hint, program::note);
     if (dryRun.get()) {
       try (TextOutput text = text()) {
-        text.line(quoted(run.qemuCommand()));
+        text.line(ShellQuoting.of(run.qemuCommand()));
       }
       return ExitStatus.DONE;
     }
@@ -119,7 +119,7 @@ final class RunCommand extends VmCommand {
     return new RunRequest(
         image.get(),
         vmOptions(),
-        words.isEmpty() ? null : words.size() == 1 ? words.getFirst() : quoted(words),
+        words.isEmpty() ? null : words.size() == 1 ? words.getFirst() : ShellQuoting.of(words),
         console.get(),
         (network.get() || noNetwork.get()) ? network.get() : null,
         ports.get(),
@@ -127,13 +127,6 @@ final class RunCommand extends VmCommand {
         userData.isAbsent() ? null : read(userData.get()),
         timeout(),
         !remove.get());
-  }
-
-  private static String quoted(List<String> words) {
-    return words.stream()
-        .map(
-            word -> word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-        .collect(Collectors.joining(" "));
   }
 
   /** Drops a byte order mark, behind which cloud-init would not recognize its format. */

@@ -8,8 +8,6 @@ import io.intarsia.remote.download.Origin;
 import io.intarsia.remote.download.Source;
 import io.intarsia.remote.protocol.JsonText;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -34,11 +32,7 @@ record TrustedSources(Intarsia program) {
   void add(VersionSummary version, Origin origin, Source source) throws IOException {
     Path path = file(version, origin);
     Files.createDirectories(path.getParent());
-    try (AtomicFile file = new AtomicFile(path)) {
-      Channels.newOutputStream(file.channel())
-          .write(JsonText.of(source).getBytes(StandardCharsets.UTF_8));
-      file.finish();
-    }
+    AtomicFile.write(path, JsonText.of(source));
   }
 
   /**

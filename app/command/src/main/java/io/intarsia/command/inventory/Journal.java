@@ -4,7 +4,6 @@ import io.intarsia.command.terminal.AtomicFile;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -40,11 +39,8 @@ final class Journal {
       }
     }
     lines.keySet().retainAll(kept);
-    try (AtomicFile shorter = new AtomicFile(file)) {
-      String text = lines.values().stream().map(line -> line + "\n").collect(Collectors.joining());
-      Channels.newOutputStream(shorter.channel()).write(text.getBytes(StandardCharsets.US_ASCII));
-      shorter.finish();
-    }
+    AtomicFile.write(
+        file, lines.values().stream().map(line -> line + "\n").collect(Collectors.joining()));
   }
 
   private List<String> read() throws IOException {

@@ -118,90 +118,50 @@ public enum Setting {
   }
 
   private enum Unit {
-    NUMBER {
-      @Override
-      String text(long value) {
-        return Long.toString(value);
-      }
-
-      @Override
-      long parse(String text) {
-        return number(text, text);
-      }
-    },
-    SIZE {
-      @Override
-      String text(long value) {
-        boolean mib = value % (1 << 20) == 0;
-        boolean kib = value % (1 << 10) == 0;
-        return mib ? (value >> 20) + "MiB" : kib ? (value >> 10) + "KiB" : Long.toString(value);
-      }
-
-      @Override
-      long parse(String text) {
-        return Sizes.parse(text);
-      }
-    },
-    PERCENT {
-      @Override
-      String text(long value) {
-        return value + "%";
-      }
-
-      @Override
-      long parse(String text) {
-        return number(text.endsWith("%") ? text.substring(0, text.length() - 1) : text, text);
-      }
-    },
-    ON_OFF {
-      @Override
-      String text(long value) {
-        return value == 0 ? "off" : "on";
-      }
-
-      @Override
-      long parse(String text) {
-        return switch (text) {
-          case "on" -> 1;
-          case "off" -> 0;
-          default ->
-              throw new TypeConversionException("invalid value '" + text + "': expected on or off");
-        };
-      }
-    },
-    ACCESS {
-      @Override
-      String text(long value) {
-        return ACCESS_NAMES.get((int) value);
-      }
-
-      @Override
-      long parse(String text) {
-        int value = ACCESS_NAMES.indexOf(text);
-        if (value < 0) {
-          throw new TypeConversionException(
-              "invalid value '" + text + "': expected none, read or write");
-        }
-        return value;
-      }
-    },
-    PERCENT_OR_OFF {
-      @Override
-      String text(long value) {
-        return value == 0 ? "off" : PERCENT.text(value);
-      }
-
-      @Override
-      long parse(String text) {
-        return text.equals("off") ? 0 : PERCENT.parse(text);
-      }
-    };
+    NUMBER,
+    SIZE,
+    PERCENT,
+    ON_OFF,
+    ACCESS,
+    PERCENT_OR_OFF;
 
     private static final List<String> ACCESS_NAMES = List.of("none", "read", "write");
 
-    abstract String text(long value);
+    String text(long value) {
+      return switch (this) {
+        case NUMBER -> Long.toString(value);
+        case SIZE -> size(value);
+        case PERCENT -> value + "%";
+        case ON_OFF -> value == 0 ? "off" : "on";
+        case ACCESS -> ACCESS_NAMES.get((int) value);
+        case PERCENT_OR_OFF -> value == 0 ? "off" : PERCENT.text(value);
+      };
+    }
 
-    abstract long parse(String text);
+    long parse(String text) {
+      return switch (this) {
+        case NUMBER -> number(text, text);
+        case SIZE -> Sizes.parse(text);
+        case PERCENT ->
+            number(text.endsWith("%") ? text.substring(0, text.length() - 1) : text, text);
+        case ON_OFF -> choice(text, List.of("off", "on"), "on or off");
+        case ACCESS -> choice(text, ACCESS_NAMES, "none, read or write");
+        case PERCENT_OR_OFF -> text.equals("off") ? 0 : PERCENT.parse(text);
+      };
+    }
+
+    private static String size(long value) {
+      boolean mib = value % (1 << 20) == 0;
+      boolean kib = value % (1 << 10) == 0;
+      return mib ? (value >> 20) + "MiB" : kib ? (value >> 10) + "KiB" : Long.toString(value);
+    }
+
+    private static long choice(String text, List<String> names, String expected) {
+      if (!names.contains(text)) {
+        throw new TypeConversionException("invalid value '" + text + "': expected " + expected);
+      }
+      return names.indexOf(text);
+    }
 
     private static long number(String digits, String text) {
       try {

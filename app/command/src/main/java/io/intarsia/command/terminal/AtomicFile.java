@@ -2,7 +2,9 @@ package io.intarsia.command.terminal;
 
 import io.intarsia.library.checkout.OutputGuard;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,6 +31,14 @@ public final class AtomicFile implements AutoCloseable {
   /** Whether a name is that of a temporary file. */
   public static boolean isUnfinished(String name) {
     return name.startsWith(PREFIX) && name.endsWith(SUFFIX);
+  }
+
+  /** Replaces a file with a text. */
+  public static void write(Path file, String text) throws IOException {
+    try (AtomicFile next = new AtomicFile(file)) {
+      Channels.newOutputStream(next.channel).write(text.getBytes(StandardCharsets.UTF_8));
+      next.finish();
+    }
   }
 
   public FileChannel channel() {

@@ -36,6 +36,12 @@ public record Streams(
         System.getenv());
   }
 
+  /** Streams without input or a terminal, which discard all messages. */
+  public static Streams silent(OutputStream out, Map<String, String> environment) {
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream());
+    return new Streams(InputStream.nullInputStream(), out, nowhere, false, false, environment);
+  }
+
   private static boolean isTerminal(int descriptor) {
     try {
       String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();

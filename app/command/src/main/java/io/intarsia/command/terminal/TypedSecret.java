@@ -1,10 +1,8 @@
 package io.intarsia.command.terminal;
 
 import io.intarsia.bytes.WrittenText;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.util.Optional;
 
 /** Reads a secret from a prompt without echo, or from standard input. */
 public final class TypedSecret {
@@ -14,11 +12,7 @@ public final class TypedSecret {
 
   /** Prompts on a terminal; otherwise reads the first line of standard input. */
   public static String ask(String prompt, Streams streams) throws IOException {
-    char[] typed =
-        Optional.ofNullable(System.console())
-            .filter(Console::isTerminal)
-            .map(console -> console.readPassword("%s", prompt))
-            .orElse(null);
+    char[] typed = KeyInput.ask(prompt);
     if (typed != null) {
       return new String(typed);
     }

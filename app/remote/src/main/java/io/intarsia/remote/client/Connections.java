@@ -10,7 +10,6 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
@@ -51,11 +50,12 @@ final class Connections implements AutoCloseable {
   private final ServerAccess access;
   private final Deque<Connection> idle = new ArrayDeque<>();
   private final @Nullable SshLogin ssh;
-  private @Nullable Trust trust;
+  private final Trust trust;
   private volatile @Nullable Boolean supportsResumableCalls;
 
   Connections(ServerAccess access) {
     this.access = access;
+    this.trust = new Trust(access.authorities());
     SshAddress far = access.address().ssh();
     this.ssh = far == null ? null : new SshLogin(far, access.sshCommand());
   }
@@ -205,9 +205,8 @@ final class Connections implements AutoCloseable {
     }
     SSLSocket secured =
         (SSLSocket)
-            trust()
-                .context()
-                .getSocketFactory()
+            trust
+                .sockets()
                 .createSocket(socket, access.address().host(), access.address().port(), true);
     SSLParameters parameters = secured.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -251,21 +250,12 @@ final class Connections implements AutoCloseable {
     }
   }
 
-  private synchronized Trust trust() throws IOException {
-    Trust read = trust;
-    if (read == null) {
-      read = Trust.of(access.authorities());
-      trust = read;
-    }
-    return read;
-  }
-
   private static String reason(@Nullable IOException e) {
     return switch (e) {
       case null -> "the host has no IP address";
       case SocketTimeoutException _ -> "connection timed out";
       case ConnectException _ -> "connection refused";
-      case SocketException _ -> String.valueOf(e.getMessage());
+
       default -> String.valueOf(e.getMessage());
     };
   }

@@ -28,10 +28,12 @@ public final class OutwardConnections {
   }
 
   private final Map<String, String> environment;
-  private @Nullable Trust trust;
+  private final Trust trust;
 
   public OutwardConnections(Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
+    String file = environment.getOrDefault("SSL_CERT_FILE", "");
+    this.trust = new Trust(file.isEmpty() ? null : Path.of(file));
   }
 
   /** Prepares a connection with a 10 s timeout that does not follow redirects. */
@@ -58,7 +60,7 @@ public final class OutwardConnections {
 
   /** A TLS socket factory with the same trusted CAs, for protocols other than HTTP. */
   public SSLSocketFactory tls() throws IOException {
-    return trust().context().getSocketFactory();
+    return trust.sockets();
   }
 
   private static Authenticator login(String login) {
@@ -72,16 +74,6 @@ public final class OutwardConnections {
             : null;
       }
     };
-  }
-
-  private synchronized Trust trust() throws IOException {
-    Trust read = trust;
-    if (read == null) {
-      String file = environment.getOrDefault("SSL_CERT_FILE", "");
-      read = Trust.of(file.isEmpty() ? null : Path.of(file));
-      trust = read;
-    }
-    return read;
   }
 
   /** Explains a connection failure and how to fix it. */

@@ -33,6 +33,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The operations of a remote library that use local files, with the local user's permissions. Each
@@ -41,15 +42,15 @@ import java.util.Objects;
  */
 final class OwnFiles {
   private final RemoteLibrary library;
-  private final Damages damages;
+  private final Set<String> damages;
 
-  OwnFiles(RemoteLibrary library, Damages damages) {
+  OwnFiles(RemoteLibrary library, Set<String> damages) {
     this.library = library;
     this.damages = damages;
   }
 
   List<String> damages() {
-    return damages.all();
+    return List.copyOf(damages);
   }
 
   /**

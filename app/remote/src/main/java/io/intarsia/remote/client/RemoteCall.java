@@ -26,6 +26,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class RemoteCall {
   private final Connections connections;
   private final Operation operation;
   private final @Nullable Object[] arguments;
-  private final Damages damages;
+  private final Set<String> damages;
   private final List<@Nullable Object> sent = new ArrayList<>();
   private Progress progress = Progress.none();
   private OutputStream output = OutputStream.nullOutputStream();
@@ -50,7 +51,10 @@ final class RemoteCall {
   private @Nullable Method visit;
 
   RemoteCall(
-      Connections connections, Operation operation, @Nullable Object[] arguments, Damages damages) {
+      Connections connections,
+      Operation operation,
+      @Nullable Object[] arguments,
+      Set<String> damages) {
     this.connections = connections;
     this.operation = operation;
     this.arguments = arguments;
@@ -160,7 +164,7 @@ final class RemoteCall {
         case Failure.MESSAGE -> throw failure(exchange);
         case Operation.DAMAGES -> {
           MetDamage met = (MetDamage) Objects.requireNonNull(wire.value(MetDamage.class));
-          damages.add(met);
+          damages.addAll(met.messages());
           met.warnings().forEach(progress::note);
         }
         case Operation.ITEM -> item(wire);

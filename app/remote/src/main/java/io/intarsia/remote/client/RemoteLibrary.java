@@ -2,8 +2,6 @@ package io.intarsia.remote.client;
 
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.library.Library;
-import io.intarsia.library.backup.BackupRecords;
-import io.intarsia.library.cache.Contents;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.GivenMachine;
 import io.intarsia.library.error.LibraryException;
@@ -12,7 +10,6 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceService;
-import io.intarsia.library.transfer.Transfer;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
@@ -30,8 +27,11 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +39,18 @@ import org.jspecify.annotations.Nullable;
  * local files are in {@link OwnFiles}. All other methods fail with an explanation.
  */
 public final class RemoteLibrary implements InvocationHandler {
+  /** The interfaces that a method can return, whose own methods are also called remotely. */
+  private static final Set<Class<?>> SERVICES =
+      Operations.all().stream()
+          .map(Operation::service)
+          .filter(service -> service != Library.class)
+          .collect(Collectors.toUnmodifiableSet());
+
   private final Connections connections;
   private final OwnFiles own;
-  private final Damages damages = new Damages();
+
+  /** Store damage that the server reported working around during calls. */
+  private final Set<String> damages = Collections.synchronizedSet(new LinkedHashSet<>());
 
   private RemoteLibrary(ServerAccess access) {
     this.connections = new Connections(access);
@@ -90,20 +99,7 @@ public final class RemoteLibrary implements InvocationHandler {
     if (method.getDeclaringClass() == Object.class) {
       return method.invoke(this, arguments);
     }
-    if (method.getDeclaringClass() == LiveService.Provider.class) {
-      return service(LiveService.class);
-    }
-    if (method.getDeclaringClass() == AccountService.Provider.class) {
-      return service(AccountService.class);
-    }
-    if (Set.of(
-            Transfer.class,
-            Contents.class,
-            BackupRecords.class,
-            SpaceService.class,
-            PublishService.class,
-            RecoveryService.class)
-        .contains(method.getReturnType())) {
+    if (SERVICES.contains(method.getReturnType())) {
       return service(method.getReturnType());
     }
     if (method.getName().equals("close")) {
@@ -112,7 +108,11 @@ public final class RemoteLibrary implements InvocationHandler {
     }
     Method here = here(method);
     if (here != null) {
-      return unwrapped(() -> here.invoke(own, arguments));
+      try {
+        return here.invoke(own, arguments);
+      } catch (InvocationTargetException e) {
+        throw e.getCause() == null ? e : e.getCause();
+      }
     }
     Operation operation = Operations.of(method);
     if (operation != null) {
@@ -215,17 +215,5 @@ public final class RemoteLibrary implements InvocationHandler {
       throw refusal;
     }
     throw new UncheckedIOException(refusal);
-  }
-
-  private interface Invocation {
-    @Nullable Object run() throws IllegalAccessException, InvocationTargetException;
-  }
-
-  private static @Nullable Object unwrapped(Invocation invocation) throws Throwable {
-    try {
-      return invocation.run();
-    } catch (InvocationTargetException e) {
-      throw e.getCause() == null ? e : e.getCause();
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.intarsia.remote.protocol.Wire;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.HttpURLConnection;
 import java.net.SocketException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,13 +23,7 @@ import org.jspecify.annotations.Nullable;
 record ResponseHead(int status, Map<String, String> headers) {
   private static final int MAX_LINE = 1 << 14;
   private static final int MAX_LINES = 200;
-  private static final int NOT_FOUND = 404;
-  private static final int TOO_SLOW = 408;
-  private static final int TOO_LARGE = 413;
   private static final int TOO_MANY = 429;
-  private static final int BAD_GATEWAY = 502;
-  private static final int UNAVAILABLE = 503;
-  private static final int GATEWAY_TIMEOUT = 504;
   private static final int MAX_WAIT_SECONDS = 3600;
 
   static ResponseHead read(InputStream in, ServerAddress address) throws IOException {
@@ -95,33 +90,34 @@ record ResponseHead(int status, Map<String, String> headers) {
     String location = headers.get("location");
     String code = " (HTTP " + status + ")";
     throw switch (status) {
-      case TOO_MANY, UNAVAILABLE ->
+      case TOO_MANY, HttpURLConnection.HTTP_UNAVAILABLE ->
           TransientException.busy("the server at " + address + " is busy" + code, retryAfter());
-      case BAD_GATEWAY ->
+      case HttpURLConnection.HTTP_BAD_GATEWAY ->
           TransientException.unreachable(
               address, "the server behind the proxy is not responding" + code, null);
-      case GATEWAY_TIMEOUT ->
+      case HttpURLConnection.HTTP_GATEWAY_TIMEOUT ->
           TransientException.unreachable(
               address,
               "the proxy timed out waiting for the server"
                   + code
                   + "; its timeout may be too short (proxy_read_timeout in nginx)",
               null);
-      case NOT_FOUND -> // a server responds to an unknown operation with a web page
+      case HttpURLConnection
+              .HTTP_NOT_FOUND -> // a server responds to an unknown operation with a web page
           new LibraryException(
               "the server at "
                   + address
                   + " does not support this call"
                   + code
                   + ": upgrade the server if it is older than this client, otherwise check the URL");
-      case TOO_LARGE ->
+      case HttpURLConnection.HTTP_ENTITY_TOO_LARGE ->
           new LibraryException(
               "a proxy at "
                   + address
                   + " rejected the request as too large"
                   + code
                   + ": raise its limit to 8 MB (client_max_body_size in nginx)");
-      case TOO_SLOW ->
+      case HttpURLConnection.HTTP_CLIENT_TIMEOUT ->
           new LibraryException(
               "a proxy at "
                   + address
@@ -155,7 +151,7 @@ record ResponseHead(int status, Map<String, String> headers) {
   }
 
   boolean isBusy() {
-    return status == TOO_MANY || status == UNAVAILABLE;
+    return status == TOO_MANY || status == HttpURLConnection.HTTP_UNAVAILABLE;
   }
 
   /** The Retry-After value in seconds; 0 if it is absent or not a number. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketException;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,8 @@ final class ResumableExchange implements Exchange {
   static boolean isSupportedBy(Connections connections) throws IOException {
     if (connections.supportsResumableCalls() == null) {
       Operation any = Objects.requireNonNull(Operations.named("chunk-size"));
-      Retries.whileBusy(() -> new RemoteCall(connections, any, new Object[0], new Damages()).run());
+      Retries.whileBusy(
+          () -> new RemoteCall(connections, any, new Object[0], new HashSet<>()).run());
     }
     return Boolean.TRUE.equals(connections.supportsResumableCalls());
   }

@@ -9,20 +9,27 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The trusted CAs: from a given file, else from the system, else from the JDK.
- *
- * @param context verifies servers against them
- */
-record Trust(SSLContext context) {
+/** The trusted CAs: from a given file, else from the system, else from the JDK. */
+final class Trust {
+  private final @Nullable Path authorities;
+  private @Nullable SSLContext context;
 
-  static Trust of(@Nullable Path authorities) throws LibraryException {
+  Trust(@Nullable Path authorities) {
+    this.authorities = authorities;
+  }
+
+  /** Creates sockets that verify servers against the CAs, which are read on first use. */
+  synchronized SSLSocketFactory sockets() throws LibraryException {
     try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, TrustedCertificates.of(authorities), null);
-      return new Trust(context);
+      if (context == null) {
+        SSLContext created = SSLContext.getInstance("TLS");
+        created.init(null, TrustedCertificates.of(authorities), null);
+        context = created;
+      }
+      return context.getSocketFactory();
     } catch (IOException | GeneralSecurityException e) {
       throw new LibraryException(String.valueOf(e.getMessage()), e);
     }

@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.library.checkin.GivenImage;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.Arrays;
@@ -27,8 +28,7 @@ public final class ReadFiles {
     if (file == null) {
       return GivenImage.ofStream(new Stream());
     }
-    return new GivenImage(
-        null, new File(file, () -> {}), new Below(file.id()), this::requireUnchanged);
+    return new GivenImage(null, new File(file, () -> {}), below(file.id()), this::requireUnchanged);
   }
 
   /**
@@ -36,14 +36,8 @@ public final class ReadFiles {
    *
    * @param connection closed when the disk is closed
    */
-  public ByteSource disk(Connection connection) throws IOException {
+  public ByteSource disk(Closeable connection) throws IOException {
     return new File(Objects.requireNonNull(described()), connection);
-  }
-
-  /** The connection that a disk was opened through. */
-  @FunctionalInterface
-  public interface Connection {
-    void close() throws IOException;
   }
 
   private HeldFiles.@Nullable Described described() throws IOException {
@@ -104,26 +98,19 @@ public final class ReadFiles {
   }
 
   /** Opens an image's backing files, if the peer allows it. */
-  private final class Below implements BackingFiles {
-    private final int id;
-
-    Below(int id) {
-      this.id = id;
-    }
-
-    @Override
-    public Backing open(String name) throws IOException {
-      HeldFiles.Described file = ReadFiles.this.open(id, name);
-      return new Backing(new File(file, () -> {}), new Below(file.id()));
-    }
+  private BackingFiles below(int id) {
+    return name -> {
+      HeldFiles.Described file = open(id, name);
+      return new BackingFiles.Backing(new File(file, () -> {}), below(file.id()));
+    };
   }
 
   private final class File extends AbstractSource {
     private final HeldFiles.Described file;
-    private final Connection connection;
+    private final Closeable connection;
     private volatile Extents last = Extents.NONE;
 
-    File(HeldFiles.Described file, Connection connection) {
+    File(HeldFiles.Described file, Closeable connection) {
       super(file.description(), file.size());
       this.file = file;
       this.connection = connection;

@@ -18,65 +18,65 @@ import java.io.IOException;
 /** Endpoints that return disks, files and pictures as bytes. */
 final class ByteEndpoints {
   static final Endpoint DISK =
-      new ByteEndpoint(
+      Endpoint.of(
           Description.of(
               "Downloads a disk in raw format, or a byte range of it. Specify the disk as 0, d1 or vdb.",
-              null)) {
-        @Override
-        void run(ApiRequest request, Library library) throws IOException {
-          String name = request.part("disk");
-          if (!DiskNames.isValid(name)) {
-            throw new MalformedMessageException(
-                "invalid disk '" + name + "': expected a number, or a name such as d1 or vdb");
-          }
-          VersionDetails version = details(request, library);
-          String id = version.summary().id();
-          try (ByteSource disk = library.openDisk(id, version.diskNumber(name))) {
-            ByteAnswer.send(request.response(), disk, id, ByteAnswer.BINARY);
-          }
-        }
-      };
+              null),
+          request -> request.enter(false, (library, _) -> disk(request, library)));
 
   static final Endpoint CONTENT =
-      new ByteEndpoint(
-          Description.of("Downloads a file from a version, or a byte range of it.", null)) {
-        @Override
-        void run(ApiRequest request, Library library) throws IOException {
-          VersionSummary version = details(request, library).summary();
-          PathReference path =
-              PathReference.parse(
-                  NameBytes.encode(
-                      version.image() + "@" + version.version() + ":/" + request.part("path")));
-          try (OpenTrees trees = library.openTrees();
-              ByteSource file = trees.open(path)) {
-            ByteAnswer.send(request.response(), file, version.id(), ByteAnswer.BINARY);
-          }
-        }
-      };
+      Endpoint.of(
+          Description.of("Downloads a file from a version, or a byte range of it.", null),
+          request -> request.enter(false, (library, _) -> content(request, library)));
 
   static final Endpoint PICTURE =
-      new ByteEndpoint(
+      Endpoint.of(
           Description.of(
                   "Reconstructs a picture from samples without access to the original, like 'picture"
                       + " solve'.",
                   null)
-              .taking("The output of 'picture sense'.")) {
-        @Override
-        public void answer(ApiRequest request) throws IOException {
-          request.answer().type("application/octet-stream");
-          request.enter(
-              true,
-              (_, _) -> {
-                try {
-                  Solver.solve(request.body(), request.answer());
-                } catch (PictureException e) {
-                  throw new MalformedMessageException(String.valueOf(e.getMessage()), e);
-                }
-              });
-        }
-      };
+              .taking("The output of 'picture sense'."),
+          ByteEndpoints::picture);
 
   private ByteEndpoints() {}
+
+  private static void disk(ApiRequest request, Library library) throws IOException {
+    String name = request.part("disk");
+    if (!DiskNames.isValid(name)) {
+      throw new MalformedMessageException(
+          "invalid disk '" + name + "': expected a number, or a name such as d1 or vdb");
+    }
+    VersionDetails version = details(request, library);
+    String id = version.summary().id();
+    try (ByteSource disk = library.openDisk(id, version.diskNumber(name))) {
+      ByteAnswer.send(request.response(), disk, id, ByteAnswer.BINARY);
+    }
+  }
+
+  private static void content(ApiRequest request, Library library) throws IOException {
+    VersionSummary version = details(request, library).summary();
+    PathReference path =
+        PathReference.parse(
+            NameBytes.encode(
+                version.image() + "@" + version.version() + ":/" + request.part("path")));
+    try (OpenTrees trees = library.openTrees();
+        ByteSource file = trees.open(path)) {
+      ByteAnswer.send(request.response(), file, version.id(), ByteAnswer.BINARY);
+    }
+  }
+
+  private static void picture(ApiRequest request) throws IOException {
+    request.answer().type("application/octet-stream");
+    request.enter(
+        true,
+        (_, _) -> {
+          try {
+            Solver.solve(request.body(), request.answer());
+          } catch (PictureException e) {
+            throw new MalformedMessageException(String.valueOf(e.getMessage()), e);
+          }
+        });
+  }
 
   /** Resolves the version. Its ID, not its name, identifies the content. */
   private static VersionDetails details(ApiRequest request, Library library) throws IOException {
@@ -89,26 +89,6 @@ final class ByteEndpoints {
       throw e.getClass() == LibraryException.class && !version.matches("\\d+")
           ? new MalformedMessageException(String.valueOf(e.getMessage()))
           : e;
-    }
-  }
-
-  private abstract static class ByteEndpoint implements Endpoint {
-    private final Description description;
-
-    ByteEndpoint(Description description) {
-      this.description = description;
-    }
-
-    @Override
-    public void answer(ApiRequest request) throws IOException {
-      request.enter(false, (library, _) -> run(request, library));
-    }
-
-    void run(ApiRequest request, Library library) throws IOException {}
-
-    @Override
-    public Description describe() {
-      return description;
     }
   }
 }

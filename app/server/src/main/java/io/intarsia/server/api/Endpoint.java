@@ -7,4 +7,23 @@ interface Endpoint {
 
   /** Describes the route for the OpenAPI document. */
   Description describe();
+
+  @FunctionalInterface
+  interface Action {
+    void run(ApiRequest request) throws IOException;
+  }
+
+  static Endpoint of(Description description, Action action) {
+    return new Endpoint() {
+      @Override
+      public void answer(ApiRequest request) throws IOException {
+        action.run(request);
+      }
+
+      @Override
+      public Description describe() {
+        return description;
+      }
+    };
+  }
 }

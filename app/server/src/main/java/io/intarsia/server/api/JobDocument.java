@@ -5,16 +5,17 @@ import io.intarsia.server.job.JobLine;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 final class JobDocument {
-  static final JsonFactory JSON = new JsonFactory();
+  private static final JsonFactory JSON = new JsonFactory();
 
   private JobDocument() {}
 
@@ -24,22 +25,16 @@ final class JobDocument {
    * @param result its JSON document, or null
    */
   static String of(Job job, @Nullable String result) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-      write(json, job, result);
-    }
-    return text.toString();
+    return text(json -> write(json, job, result));
   }
 
   /** Several jobs, without their results. */
   static String of(List<Job> jobs) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+    return text(json -> {
       json.writeStartArray();
       jobs.forEach(job -> write(json, job, null));
       json.writeEndArray();
-    }
-    return text.toString();
+    });
   }
 
   private static void write(JsonGenerator json, Job job, @Nullable String result) {
@@ -50,8 +45,8 @@ final class JobDocument {
     json.writeStringProperty("owner", job.owner());
     json.writeStringProperty("state", job.state().name().toLowerCase(Locale.ROOT));
     json.writeStringProperty("created", job.created().toString());
-    json.writeStringProperty("started", text(job.started()));
-    json.writeStringProperty("finished", text(job.finished()));
+    json.writeStringProperty("started", Objects.toString(job.started(), null));
+    json.writeStringProperty("finished", Objects.toString(job.finished(), null));
     json.writeStringProperty("step", job.step());
     json.writeNumberProperty("doneBytes", job.doneBytes());
     if (job.totalBytes() < 0) {
@@ -68,8 +63,7 @@ final class JobDocument {
   }
 
   static String ofLines(List<JobLine> lines) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+    return text(json -> {
       json.writeStartArray();
       for (JobLine line : lines) {
         json.writeStartObject();
@@ -79,12 +73,15 @@ final class JobDocument {
         json.writeEndObject();
       }
       json.writeEndArray();
-    }
-    return text.toString();
+    });
   }
 
-  private static @Nullable String text(@Nullable Instant time) {
-    return time == null ? null : time.toString();
+  static String text(Consumer<JsonGenerator> document) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
+      document.accept(json);
+    }
+    return text.toString();
   }
 
   static void send(ApiRequest request, int status, String document) throws IOException {

@@ -9,15 +9,14 @@ final class JobEndpoints {
       of(
           Description.of(
               "Lists your jobs, newest first. Administrators see all jobs.", "answer.jobs"),
-          (jobs, user, request) -> JobDocument.send(request, 200, JobDocument.of(jobs.list(user))));
+          (jobs, user, request) -> JobDocument.of(jobs.list(user)));
 
   static final Endpoint SHOW =
       of(
           Description.of("Shows a job, including its result once it has finished.", "answer.job"),
           (jobs, user, request) -> {
             String id = request.part("job");
-            JobDocument.send(
-                request, 200, JobDocument.of(jobs.find(user, id), jobs.result(user, id)));
+            return JobDocument.of(jobs.find(user, id), jobs.result(user, id));
           });
 
   static final Endpoint LOG =
@@ -27,8 +26,7 @@ final class JobEndpoints {
           (jobs, user, request) -> {
             String from = request.query("from");
             long first = from == null ? 0 : ApiRequest.number(from, "from");
-            JobDocument.send(
-                request, 200, JobDocument.ofLines(jobs.lines(user, request.part("job"), first)));
+            return JobDocument.ofLines(jobs.lines(user, request.part("job"), first));
           });
 
   static final Endpoint CANCEL =
@@ -37,26 +35,24 @@ final class JobEndpoints {
           (jobs, user, request) -> {
             String id = request.part("job");
             jobs.cancel(user, id);
-            JobDocument.send(request, 200, JobDocument.of(jobs.find(user, id), null));
+            return JobDocument.of(jobs.find(user, id), null);
           });
 
   private JobEndpoints() {}
 
   private interface Action {
-    void run(Jobs jobs, Principal user, ApiRequest request) throws IOException;
+    /** Returns the JSON document to send. */
+    String run(Jobs jobs, Principal user, ApiRequest request) throws IOException;
   }
 
   private static Endpoint of(Description description, Action action) {
-    return new Endpoint() {
-      @Override
-      public void answer(ApiRequest request) throws IOException {
-        request.enter(false, (_, user) -> action.run(request.services().jobs(), user, request));
-      }
-
-      @Override
-      public Description describe() {
-        return description;
-      }
-    };
+    return Endpoint.of(
+        description,
+        request ->
+            request.enter(
+                false,
+                (_, user) ->
+                    JobDocument.send(
+                        request, 200, action.run(request.services().jobs(), user, request))));
   }
 }

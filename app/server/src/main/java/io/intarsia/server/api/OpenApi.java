@@ -4,30 +4,31 @@ import io.intarsia.command.CommandHelp;
 import io.intarsia.server.user.OwnAddress;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
 
 record OpenApi(JsonGenerator json) {
+  static final Endpoint ENDPOINT =
+      Endpoint.of(
+          Description.of("Describes this API in OpenAPI 3.1 format.", null),
+          request -> request.enter(false, (_, _) -> JobDocument.send(request, 200, document())));
+
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
   private static final String ERROR = "answer.error";
 
   static String document() throws IOException {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = JobDocument.JSON.createGenerator(ObjectWriteContext.empty(), text)) {
-      new OpenApi(json).write();
-    }
-    return text.toString();
+    String schemas = schemas();
+    return JobDocument.text(json -> new OpenApi(json).write(schemas));
   }
 
-  private void write() throws IOException {
+  private void write(String schemas) {
     json.writeStartObject();
     json.writeStringProperty("openapi", "3.1.0");
     json.writeObjectPropertyStart("info");
@@ -53,7 +54,7 @@ record OpenApi(JsonGenerator json) {
     json.writeEndObject();
     json.writeObjectPropertyStart("components");
     json.writeName("schemas");
-    json.writeRawValue(schemas());
+    json.writeRawValue(schemas);
     json.writeName("securitySchemes");
     json.writeRawValue("{\"token\":{\"type\":\"http\",\"scheme\":\"bearer\"}}");
     json.writeEndObject();
@@ -75,7 +76,7 @@ record OpenApi(JsonGenerator json) {
 
   private void operation(Route route) {
     Description description = route.endpoint().describe();
-    json.writeObjectPropertyStart(route.method().toLowerCase(java.util.Locale.ROOT));
+    json.writeObjectPropertyStart(route.method().toLowerCase(Locale.ROOT));
     json.writeStringProperty("summary", description.summary());
     json.writeArrayPropertyStart("parameters");
     List<String> taken = new ArrayList<>();

@@ -11,7 +11,7 @@ final class Routes {
 
   static final List<Route> ALL =
       List.of(
-          Route.of("GET", "openapi.json", new OpenApiEndpoint()),
+          Route.of("GET", "openapi.json", OpenApi.ENDPOINT),
           Route.of("GET", "images", "list", "label"),
           Route.of("GET", "removed", "list --removed"),
           Route.of("GET", "outdated", "outdated"),

@@ -20,76 +20,68 @@ final class UploadEndpoints {
   private static final String PATCH_TYPE = "application/offset+octet-stream";
 
   static final Endpoint OPTIONS =
-      new UploadEndpoint(
+      Endpoint.of(
           Description.of("Reports the supported tus protocol version and extensions.", null)
-              .answering(204)) {
-        @Override
-        public void answer(ApiRequest request) {
-          request.response().setStatus(204);
-          request
-              .response()
-              .getHeaders()
-              .put(RESUMABLE, VERSION)
-              .put("Tus-Version", VERSION)
-              .put("Tus-Extension", "creation,expiration,termination");
-        }
-      };
+              .answering(204),
+          request -> {
+            request.response().setStatus(204);
+            request
+                .response()
+                .getHeaders()
+                .put(RESUMABLE, VERSION)
+                .put("Tus-Version", VERSION)
+                .put("Tus-Extension", "creation,expiration,termination");
+          });
 
   static final Endpoint CREATE =
-      new UploadEndpoint(
+      of(
           Description.of("Creates an upload of the size given in the " + LENGTH + " header.", null)
-              .answering(201)) {
-        @Override
-        void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
-          String metadata = request.header(METADATA);
-          if (metadata != null && metadata.length() > Uploads.MAX_METADATA) {
-            throw new MalformedMessageException(METADATA + " is too large");
-          }
-          long length = ApiRequest.number(request.header(LENGTH), LENGTH);
-          Upload made = uploads.create(user, length, metadata == null ? "" : metadata);
-          tell(request, made, 201).put("Location", OwnAddress.path("/api/uploads/" + made.id()));
-        }
-      };
+              .answering(201),
+          (request, uploads, user) -> {
+            String metadata = request.header(METADATA);
+            if (metadata != null && metadata.length() > Uploads.MAX_METADATA) {
+              throw new MalformedMessageException(METADATA + " is too large");
+            }
+            long length = ApiRequest.number(request.header(LENGTH), LENGTH);
+            Upload made = uploads.create(user, length, metadata == null ? "" : metadata);
+            tell(request, made, 201).put("Location", OwnAddress.path("/api/uploads/" + made.id()));
+          });
 
   static final Endpoint FIND =
-      new UploadEndpoint(
+      of(
           Description.of(
-              "Returns the number of bytes received so far in the " + OFFSET + " header.", null)) {
-        @Override
-        void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
-          Upload found = uploads.find(user, request.part("upload"));
-          HttpFields.Mutable headers = tell(request, found, 200).put("Cache-Control", "no-store");
-          headers.put(LENGTH, found.length());
-          if (!found.metadata().isEmpty()) {
-            headers.put(METADATA, found.metadata());
-          }
-        }
-      };
+              "Returns the number of bytes received so far in the " + OFFSET + " header.", null),
+          (request, uploads, user) -> {
+            Upload found = uploads.find(user, request.part("upload"));
+            HttpFields.Mutable headers = tell(request, found, 200).put("Cache-Control", "no-store");
+            headers.put(LENGTH, found.length());
+            if (!found.metadata().isEmpty()) {
+              headers.put(METADATA, found.metadata());
+            }
+          });
 
   static final Endpoint APPEND =
-      new UploadEndpoint(
+      of(
           Description.of("Appends data at the position given in the " + OFFSET + " header.", null)
               .taking("A part of the file, with content type " + PATCH_TYPE + ".")
-              .answering(204)) {
-        @Override
-        void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
-          if (!PATCH_TYPE.equals(request.header("Content-Type"))) {
-            throw new MalformedMessageException("the content type must be " + PATCH_TYPE);
-          }
-          long offset = ApiRequest.number(request.header(OFFSET), OFFSET);
-          tell(request, uploads.append(user, request.part("upload"), offset, request.body()), 204);
-        }
-      };
+              .answering(204),
+          (request, uploads, user) -> {
+            if (!PATCH_TYPE.equals(request.header("Content-Type"))) {
+              throw new MalformedMessageException("the content type must be " + PATCH_TYPE);
+            }
+            long offset = ApiRequest.number(request.header(OFFSET), OFFSET);
+            tell(
+                request, uploads.append(user, request.part("upload"), offset, request.body()), 204);
+          });
 
   static final Endpoint DELETE =
-      new UploadEndpoint(Description.of("Deletes an upload.", null).answering(204)) {
-        @Override
-        void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {
-          uploads.delete(user, request.part("upload"));
-          request.response().setStatus(204);
-          request.response().getHeaders().put(RESUMABLE, VERSION);
-        }
-      };
+      of(
+          Description.of("Deletes an upload.", null).answering(204),
+          (request, uploads, user) -> {
+            uploads.delete(user, request.part("upload"));
+            request.response().setStatus(204);
+            request.response().getHeaders().put(RESUMABLE, VERSION);
+          });
 
   private UploadEndpoints() {}
 
@@ -105,29 +97,22 @@ final class UploadEndpoints {
             DateTimeFormatter.RFC_1123_DATE_TIME.format(upload.expires().atOffset(ZoneOffset.UTC)));
   }
 
-  private abstract static class UploadEndpoint implements Endpoint {
-    private final Description description;
+  private interface Action {
+    void run(ApiRequest request, Uploads uploads, Principal user) throws IOException;
+  }
 
-    UploadEndpoint(Description description) {
-      this.description = description;
-    }
-
-    @Override
-    public void answer(ApiRequest request) throws IOException {
-      String version = request.header(RESUMABLE);
-      if (version != null && !version.equals(VERSION)) {
-        request.response().setStatus(412);
-        request.response().getHeaders().put("Tus-Version", VERSION);
-        return;
-      }
-      request.enter(false, (_, user) -> run(request, request.services().uploads(), user));
-    }
-
-    void run(ApiRequest request, Uploads uploads, Principal user) throws IOException {}
-
-    @Override
-    public Description describe() {
-      return description;
-    }
+  private static Endpoint of(Description description, Action action) {
+    return Endpoint.of(
+        description,
+        request -> {
+          String version = request.header(RESUMABLE);
+          if (version != null && !version.equals(VERSION)) {
+            request.response().setStatus(412);
+            request.response().getHeaders().put("Tus-Version", VERSION);
+            return;
+          }
+          request.enter(
+              false, (_, user) -> action.run(request, request.services().uploads(), user));
+        });
   }
 }

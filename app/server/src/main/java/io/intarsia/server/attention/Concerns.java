@@ -3,6 +3,7 @@ package io.intarsia.server.attention;
 import io.intarsia.bytes.ShellQuoting;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.catalog.Image;
+import io.intarsia.command.terminal.Times;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.OutdatedImage;
@@ -17,18 +18,13 @@ import io.intarsia.server.job.Scheduler;
 import io.intarsia.store.session.StoreNode;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** Decides what needs attention, and supplies the text, page and suggested command. */
 public final class Concerns {
-  private static final DateTimeFormatter MINUTE =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private Concerns() {}
 
@@ -79,14 +75,14 @@ public final class Concerns {
         String last =
             good == null
                 ? "has no good backup."
-                : "was last backed up on " + MINUTE.format(good.time()) + ".";
+                : "was last backed up on " + Times.withZone(good.time()) + ".";
         String why =
             vm.failed() && error != null ? " The last attempt failed: " + error.text() : "";
         for (BackupCheck check : vm.checks()) {
           String outcome = BackupCheck.text(check.outcome());
           last +=
               " Last %s: %s, %s."
-                  .formatted(BackupCheck.text(check.kind()), MINUTE.format(check.time()), outcome);
+                  .formatted(BackupCheck.text(check.kind()), Times.withZone(check.time()), outcome);
         }
         boolean boot = state == BackupStatus.State.UNBOOTABLE;
         concerns.add(
@@ -165,7 +161,7 @@ public final class Concerns {
                 Kind.JOB,
                 job.kind(),
                 job.kind(),
-                "failed on " + MINUTE.format(end) + ": " + error.message(),
+                "failed on " + Times.withZone(end) + ": " + error.message(),
                 List.of("jobs", job.id()),
                 "intarsia " + job.kind()));
       }

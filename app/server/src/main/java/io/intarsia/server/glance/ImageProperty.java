@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param type its JSON Schema type
  * @param optional whether it may be null
  * @param readOnly whether only the server sets it
- * @param longest the maximum length of a string
  * @param values the allowed values; empty for any
  */
 record ImageProperty(
@@ -23,12 +22,19 @@ record ImageProperty(
     String type,
     boolean optional,
     boolean readOnly,
-    int longest,
     List<String> values,
     String description) {
   private static final int MAX_TEXT = 255;
   private static final int MAX_VALUE = 65535;
   private static final int MAX_TAGS = 128;
+  private static final List<String> STATUSES =
+      List.of("queued", "saving", "uploading", "active", "deactivated");
+  private static final List<String> VISIBILITIES =
+      List.of("community", "public", "private", "shared");
+  private static final List<String> CONTAINER_FORMATS =
+      List.of("ami", "ari", "aki", "bare", "ovf", "ova", "docker", "compressed");
+  private static final List<String> DISK_FORMATS =
+      List.of("ami", "ari", "aki", "vhd", "vhdx", "vmdk", "raw", "qcow2", "vdi", "iso", "ploop");
 
   /** Properties that other implementations use or reserve. */
   private static final Set<String> RESERVED =
@@ -39,27 +45,8 @@ record ImageProperty(
   static {
     add("id", "string", false, false, "UUID of the image");
     add("name", "string", true, false, "Descriptive name of the image");
-    add(
-        "status",
-        "string",
-        false,
-        true,
-        "Status of the image",
-        "queued",
-        "saving",
-        "uploading",
-        "active",
-        "deactivated");
-    add(
-        "visibility",
-        "string",
-        false,
-        false,
-        "Who can use the image",
-        "community",
-        "public",
-        "private",
-        "shared");
+    add("status", "string", false, true, "Status of the image", STATUSES);
+    add("visibility", "string", false, false, "Who can use the image", VISIBILITIES);
     add("protected", "boolean", false, false, "Whether the image is protected from deletion");
     add("os_hidden", "boolean", false, false, "Whether the image is omitted from default listings");
     add("checksum", "string", true, true, "MD5 checksum of the image data");
@@ -68,37 +55,8 @@ record ImageProperty(
     add("owner", "string", true, false, "Project that owns the image");
     add("size", "integer", true, true, "Size of the image data in bytes");
     add("virtual_size", "integer", true, true, "Virtual size of the disk in bytes");
-    add(
-        "container_format",
-        "string",
-        true,
-        false,
-        "Container format",
-        "ami",
-        "ari",
-        "aki",
-        "bare",
-        "ovf",
-        "ova",
-        "docker",
-        "compressed");
-    add(
-        "disk_format",
-        "string",
-        true,
-        false,
-        "Disk format",
-        "ami",
-        "ari",
-        "aki",
-        "vhd",
-        "vhdx",
-        "vmdk",
-        "raw",
-        "qcow2",
-        "vdi",
-        "iso",
-        "ploop");
+    add("container_format", "string", true, false, "Container format", CONTAINER_FORMATS);
+    add("disk_format", "string", true, false, "Disk format", DISK_FORMATS);
     add("created_at", "string", false, true, "When the image was created");
     add("updated_at", "string", false, true, "When the image was last modified");
     add("tags", "array", false, false, "Tags of the image");
@@ -110,15 +68,18 @@ record ImageProperty(
   }
 
   private static void add(
+      String name, String type, boolean optional, boolean readOnly, String description) {
+    add(name, type, optional, readOnly, description, List.of());
+  }
+
+  private static void add(
       String name,
       String type,
       boolean optional,
       boolean readOnly,
       String description,
-      String... values) {
-    ALL.put(
-        name,
-        new ImageProperty(name, type, optional, readOnly, MAX_TEXT, List.of(values), description));
+      List<String> values) {
+    ALL.put(name, new ImageProperty(name, type, optional, readOnly, values, description));
   }
 
   /**
@@ -165,7 +126,7 @@ record ImageProperty(
         switch (value) {
           case null -> optional;
           case String text when type.equals("string") ->
-              characters(text) <= longest
+              characters(text) <= MAX_TEXT
                   && (values.isEmpty() || values.contains(text))
                   && (!name.equals("id") || isId(text));
           case Long number when type.equals("integer") -> number >= 0 && number < 1L << 31;
@@ -211,10 +172,10 @@ record ImageProperty(
       schema.put("readOnly", true);
     }
     if (type.equals("array")) {
-      schema.put("items", Map.of("type", "string", "maxLength", longest));
+      schema.put("items", Map.of("type", "string", "maxLength", MAX_TEXT));
     }
     if (type.equals("string") && values.isEmpty()) {
-      schema.put("maxLength", longest);
+      schema.put("maxLength", MAX_TEXT);
     }
     if (!values.isEmpty()) {
       List<@Nullable Object> all = new ArrayList<>(values);

@@ -9,7 +9,6 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,14 +43,10 @@ public final class Jobs implements AutoCloseable {
     for (RunningJob job : running()) {
       all.put(job.id(), job.now());
     }
-    List<Job> seen = new ArrayList<>();
-    for (Job job : all.values()) {
-      if (maySee(user, job)) {
-        seen.add(job);
-      }
-    }
-    seen.sort(Comparator.comparing(Job::id).reversed());
-    return seen;
+    return all.values().stream()
+        .filter(job -> maySee(user, job))
+        .sorted(Comparator.comparing(Job::id).reversed())
+        .toList();
   }
 
   /**

@@ -50,7 +50,8 @@ final class BackgroundTasks {
    */
   static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
       throws IOException {
-    return awaitEach(visit, type, what, List.of(work), secondFromNow()).getFirst().orElse(null);
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    return awaitEach(visit, type, what, List.of(work), endNanos).getFirst().orElse(null);
   }
 
   /**
@@ -71,11 +72,6 @@ final class BackgroundTasks {
     return done.stream().map(each -> each.map(type::cast)).toList();
   }
 
-  /** Awaits one task, independently of a page. */
-  static @Nullable Object await(Key key, Callable<?> work) throws IOException {
-    return awaitEach(key, List.of(work), secondFromNow()).getFirst().orElse(null);
-  }
-
   /** Awaits several tasks, independently of a page. */
   static List<Optional<Object>> awaitEach(
       Key key, List<? extends Callable<?>> pieces, long endNanos) throws IOException {
@@ -87,10 +83,6 @@ final class BackgroundTasks {
       forget(key);
     }
     return done;
-  }
-
-  private static long secondFromNow() {
-    return System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
   }
 
   private static Optional<Object> result(Key key, CompletableFuture<Object> result, long endNanos)

@@ -53,10 +53,9 @@ public final class PageHandler extends Handler.Abstract {
         if (failure.kind() == Failure.Kind.UNKNOWN_USER && isBrowser(request)) {
           String to = request.getHttpURI().getPathQuery();
           Visit.redirect(response, Address.of("login").with("to", to));
-          callback.succeeded();
-          return true;
+        } else {
+          Visit.send(response, failure.kind().status(), "failure.jte", Map.of("failure", failure));
         }
-        Visit.send(response, failure.kind().status(), "failure.jte", Map.of("failure", failure));
         callback.succeeded();
       }
     }

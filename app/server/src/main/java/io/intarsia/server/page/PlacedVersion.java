@@ -113,15 +113,6 @@ public record PlacedVersion(
       return "M" + start + " " + middle + "H" + (left() - 2);
     }
     int bend = start + GAP / 2;
-    return "M"
-        + start
-        + " "
-        + (from.top() + HEIGHT / 2)
-        + "H"
-        + bend
-        + "V"
-        + middle
-        + "H"
-        + (left() - 2);
+    return "M%s %sH%sV%sH%s".formatted(start, from.top() + HEIGHT / 2, bend, middle, left() - 2);
   }
 }

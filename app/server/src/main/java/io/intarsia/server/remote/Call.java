@@ -46,7 +46,7 @@ final class Call {
     Object result = invoke(service, arguments());
     List<String> damages = library.damages();
     if (!damages.isEmpty()) {
-      wire.send(Operation.DAMAGES, new MetDamage(damages));
+      wire.send(Operation.DAMAGES, new MetDamage(damages, List.of()));
     }
     if (result instanceof ByteSource disk) {
       serve(disk);

@@ -9,24 +9,16 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-final class UploadWriter {
+/**
+ * Encrypts the body of one request and appends it to an upload.
+ *
+ * @param lease held by the request that sends the data
+ */
+record UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
   private static final int STEP_BYTES = 256 << 10;
 
   /** The number of bytes between checks of the free space. */
   private static final long WATCH_BYTES = 64L << 20;
-
-  private final Path path;
-  private final StoredUpload upload;
-  private final UploadLease lease;
-
-  /**
-   * @param lease held by the request that sends the data
-   */
-  UploadWriter(Path path, StoredUpload upload, UploadLease lease) {
-    this.path = path;
-    this.upload = upload;
-    this.lease = lease;
-  }
 
   /** Returns once all data is durable. */
   void copy(long offset, InputStream body) throws IOException {

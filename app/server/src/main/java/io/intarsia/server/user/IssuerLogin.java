@@ -37,7 +37,7 @@ record IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
             OwnAddress.of(request, BACK),
             to);
     String address = issuer.address(attempt);
-    send(request, response, text(attempt), LIFETIME);
+    Sessions.setCookie(request, response, cookie(request), "/login", text(attempt), LIFETIME);
     return address;
   }
 
@@ -61,7 +61,7 @@ record IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
               ? "this login has expired or was started in another browser: try again"
               : "the identity provider did not log you in: " + query.getValue("error"));
     }
-    send(request, response, "", Duration.ZERO);
+    Sessions.setCookie(request, response, cookie(request), "/login", "", Duration.ZERO);
     IssuerUser user = issuer.user(attempt, code);
     return new Arrival(accounts.account(user, issuer.host()), attempt.to());
   }
@@ -102,17 +102,5 @@ record IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
 
   private static String cookie(Request request) {
     return "intarsia-issuer-" + Request.getLocalPort(request);
-  }
-
-  private static void send(Request request, Response response, String value, Duration life) {
-    Response.putCookie(
-        response,
-        HttpCookie.build(cookie(request), value)
-            .path(OwnAddress.path("/login"))
-            .httpOnly(true)
-            .sameSite(HttpCookie.SameSite.LAX)
-            .secure(OwnAddress.isSecure(request))
-            .maxAge(life.toSeconds())
-            .build());
   }
 }

@@ -44,7 +44,7 @@ record Sessions(AccountBook book) implements Users {
     StoredSessions.Entry session =
         new StoredSessions.Entry(Secrets.hash(secret), user, now.plus(LIFETIME));
     book.sessions.change(all -> all.without(old, now).newest(MAX_SESSIONS - 1).with(session));
-    send(request, response, secret, LIFETIME);
+    setCookie(request, response, name(request), "/", secret, LIFETIME);
   }
 
   /** Signs a browser out. */
@@ -52,15 +52,17 @@ record Sessions(AccountBook book) implements Users {
     String secret = cookie(request);
     if (secret != null) {
       book.sessions.change(all -> all.without(Secrets.hash(secret), Instant.now()));
-      send(request, response, "", Duration.ZERO);
+      setCookie(request, response, name(request), "/", "", Duration.ZERO);
     }
   }
 
-  private static void send(Request request, Response response, String value, Duration life) {
+  /** Sets a cookie for the URLs below a path, which neither scripts nor other sites can use. */
+  static void setCookie(
+      Request request, Response response, String name, String path, String value, Duration life) {
     Response.putCookie(
         response,
-        HttpCookie.build(name(request), value)
-            .path(OwnAddress.path("/"))
+        HttpCookie.build(name, value)
+            .path(OwnAddress.path(path))
             .httpOnly(true)
             .sameSite(HttpCookie.SameSite.LAX)
             .secure(OwnAddress.isSecure(request))

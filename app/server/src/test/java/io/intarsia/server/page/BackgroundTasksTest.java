@@ -12,6 +12,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class BackgroundTasksTest {
@@ -23,7 +24,7 @@ class BackgroundTasksTest {
   void whoAsksAgainGetsTheResultOfWorkThatTookLonger() throws Exception {
     CountDownLatch end = new CountDownLatch(1);
     assertThat(
-            BackgroundTasks.await(
+            await(
                 key("anna", "search"),
                 () -> {
                   end.await();
@@ -31,9 +32,9 @@ class BackgroundTasksTest {
                 }))
         .isNull();
     end.countDown();
-    assertThat(BackgroundTasks.await(key("bert", "search"), () -> "other")).isEqualTo("other");
-    assertThat(BackgroundTasks.await(key("anna", "search"), () -> "again")).isEqualTo("found");
-    assertThat(BackgroundTasks.await(key("anna", "search"), () -> "again")).isEqualTo("again");
+    assertThat(await(key("bert", "search"), () -> "other")).isEqualTo("other");
+    assertThat(await(key("anna", "search"), () -> "again")).isEqualTo("found");
+    assertThat(await(key("anna", "search"), () -> "again")).isEqualTo("again");
   }
 
   @Test
@@ -56,11 +57,17 @@ class BackgroundTasksTest {
   @Test
   void failuresAreThoseOfTheWork() {
     assertThatThrownBy(() ->
-            BackgroundTasks.await(
+            await(
                 key("anna", "damaged"),
                 () -> {
                   throw new IOException("lost");
                 }))
         .hasMessage("lost");
+  }
+
+  private static @Nullable Object await(BackgroundTasks.Key key, Callable<?> work)
+      throws IOException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    return BackgroundTasks.awaitEach(key, List.of(work), end).getFirst().orElse(null);
   }
 }
