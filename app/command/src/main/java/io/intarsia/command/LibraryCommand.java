@@ -44,6 +44,8 @@ public abstract class LibraryCommand extends Subcommand {
           "access",
           "user",
           "token",
+          "publish",
+          "unpublish",
           "default",
           "rename",
           "remove",

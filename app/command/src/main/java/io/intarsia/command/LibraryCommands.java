@@ -39,6 +39,8 @@ public final class LibraryCommands {
           .with("access", AccessCommand::new)
           .with("user", UserCommand::new)
           .with("token", TokenCommand::new)
+          .with("publish", PublishCommand::new)
+          .with("unpublish", UnpublishCommand::new)
           .with("default", DefaultCommand::new)
           .with("rename", RenameCommand::new)
           .with("remove", RemoveCommand::new)

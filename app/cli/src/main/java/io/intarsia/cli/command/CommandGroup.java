@@ -16,7 +16,7 @@ public enum CommandGroup {
   HISTORY("Names and history", "default rename undelete describe label lock unlock provenance log"),
   SHARE(
       "Servers and users",
-      "push pull login logout serve serve-ssh notify node nodes user token access"),
+      "push pull login logout serve serve-ssh notify node nodes user token access publish unpublish"),
   STORE(
       "Maintain the store",
       "init where config stats gc verify repair heal rebuild reindex optimize key"),

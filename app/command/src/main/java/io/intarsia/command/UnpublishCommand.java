@@ -1,0 +1,28 @@
+package io.intarsia.command;
+
+import io.intarsia.command.terminal.Argument;
+import io.intarsia.command.terminal.Converters;
+import io.intarsia.library.Library;
+import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.reference.ImageReference;
+import java.io.IOException;
+
+final class UnpublishCommand extends LibraryCommand {
+  private final Argument<ImageReference> image =
+      parameter("NAME[@V]", Converters::image, "The image, or one of its versions.");
+  private final Argument<String> link = option("--link", "ID", "Revoke only this secret link.");
+
+  UnpublishCommand(Intarsia program) {
+    super(program, "unpublish", "Stop publishing an image, and revoke its secret links.");
+    examples("intarsia unpublish debian", "intarsia unpublish debian --link 1f0c9a3b");
+  }
+
+  @Override
+  protected int run(Library library) throws IOException {
+    PublishService.of(library).unpublish(image.get(), link.orNull());
+    printReport(
+        json -> json.object().put("unpublished", image.get().toString()).endObject(),
+        text -> text.line(link.isAbsent() ? "unpublished " + image.get() : "revoked the link"));
+    return ExitStatus.DONE;
+  }
+}
