@@ -25,39 +25,12 @@ public abstract class LibraryCommand extends Subcommand {
   /** Commands that modify a store, and so must not run on two hosts at once. */
   private static final Set<String> WRITING =
       Set.of(
-          "init",
-          "checkin",
-          "refresh",
-          "backup",
-          "clone",
-          "run",
-          "test-boot",
-          "restore",
-          "commit",
-          "edit",
-          "put",
-          "rebase",
-          "pull",
-          "discard",
-          "describe",
-          "label",
-          "access",
-          "user",
-          "token",
-          "publish",
-          "unpublish",
-          "default",
-          "rename",
-          "remove",
-          "undelete",
-          "lock",
-          "unlock",
-          "reindex",
-          "gc",
-          "optimize",
-          "repair",
-          "heal",
-          "rebuild");
+          """
+          init checkin refresh backup clone run test-boot restore commit edit put rebase pull
+          discard describe label access user token publish unpublish default rename remove
+          undelete lock unlock reindex gc optimize repair heal rebuild\
+          """
+              .split("\\s+"));
 
   private final Set<String> notedDamage = new HashSet<>();
   private @Nullable Library opened;

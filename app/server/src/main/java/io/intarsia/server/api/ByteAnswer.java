@@ -24,11 +24,7 @@ public final class ByteAnswer {
 
   private ByteAnswer() {}
 
-  /**
-   * Sends the response.
-   *
-   * @param identity the entity tag; changes whenever the bytes do
-   */
+  /** Sends the response. The identity is the entity tag, and must change whenever the bytes do. */
   public static void send(Response response, ByteSource bytes, String identity, String type)
       throws IOException {
     Request request = response.getRequest();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,12 +19,8 @@ record CommandWords(List<String> template, Set<String> options) {
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)}");
 
   static CommandWords of(String template, String... options) {
-    var names =
-        Pattern.compile("\\S+")
-            .matcher(String.join(" ", options))
-            .results()
-            .map(MatchResult::group);
-    return new CommandWords(List.of(template.split(" ")), Set.copyOf(names.toList()));
+    var names = List.of(options.length == 0 ? options : String.join(" ", options).split(" "));
+    return new CommandWords(List.of(template.split(" ")), Set.copyOf(names));
   }
 
   String name() {

@@ -69,14 +69,8 @@ record GlanceRoute(String method, PathPattern path, boolean isLong, GlanceCall.A
   }
 
   private static void importMethods(GlanceCall call) throws IOException {
-    Map<String, Object> methods =
-        Map.of(
-            "description",
-            "Available import methods",
-            "type",
-            "array",
-            "value",
-            List.of("glance-direct"));
+    String about = "Available import methods";
+    var methods = Map.of("description", about, "type", "array", "value", List.of("glance-direct"));
     call.answer(200, Map.of("import-methods", methods));
   }
 

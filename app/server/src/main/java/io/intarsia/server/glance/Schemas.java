@@ -2,12 +2,12 @@ package io.intarsia.server.glance;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** The JSON schemas that clients fetch before they send a document. */
 final class Schemas {
+  private static final String TEXT = "{\"type\": \"string\"}";
   private static final Map<String, String> COLLECTIONS =
       Map.of("images", "image", "members", "member", "tasks", "task");
 
@@ -29,7 +29,7 @@ final class Schemas {
     if (!PLAIN.contains(name) && !DEFINITIONS.containsKey(asked)) {
       throw GlanceException.missing("schema '" + asked + "' not found");
     }
-    call.answer(200, Map.of("name", name, "properties", Map.of("name", text())));
+    call.answer(200, Map.of("name", name, "properties", Map.of("name", Json.object(TEXT))));
   }
 
   static void show(GlanceCall call) throws IOException {
@@ -38,69 +38,37 @@ final class Schemas {
     call.answer(200, element == null ? one(name) : collection(name, one(element)));
   }
 
-  private static Map<String, Object> collection(String name, Map<String, Object> element) {
-    Map<String, Object> schema = new LinkedHashMap<>();
-    schema.put("name", name);
-    schema.put(
-        "properties",
-        Map.of(
-            name,
-            Map.of("type", "array", "items", element),
-            "first",
-            text(),
-            "next",
-            text(),
-            "schema",
-            text()));
-    schema.put(
-        "links",
-        List.of(
-            Map.of("rel", "first", "href", "{first}"),
-            Map.of("rel", "next", "href", "{next}"),
-            Map.of("rel", "describedby", "href", "{schema}")));
-    return schema;
+  private static Object collection(String name, Object element) throws IOException {
+    return Json.object(
+        """
+        {"name": "%1$s", "properties": {"%1$s": {"type": "array", "items": %2$s},
+          "first": %3$s, "next": %3$s, "schema": %3$s},
+         "links": [{"rel": "first", "href": "{first}"}, {"rel": "next", "href": "{next}"},
+          {"rel": "describedby", "href": "{schema}"}]}\
+        """
+            .formatted(name, Json.write(element), TEXT));
   }
 
-  private static Map<String, Object> one(String name) throws GlanceException {
-    Map<String, Object> schema = new LinkedHashMap<>();
-    schema.put("name", name);
-    switch (name) {
-      case "image" -> {
-        Map<String, Object> properties = new LinkedHashMap<>();
-        ImageProperty.ALL.forEach(
-            (property, description) -> properties.put(property, description.schema()));
-        schema.put("properties", properties);
-        schema.put("additionalProperties", text());
-        schema.put(
-            "links",
-            List.of(
-                Map.of("rel", "self", "href", "{self}"),
-                Map.of("rel", "enclosure", "href", "{file}"),
-                Map.of("rel", "describedby", "href", "{schema}")));
-      }
-      case "member" ->
-          schema.put(
-              "properties",
-              Map.of(
-                  "member_id",
-                  text(),
-                  "image_id",
-                  text(),
-                  "created_at",
-                  text(),
-                  "updated_at",
-                  text(),
-                  "status",
-                  Map.of("type", "string", "enum", List.of("pending", "accepted", "rejected")),
-                  "schema",
-                  text()));
-      case "task" -> schema.put("properties", Map.of("id", text(), "type", text()));
-      default -> throw GlanceException.missing("schema '" + name + "' not found");
-    }
-    return schema;
-  }
-
-  private static Map<String, Object> text() {
-    return Map.of("type", "string");
+  private static Object one(String name) throws IOException {
+    Map<String, Object> properties = new LinkedHashMap<>();
+    ImageProperty.ALL.forEach((key, property) -> properties.put(key, property.schema()));
+    String schema =
+        switch (name) {
+          case "image" ->
+              """
+              {"name": "image", "properties": %2$s, "additionalProperties": %1$s,
+               "links": [{"rel": "self", "href": "{self}"}, {"rel": "enclosure", "href": "{file}"},
+                {"rel": "describedby", "href": "{schema}"}]}\
+              """;
+          case "member" ->
+              """
+              {"name": "member", "properties": {"member_id": %1$s, "image_id": %1$s,
+                "created_at": %1$s, "updated_at": %1$s, "schema": %1$s,
+                "status": {"type": "string", "enum": ["pending", "accepted", "rejected"]}}}\
+              """;
+          case "task" -> "{\"name\": \"task\", \"properties\": {\"id\": %1$s, \"type\": %1$s}}";
+          default -> throw GlanceException.missing("schema '" + name + "' not found");
+        };
+    return Json.object(schema.formatted(TEXT, Json.write(properties)));
   }
 }

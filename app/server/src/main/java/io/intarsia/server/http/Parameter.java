@@ -3,7 +3,6 @@ package io.intarsia.server.http;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.protocol.MalformedMessageException;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -50,32 +49,6 @@ public enum Parameter {
       Pattern.compile("\\d{1,10}|latest|default|\\d{4}-\\d\\d-\\d\\d");
   private static final Pattern WORDS = Pattern.compile("[^/\\p{Cc}]{1,300}");
 
-  private static final Map<String, Parameter> OF_PATHS =
-      Map.ofEntries(
-          Map.entry("image", NAME),
-          Map.entry("other", NAME),
-          Map.entry("name", NAME),
-          Map.entry("live", NAME),
-          Map.entry("version", VERSION),
-          Map.entry("to", VERSION),
-          Map.entry("disk", WORD),
-          Map.entry("job", WORD),
-          Map.entry("upload", WORD),
-          Map.entry("token", WORD),
-          Map.entry("user", WORD),
-          Map.entry("work", WORD),
-          Map.entry("path", TEXT),
-          // OpenStack
-          Map.entry("id", TEXT),
-          Map.entry("member", TEXT),
-          Map.entry("tag", TEXT),
-          Map.entry("namespace", TEXT),
-          Map.entry("kind", TEXT),
-          Map.entry("element", TEXT));
-
-  private static final Map<String, Parameter> OF_QUERIES =
-      Map.of("image", REFERENCE, "derived-from", REFERENCE);
-
   abstract void require(String value) throws LibraryException;
 
   private static void requireForm(String value, Pattern form, String why) throws LibraryException {
@@ -90,15 +63,18 @@ public enum Parameter {
    * @throws IllegalArgumentException for an unknown parameter
    */
   static Parameter ofPath(String name) {
-    Parameter parameter = OF_PATHS.get(name);
-    if (parameter == null) {
-      throw new IllegalArgumentException("Parameter defines no validation for {" + name + "}");
-    }
-    return parameter;
+    return switch (name) {
+      case "image", "other", "name", "live" -> NAME;
+      case "version", "to" -> VERSION;
+      case "disk", "job", "upload", "token", "user", "work" -> WORD;
+      case "path", "id", "member", "tag", "namespace", "kind", "element" -> TEXT;
+      default ->
+          throw new IllegalArgumentException("Parameter defines no validation for {" + name + "}");
+    };
   }
 
   public static Parameter ofQuery(String name) {
-    return OF_QUERIES.getOrDefault(name, TEXT);
+    return name.equals("image") || name.equals("derived-from") ? REFERENCE : TEXT;
   }
 
   /**

@@ -3,9 +3,7 @@ package io.intarsia.server.http;
 import io.intarsia.bytes.RecentlyUsed;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A rate limit for each user: ten seconds' worth at once, followed by a steady rate. Thread-safe.
- */
+/** A rate limit for each user, which allows a burst of ten seconds' worth. Thread-safe. */
 final class RequestRate {
   private static final int MAX_REMEMBERED = 10_000;
 

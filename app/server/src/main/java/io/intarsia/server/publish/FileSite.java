@@ -56,7 +56,8 @@ final class FileSite implements Site {
       download.send(sums.toString(), "text/plain");
     } else {
       try (ByteSource bytes = stable.open(id, file.kind, file.disk)) {
-        download.send(bytes, id + "-" + file.kind + file.disk, ByteAnswer.BINARY, name);
+        download.send(
+            bytes, id + StableFiles.LAYOUT + file.kind + file.disk, ByteAnswer.BINARY, name);
       }
     }
   }

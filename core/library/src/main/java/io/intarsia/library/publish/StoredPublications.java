@@ -101,18 +101,14 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       entry.present.addAll(present(workspace, id.imageId()));
       var details = new ShowVersion(workspace).show(found);
       String manifest = details.summary().id();
+      for (int disk = 0; disk < details.disks().size(); disk++) {
+        files.digest(manifest, Kind.QCOW2, disk, progress);
+        files.digest(manifest, Kind.RAW, disk, progress);
+      }
       boolean isBox = files.box(manifest) != null;
-      for (Kind kind : Kind.values()) {
-        int count =
-            switch (kind) {
-              case QCOW2, RAW -> details.disks().size();
-              case CONTAINER_DISK -> 1;
-              case ORIGINAL -> details.file() == null ? 0 : 1;
-              case BOX -> isBox ? 1 : 0;
-            };
-        for (int disk = 0; disk < count; disk++) {
-          files.digest(manifest, kind, disk, progress);
-        }
+      files.digest(manifest, Kind.CONTAINER_DISK, 0, progress);
+      if (isBox) {
+        files.digest(manifest, Kind.BOX, 0, progress);
       }
       String sha256 = files.digest(manifest, Kind.QCOW2, 0, progress).sha256();
       entry.expires = request.seconds() == 0 ? 0 : now() + request.seconds();
