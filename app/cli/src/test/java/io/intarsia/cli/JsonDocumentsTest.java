@@ -321,6 +321,12 @@ class JsonDocumentsTest {
     run("user", 0, "user");
     run("token create", 0, "token", "create", "--user", "anna.test", "--image", "disk");
     run("token", 0, "token");
+    run("publish NAME", 0, "publish", "disk");
+    run("publish NAME", 0, "publish", "disk", "--secret", "--expires", "1d");
+    run("publish", 0, "publish");
+    run("publish --disable", 0, "publish", "--disable");
+    run("publish --enable", 0, "publish", "--enable");
+    run("unpublish", 0, "unpublish", "disk");
     String id = Run.json(home, "token").get(0).get("id").asString();
     run("token revoke", 0, "token", "revoke", id);
     run("user remove", 0, "user", "remove", "anna.test");

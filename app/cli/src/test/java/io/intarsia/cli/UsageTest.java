@@ -75,6 +75,8 @@ class UsageTest {
           "access",
           "user",
           "token",
+          "publish",
+          "unpublish",
           "default",
           "rename",
           "remove",

@@ -237,6 +237,10 @@ class AddressRightsTest {
   /** The lists of routes, which only their own packages know. */
   private Set<String> addresses() throws Exception {
     Set<String> addresses = new TreeSet<>(Set.of("GET /health", "GET /metrics"));
+    for (String file : List.of("SHA256SUMS", "{image}-{version}.qcow2", "{image}-{version}.raw")) {
+      addresses.add("GET /files/{image}/{version}/" + file);
+    }
+    addresses.add("GET /files/{image}/default/SHA256SUMS");
     addAll(addresses, "/api/", all("io.intarsia.server.api.Routes"));
     addAll(addresses, "/", all("io.intarsia.server.Pages"));
     Method glance =

@@ -1,0 +1,314 @@
+package io.intarsia.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.intarsia.bytes.MemorySource;
+import io.intarsia.bytes.MessageDigests;
+import io.intarsia.catalog.AccessGrant;
+import io.intarsia.catalog.AccessRight;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
+import io.intarsia.server.LibraryServer;
+import io.intarsia.server.ServerSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** What {@code publish} makes readable without a login, and for how long. */
+class PublishTest {
+  @TempDir Path home;
+  private final HttpClient client = HttpClient.newHttpClient();
+  private final List<String> log = new CopyOnWriteArrayList<>();
+  private final Random random = new Random(1);
+  private Library library;
+  private LibraryServer server;
+
+  @BeforeEach
+  void serve() throws IOException {
+    library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+    var any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    var settings = new ServerSettings(null, any, null, null, List.of());
+    server = LibraryServer.start(library, settings, _ -> null, log::add, log::add);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    client.close();
+    server.close();
+    library.close();
+  }
+
+  private Run run(String words) {
+    return Run.good(home, words.split(" "));
+  }
+
+  private String failure(String words) {
+    Run run = Run.at(home, words.split(" "));
+    assertThat(run.status()).isNotZero();
+    return run.err();
+  }
+
+  private byte[] disk(int size) {
+    byte[] bytes = new byte[size];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  private byte[] checkIn(String words) throws IOException {
+    byte[] bytes = disk(1 << 16);
+    run("checkin " + Files.write(home.resolve("disk"), bytes) + " " + words);
+    return bytes;
+  }
+
+  private void backUp(String name) throws IOException {
+    var disk = new GivenMachine.Disk(new MemorySource("vda", disk(1 << 16)), 512, null);
+    String disks = "<backup><disk target='vda'/><disk target='vdb'/></backup>";
+    var files = List.of(new Attachment("backup.xml", disks.getBytes(UTF_8)));
+    library.checkIn(
+        new GivenMachine(List.of(disk, disk), files, null),
+        new CheckInRequest(null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
+        Progress.none());
+  }
+
+  private HttpResponse<byte[]> send(String method, String path, String... headers)
+      throws Exception {
+    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    request.method(method, HttpRequest.BodyPublishers.noBody());
+    return client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+  }
+
+  private HttpResponse<byte[]> get(String path, String... headers) throws Exception {
+    return send("GET", path, headers);
+  }
+
+  /** The readable versions; all others must answer like those of a missing image, on each route. */
+  private List<Integer> readable(String name) throws Exception {
+    List<Integer> found = new ArrayList<>();
+    for (int version = 1; version <= 5; version++) {
+      if (get("/files/%s/%d/SHA256SUMS".formatted(name, version)).statusCode() == 200) {
+        found.add(version);
+        continue;
+      }
+      for (String route : List.of("/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw")) {
+        var missing = get(route.formatted("missing", version));
+        var answer = get(route.formatted(name, version));
+        assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
+        assertThat(answer.body()).isEqualTo(missing.body());
+      }
+    }
+    return found;
+  }
+
+  private String link(String words) {
+    String url = Run.json(home, ("publish --secret " + words).split(" ")).get("url").asString();
+    return url.split("/", -1)[4];
+  }
+
+  private static String sha256(byte[] bytes) {
+    return HexFormat.of().formatHex(MessageDigests.sha256().digest(bytes));
+  }
+
+  @Test
+  void filesMatchTheirChecksumsAndSupportRanges() throws Exception {
+    byte[] disk = checkIn("web --keep-file");
+    JsonNode made = Run.json(home, "publish", "web", "--url", "https://images.test/");
+    assertThat(made.get("url").asString()).isEqualTo("https://images.test/files/web/1/web-1.qcow2");
+    String sums = new String(get("/files/web/1/SHA256SUMS").body(), UTF_8);
+    assertThat(sums).hasLineCount(3).contains(made.get("sha256").asString() + "  web-1.qcow2");
+    for (String file : List.of("web-1.qcow2", "web-1.raw", "web-1.original.raw")) {
+      assertThat(sums).contains(sha256(get("/files/web/1/" + file).body()) + "  " + file + "\n");
+    }
+    String raw = "/files/web/1/web-1.raw";
+    var head = send("HEAD", raw).headers();
+    assertThat(head.firstValue("Content-Length")).hasValue("65536");
+    assertThat(head.firstValue("Cache-Control")).hasValue("no-cache");
+    assertThat(head.firstValue("Content-Disposition").orElseThrow()).contains("web-1.raw");
+    String tag = head.firstValue("ETag").orElseThrow();
+    assertThat(get(raw, "If-None-Match", tag).statusCode()).isEqualTo(304);
+    assertThat(get(raw, "Range", "bytes=5-9", "If-Range", tag).body())
+        .isEqualTo(Arrays.copyOfRange(disk, 5, 10));
+    assertThat(get("/files/web/default/web-default.raw").headers().firstValue("Location"))
+        .hasValue("../1/web-1.raw");
+
+    run("rename web old");
+    byte[] other = checkIn("web");
+    run("publish web");
+    assertThat(get(raw, "If-None-Match", tag).body()).isEqualTo(other);
+    assertThat(get(raw, "Range", "bytes=5-9", "If-Range", tag).body()).isEqualTo(other);
+  }
+
+  @Test
+  void anImagePublishesOnlyVersionsThatWereItsDefault() throws Exception {
+    checkIn("web");
+    checkIn("web");
+    run("access web --grant @everybody:read");
+    assertThat(readable("web")).isEmpty();
+    run("publish web");
+    checkIn("web");
+    checkIn("web --keep-default");
+    checkIn("web --keep-default");
+    run("default web 5");
+    assertThat(readable("web")).containsExactly(2, 3, 5);
+    run("publish web");
+    run("remove web@2");
+    run("undelete web@2");
+    assertThat(readable("web")).containsExactly(3, 5);
+    assertThat(failure("unpublish web@5")).contains("the published default");
+    run("unpublish web@3");
+    run("publish web@1");
+    assertThat(readable("web")).containsExactly(1, 5);
+    assertThat(run("publish").text()).containsPattern("web +public +never +yes +5");
+    run("unpublish web");
+    assertThat(readable("web")).isEmpty();
+    assertThat(failure("unpublish web")).contains("no such publication");
+  }
+
+  /** Nobody looks between the changes, so they must be found in the records. */
+  @Test
+  void aPublicationEndsForGood() throws Exception {
+    String owner = Principal.ofProcess().name();
+    checkIn("web");
+    for (String changes :
+        List.of(
+            "rename web old,rename old web",
+            "access web --owner anna.test,access web --owner " + owner,
+            "remove web@1,undelete web@1")) {
+      run("publish web");
+      run("publish web@1");
+      String link = link("web");
+      Stream.of(changes.split(",")).forEach(this::run);
+      assertThat(readable("web")).as(changes).isEmpty();
+      assertThat(readable(link)).as(changes).isEmpty();
+    }
+    run("publish web");
+    Path other = home.resolve("other");
+    Libraries.create(other, 1 << 16).close();
+    run("push web " + other);
+    assertThat(Run.json(home, "--store", other.toString(), "publish")).isEmpty();
+    checkIn("web");
+    run("remove web --all --purge");
+    run("gc");
+    checkIn("web");
+    assertThat(readable("web")).isEmpty();
+  }
+
+  @Test
+  void secretLinksAreRevokedOrExpireAndAreRecordedNowhere() throws Exception {
+    checkIn("web");
+    checkIn("web");
+    String kept = link("web@1 --expires 1h");
+    String revoked = link("web");
+    assertThat(readable("web")).isEmpty();
+    assertThat(readable(kept)).containsExactly(1);
+    assertThat(readable(revoked)).containsExactly(2);
+    run("unpublish web --link " + Run.json(home, "publish").get(1).get("link").asString());
+    assertThat(readable(revoked)).isEmpty();
+    assertThat(readable(kept)).containsExactly(1);
+    var past = new PublishService.Request(new ImageReference("web", null), true, -1, false);
+    assertThat(readable(PublishService.of(library).publish(past, Progress.none()).name()))
+        .isEmpty();
+    get("/no/such/page/" + kept);
+    assertThat(String.join("\n", log))
+        .contains("/files/link-.../1/SHA256SUMS 200")
+        .doesNotContain(kept.substring(5), revoked.substring(5));
+    String stored = String.valueOf(Libraries.serviceFiles(library).read("publications"));
+    assertThat(new String(Base64.getMimeDecoder().decode(stored), ISO_8859_1))
+        .contains(sha256(kept.getBytes(UTF_8)))
+        .doesNotContain(kept.substring(5));
+  }
+
+  @Test
+  void backupsNeedAConfirmation() throws Exception {
+    checkIn("web");
+    run("publish web");
+    backUp("web");
+    assertThat(readable("web")).containsExactly(1);
+    assertThat(get("/files/web/default/SHA256SUMS").statusCode()).isEqualTo(404);
+    assertThat(failure("publish web@2")).contains("--allow-backups");
+    run("publish web --allow-backups");
+    backUp("web");
+    assertThat(readable("web")).containsExactly(1, 2, 3);
+    assertThat(get("/files/web/3/web-3-d1.qcow2").statusCode()).isEqualTo(200);
+    assertThat(get("/files/web/3/backup.xml").statusCode()).isEqualTo(404);
+    assertThat(get("/api/images/web/3").statusCode()).isEqualTo(401);
+  }
+
+  @Test
+  void anAdministratorCanDisablePublishing() throws Exception {
+    checkIn("web");
+    run("publish web");
+    String link = link("web");
+    run("publish --disable");
+    assertThat(readable("web")).isEmpty();
+    assertThat(readable(link)).isEmpty();
+    assertThat(failure("publish web")).contains("disabled");
+    run("publish --enable");
+    assertThat(readable("web")).containsExactly(1);
+  }
+
+  @Test
+  void noAccessListGrantsPublishing() throws Exception {
+    checkIn("web");
+    library.changeAccess("web", List.of(new AccessGrant("anna.test", AccessRight.ADMIN)));
+    var request = new PublishService.Request(new ImageReference("web", null), false, 0, false);
+    try (Library anna = Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
+      assertThatThrownBy(() -> PublishService.of(anna).publish(request, Progress.none()))
+          .hasMessageContaining("owner");
+    }
+  }
+
+  @Test
+  void damageAbortsADownload() throws Exception {
+    run("checkin " + Files.write(home.resolve("disk"), disk(8 << 20)) + " web");
+    run("publish web");
+    try (Stream<Path> files = Files.walk(home.resolve(".intarsia"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (file.toString().endsWith(".pack") && Files.size(file) > 8 << 20) {
+          byte[] bytes = Files.readAllBytes(file);
+          Arrays.fill(bytes, 5 << 20, 7 << 20, (byte) 0);
+          Files.delete(file);
+          Files.write(file, bytes);
+        }
+      }
+    }
+    String raw = "/files/web/1/web-1.raw";
+    assertThatThrownBy(() -> get(raw)).isInstanceOf(IOException.class);
+    var range = get(raw, "Range", "bytes=6000000-6000100");
+    assertThat(range.statusCode()).isEqualTo(500);
+    assertThat(new String(range.body(), UTF_8)).doesNotContain("pack");
+  }
+}
