@@ -20,7 +20,8 @@ import org.eclipse.jetty.util.Callback;
 
 /** Authenticates and limits downloads, and dispatches them to a {@link Site}. */
 public final class PublishHandler extends Handler.Abstract {
-  private final Map<String, Site> sites = Map.of("files", new FileSite(), "v2", new RegistrySite());
+  private final Map<String, Site> sites =
+      Map.of("files", new FileSite(), "vagrant", new VagrantSite(), "v2", new RegistrySite());
   private final Admission admission = new Admission(5000); // qemu-img reads in small ranges
   private final Semaphore anonymous = new Semaphore(128); // leaves most connections to users
   private final Library library;

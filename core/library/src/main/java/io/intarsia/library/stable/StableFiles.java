@@ -4,7 +4,6 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.formats.image.Attachment;
 import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.formats.image.qcow2.Qcow2File;
@@ -105,9 +104,8 @@ public final class StableFiles {
       if (box == null) {
         throw new NotFoundException("this version is not a Vagrant box");
       }
-      for (Attachment file : box.files()) {
-        tar.add(
-            file.name().replace('%', '/'), 0644, 0, new MemorySource(file.name(), file.bytes()));
+      for (var file : box.files()) {
+        tar.add(file.name().replace('%', '/'), 0644, 0, new MemorySource("file", file.bytes()));
       }
       for (int i = 0; i < box.disks().size(); i++) {
         tar.add(box.disks().get(i), 0644, 0, compose(id, Kind.QCOW2, i, opened));
@@ -118,32 +116,28 @@ public final class StableFiles {
     ByteSource raw = workspaces.call(workspace -> OpenDisk.open(workspace, session, id, number));
     opened.add(raw);
     String key = key(id, kind, disk) + "-clusters";
-    return kind != Kind.QCOW2
-        ? raw
-        : plans.get(key, () -> DataClusters.plan(values, key, raw)).over(raw);
+    boolean isQcow2 = kind == Kind.QCOW2;
+    return isQcow2 ? plans.get(key, () -> DataClusters.plan(values, key, raw)).over(raw) : raw;
   }
 
   /** Null unless the version is a Vagrant box. */
   public @Nullable VagrantBox box(String id) throws IOException {
-    return VagrantBox.of(
-        workspaces.call(workspace ->
-            AttachmentBytes.of(
-                workspace, StoredImage.of(workspace.objects(), Fingerprint.parse(id)))));
+    var image = workspaces.call(each -> StoredImage.of(each.objects(), Fingerprint.parse(id)));
+    return VagrantBox.of(workspaces.call(each -> AttachmentBytes.of(each, image)));
   }
 
   /** Reads the whole file the first time; concurrent callers share that pass. */
   public Digest digest(String id, Kind kind, int disk, Progress progress) throws IOException {
-    return parse(
-        values.get(
-            key(id, kind, disk),
-            () -> {
-              try (ByteSource file = open(id, kind, disk)) {
-                progress.begin("computing checksums", file.size());
-                byte[] sha256 = Digester.sha256(file, progress);
-                progress.end();
-                return HexFormat.of().formatHex(sha256) + " " + file.size();
-              }
-            }));
+    return parse(values.get(key(id, kind, disk), () -> hash(open(id, kind, disk), progress)));
+  }
+
+  private static String hash(ByteSource file, Progress progress) throws IOException {
+    try (file) {
+      progress.begin("computing checksums", file.size());
+      byte[] sha256 = Digester.sha256(file, progress);
+      progress.end();
+      return HexFormat.of().formatHex(sha256) + " " + file.size();
+    }
   }
 
   /** The digest if it has been computed. */

@@ -14,16 +14,14 @@ import org.jspecify.annotations.Nullable;
  * A Vagrant box with qcow2 disks, which have the member names {@code disks}. The other members are
  * attachments, named with {@code %} in place of {@code /}.
  */
-public record VagrantBox(
-    String provider, List<String> architecture, List<String> disks, List<Attachment> files) {
+public record VagrantBox(String provider, List<String> disks, List<Attachment> files) {
   /** Fits a tar header and stays inside the box. A {@code domain.xml} marks a VM backup. */
   private static final Pattern NAME =
       Pattern.compile("(?![/%]|.*\\.\\.|domain\\.xml$)[\\w.+/%-]{1,100}");
 
   /** Null unless the archive is such a box, and each member is a disk or fits an attachment. */
   static @Nullable VagrantBox read(List<Member> members) throws IOException {
-    if (members.size() > 64
-        || members.stream().noneMatch(m -> m.name().endsWith("metadata.json"))) {
+    if (members.size() > 64 || members.stream().noneMatch(each -> each.name().endsWith(".json"))) {
       return null;
     }
     List<Attachment> files = new ArrayList<>();
@@ -40,9 +38,7 @@ public record VagrantBox(
     List<String> disks = disks(files);
     files.removeIf(file -> disks.contains(file.name().replace('%', '/')));
     files.forEach(file -> others.remove(file.name().replace('%', '/')));
-    return others.stream().sorted().toList().equals(disks.stream().sorted().toList())
-        ? of(files)
-        : null;
+    return disks.stream().allMatch(others::remove) && others.isEmpty() ? of(files) : null;
   }
 
   private static List<String> disks(List<Attachment> files) {
@@ -56,7 +52,7 @@ public record VagrantBox(
     return (provider.equals(List.of("libvirt")) || provider.equals(List.of("qemu")))
             && disks(files).stream().allMatch(NAME.asMatchPredicate())
             && files.stream().map(Attachment::name).allMatch(NAME.asMatchPredicate())
-        ? new VagrantBox(provider.getFirst(), strings(files, "architecture"), disks(files), files)
+        ? new VagrantBox(provider.getFirst(), disks(files), files)
         : null;
   }
 

@@ -18,8 +18,6 @@ import java.util.stream.IntStream;
  */
 public final class Qcow2File {
   private static final int SECTOR = 512;
-  private static final int VERSION = 3;
-  private static final int REFCOUNT_ORDER = 4;
   private static final int ENTRIES = 1 << WriterPlan.TABLE_BITS;
   private static final long MAX_DISK_BYTES = 1L << 51;
 
@@ -109,11 +107,14 @@ public final class Qcow2File {
 
   /** The cluster that starts at an offset before {@link #dataPlace}. */
   byte[] metadata(long place) {
-    byte[] cluster = new byte[CLUSTER_BYTES];
     if (place == 0) {
-      fillHeader(cluster);
-      return cluster;
+      byte[] b = header(CLUSTER_BYTES, data.diskSize(), l1Entries, Qcow2Layout.V3_MIN_HEADER_BYTES);
+      BigEndian.put64(b, Qcow2Layout.L1_TABLE_OFFSET, plan.l1Place());
+      BigEndian.put64(b, Qcow2Layout.REFCOUNT_TABLE_OFFSET, CLUSTER_BYTES);
+      BigEndian.put32(b, Qcow2Layout.REFCOUNT_CLUSTERS_OFFSET, plan.refcountTableClusters());
+      return b;
     }
+    byte[] cluster = new byte[CLUSTER_BYTES];
     for (int at = 0; at < CLUSTER_BYTES; at += Long.BYTES) {
       BigEndian.put64(cluster, at, word(place + at));
     }
@@ -145,16 +146,16 @@ public final class Qcow2File {
     return (first + index * CLUSTER_BYTES) | Qcow2Layout.FLAG_COPIED;
   }
 
-  private void fillHeader(byte[] header) {
-    BigEndian.put32(header, 0, Qcow2Layout.MAGIC);
-    BigEndian.put32(header, Qcow2Layout.VERSION_OFFSET, VERSION);
-    BigEndian.put32(header, Qcow2Layout.CLUSTER_BITS_OFFSET, WriterPlan.CLUSTER_BITS);
-    BigEndian.put64(header, Qcow2Layout.SIZE_OFFSET, virtualSize());
-    BigEndian.put32(header, Qcow2Layout.L1_ENTRIES_OFFSET, l1Entries);
-    BigEndian.put64(header, Qcow2Layout.L1_TABLE_OFFSET, plan.l1Place());
-    BigEndian.put64(header, Qcow2Layout.REFCOUNT_TABLE_OFFSET, CLUSTER_BYTES);
-    BigEndian.put32(header, Qcow2Layout.REFCOUNT_CLUSTERS_OFFSET, plan.refcountTableClusters());
-    BigEndian.put32(header, Qcow2Layout.REFCOUNT_ORDER_OFFSET, REFCOUNT_ORDER);
-    BigEndian.put32(header, Qcow2Layout.HEADER_LENGTH_OFFSET, Qcow2Layout.V3_MIN_HEADER_BYTES);
+  /** A header of version 3 that lacks only the places of the tables. */
+  static byte[] header(int clusterBytes, long diskSize, int l1Entries, int length) {
+    byte[] b = new byte[clusterBytes];
+    BigEndian.put32(b, 0, Qcow2Layout.MAGIC);
+    BigEndian.put32(b, Qcow2Layout.VERSION_OFFSET, 3);
+    BigEndian.put32(b, Qcow2Layout.CLUSTER_BITS_OFFSET, Integer.numberOfTrailingZeros(b.length));
+    BigEndian.put64(b, Qcow2Layout.SIZE_OFFSET, (diskSize + SECTOR - 1) & -SECTOR);
+    BigEndian.put32(b, Qcow2Layout.L1_ENTRIES_OFFSET, l1Entries);
+    BigEndian.put32(b, Qcow2Layout.REFCOUNT_ORDER_OFFSET, 4);
+    BigEndian.put32(b, Qcow2Layout.HEADER_LENGTH_OFFSET, length);
+    return b;
   }
 }

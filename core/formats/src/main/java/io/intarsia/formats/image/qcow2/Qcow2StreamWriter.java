@@ -249,18 +249,10 @@ public final class Qcow2StreamWriter {
   }
 
   private byte[] header(long refcountTable, int tableClusters) {
-    byte[] b = new byte[clusterBytes];
-    BigEndian.put32(b, 0, Qcow2Layout.MAGIC);
-    BigEndian.put32(b, Qcow2Layout.VERSION_OFFSET, 3);
-    BigEndian.put32(
-        b, Qcow2Layout.CLUSTER_BITS_OFFSET, Integer.numberOfTrailingZeros(clusterBytes));
-    BigEndian.put64(b, Qcow2Layout.SIZE_OFFSET, (diskSize + SECTOR - 1) & -SECTOR);
-    BigEndian.put32(b, Qcow2Layout.L1_ENTRIES_OFFSET, l1.length / Qcow2Layout.ENTRY_BYTES);
+    byte[] b = Qcow2File.header(clusterBytes, diskSize, l1.length / Long.BYTES, HEADER_BYTES);
     BigEndian.put64(b, Qcow2Layout.L1_TABLE_OFFSET, clusterBytes);
     BigEndian.put64(b, Qcow2Layout.REFCOUNT_TABLE_OFFSET, refcountTable);
     BigEndian.put32(b, Qcow2Layout.REFCOUNT_CLUSTERS_OFFSET, tableClusters);
-    BigEndian.put32(b, Qcow2Layout.REFCOUNT_ORDER_OFFSET, 4);
-    BigEndian.put32(b, Qcow2Layout.HEADER_LENGTH_OFFSET, HEADER_BYTES);
     if (compression == Compression.ZSTD) {
       BigEndian.put64(b, Qcow2Layout.INCOMPATIBLE_OFFSET, Qcow2Layout.FEATURE_COMPRESSION_TYPE);
       b[Qcow2Layout.COMPRESSION_TYPE_OFFSET] = Qcow2Header.COMPRESSION_ZSTD;
