@@ -85,11 +85,6 @@ record ChangeApplier(Database database) {
     return database.number("SELECT COALESCE(MAX(id), 0) + 1 FROM image");
   }
 
-  long nextVersionNumber(long imageId) throws CatalogException {
-    return database.number(
-        "SELECT COALESCE(MAX(number), 0) + 1 FROM version WHERE image_id = ?", imageId);
-  }
-
   private void add(long recordNumber, VersionAdded added) throws CatalogException {
     VersionId id = added.id();
     boolean isNew = requireImageFor(added);
@@ -243,42 +238,23 @@ record ChangeApplier(Database database) {
     LiveEntry old = requireLive(taken.id());
     requireFreeLive(taken.keptAs());
     LiveRows.delete(database, old.id());
-    LiveRows.insert(
-        database,
-        new LiveEntry(
-            old.id(),
-            taken.keptAs(),
-            old.owner(),
-            old.created(),
-            old.virtualBytes(),
-            old.base(),
-            old.firstLayer()));
-    LiveRows.insert(
-        database,
-        new LiveEntry(
-            recordNumber,
-            old.name(),
-            old.owner(),
-            old.created(),
-            old.virtualBytes(),
-            old.base(),
-            0));
+    insertCopy(old, old.id(), taken.keptAs(), old.base(), old.firstLayer());
+    insertCopy(old, recordNumber, old.name(), old.base(), 0);
   }
 
   private void rebaseLive(LiveRebased rebased) throws CatalogException {
     LiveEntry old = requireLive(rebased.id());
     requireManifest(rebased.base());
     LiveRows.delete(database, old.id());
+    insertCopy(old, old.id(), old.name(), rebased.base(), rebased.firstLayer());
+  }
+
+  private void insertCopy(
+      LiveEntry old, long id, String name, @Nullable LiveBase base, long firstLayer)
+      throws CatalogException {
     LiveRows.insert(
         database,
-        new LiveEntry(
-            old.id(),
-            old.name(),
-            old.owner(),
-            old.created(),
-            old.virtualBytes(),
-            rebased.base(),
-            rebased.firstLayer()));
+        new LiveEntry(id, name, old.owner(), old.created(), old.virtualBytes(), base, firstLayer));
   }
 
   private LiveEntry requireLive(long id) throws CatalogException {

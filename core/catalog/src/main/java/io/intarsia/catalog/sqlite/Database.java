@@ -14,7 +14,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
@@ -30,10 +32,6 @@ final class Database implements AutoCloseable {
 
   /** Idle prepared statements by SQL text. Preparing one takes longer than reading a row. */
   private final Map<String, PreparedStatement> idle = new HashMap<>();
-
-  Database(Connection connection, String name, CatalogCipher cipher) {
-    this(connection, name, cipher, null);
-  }
 
   /** The name is for error messages; {@code scratch} is a directory to delete on close. */
   Database(Connection connection, String name, CatalogCipher cipher, @Nullable Path scratch) {
@@ -89,6 +87,23 @@ final class Database implements AutoCloseable {
     }
   }
 
+  @FunctionalInterface
+  interface RowReader<T> {
+    T read(Rows rows) throws CatalogException;
+  }
+
+  /** Reads all rows of a query into a modifiable list. */
+  <T> List<T> list(RowReader<T> reader, String sql, @Nullable Object... parameters)
+      throws CatalogException {
+    List<T> found = new ArrayList<>();
+    try (Rows rows = query(sql, parameters)) {
+      while (rows.next()) {
+        found.add(reader.read(rows));
+      }
+    }
+    return found;
+  }
+
   /** Changes exactly one row. */
   void updateOne(String sql, @Nullable Object... parameters) throws CatalogException {
     int changed = update(sql, parameters);
@@ -117,17 +132,27 @@ final class Database implements AutoCloseable {
   }
 
   @FunctionalInterface
-  interface Reading<T extends @Nullable Object> {
-    T read() throws CatalogException;
+  interface Work<T extends @Nullable Object> {
+    T run() throws CatalogException;
   }
 
   /** Runs several queries on one snapshot. */
-  <T extends @Nullable Object> T inOneMoment(Reading<T> reading) throws CatalogException {
-    execute("BEGIN");
+  <T extends @Nullable Object> T inOneMoment(Work<T> reading) throws CatalogException {
+    return transaction("BEGIN", reading);
+  }
+
+  /** Writes in one transaction, which takes the write lock first. */
+  <T extends @Nullable Object> T writing(Work<T> work) throws CatalogException {
+    return transaction("BEGIN IMMEDIATE", work);
+  }
+
+  private <T extends @Nullable Object> T transaction(String begin, Work<T> work)
+      throws CatalogException {
+    execute(begin);
     try {
-      T read = reading.read();
+      T result = work.run();
       execute("COMMIT");
-      return read;
+      return result;
     } catch (CatalogException | RuntimeException e) {
       rollback(e);
       throw e;

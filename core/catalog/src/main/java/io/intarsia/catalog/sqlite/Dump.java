@@ -4,30 +4,41 @@ import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.VersionId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of all rows derived from records, in canonical order, with verified checksums. */
 final class Dump implements Catalog.RowCursor {
-  private enum Table {
-    APPLIED("SELECT last_record, row_check FROM applied ORDER BY id"),
-    IMAGE(Images.SELECT_ROWS + "ORDER BY id"),
-    CHOSEN_DEFAULT(Images.SELECT_DEFAULTS + "ORDER BY image_id"),
-    VERSION(""), // the query is that of Versions.cursor
-    FILE_SYSTEM(FileSystems.SELECT + FileSystems.ORDER),
-    LIVE_IMAGE(LiveRows.SELECT + "ORDER BY id"),
-    RECORD(Records.SELECT + "ORDER BY number"),
-    AUTHOR(Authors.SELECT + "ORDER BY record_number"),
-    IMAGE_DETAIL(DetailRows.SELECT + DetailRows.ORDER);
+  /** A table that exists from the given schema on. */
+  private record Table(int since, String sql, Database.RowReader<CanonicalRow> line) {}
 
-    private final String sql;
-
-    Table(String sql) {
-      this.sql = sql;
-    }
-  }
-
-  private static final String NO_ROWS = "SELECT 1 LIMIT 0";
-  private static final Table[] TABLES = Table.values();
+  private static final List<Table> TABLES =
+      List.of(
+          new Table(
+              1,
+              "SELECT last_record, row_check FROM applied ORDER BY id",
+              rows -> checked(rows, 2, CanonicalRow.applied(rows.integer(1)))),
+          new Table(
+              1, Images.SELECT_ROWS + "ORDER BY id", rows -> Images.readRow(rows).canonical()),
+          new Table(
+              1,
+              Images.SELECT_DEFAULTS + "ORDER BY image_id",
+              rows -> checked(rows, 3, CanonicalRow.chosenDefault(id(rows)))),
+          new Table(
+              1,
+              Versions.SELECT + "ORDER BY v.image_id, v.number",
+              rows -> CanonicalRow.version(Versions.read(rows))),
+          new Table(
+              1,
+              FileSystems.SELECT + FileSystems.ORDER,
+              rows -> CanonicalRow.fileSystem(id(rows), FileSystems.read(rows, id(rows)))),
+          new Table(
+              Schema.LIVE_IMAGES,
+              LiveRows.SELECT + "ORDER BY id",
+              rows -> CanonicalRow.live(LiveRows.read(rows))),
+          new Table(1, Records.SELECT + "ORDER BY number", Records::readLine),
+          new Table(Schema.DETAILS, Authors.SELECT + "ORDER BY record_number", Authors::readLine),
+          new Table(Schema.DETAILS, DetailRows.SELECT + DetailRows.ORDER, DetailRows::readLine));
 
   private final Database database;
   private int table;
@@ -40,44 +51,20 @@ final class Dump implements Catalog.RowCursor {
 
   @Override
   public @Nullable String next() throws CatalogException {
-    while (table < TABLES.length) {
-      if (rows == null) {
-        rows = open(TABLES[table]);
+    for (; table < TABLES.size(); table++) {
+      Table next = TABLES.get(table);
+      if (rows == null && next.since <= Schema.CURRENT.number(database)) {
+        rows = database.query(next.sql);
       }
-      if (rows.next()) {
-        return line(TABLES[table], rows).toString();
+      if (rows != null) {
+        if (rows.next()) {
+          return next.line.read(rows).toString();
+        }
+        rows.close();
+        rows = null;
       }
-      rows.close();
-      rows = null;
-      table++;
     }
     return null;
-  }
-
-  private Rows open(Table next) throws CatalogException {
-    return switch (next) {
-      case VERSION -> Versions.cursor(database, "ORDER BY v.image_id, v.number");
-      case LIVE_IMAGE -> database.query(LiveRows.exist(database) ? next.sql : NO_ROWS);
-      case AUTHOR, IMAGE_DETAIL -> database.query(Schema.hasDetails(database) ? next.sql : NO_ROWS);
-      default -> database.query(next.sql);
-    };
-  }
-
-  private static CanonicalRow line(Table table, Rows rows) throws CatalogException {
-    return switch (table) {
-      case APPLIED -> checked(rows, 2, CanonicalRow.applied(rows.integer(1)));
-      case IMAGE -> Images.readRow(rows).canonical();
-      case CHOSEN_DEFAULT -> checked(rows, 3, CanonicalRow.chosenDefault(id(rows)));
-      case VERSION -> CanonicalRow.version(Versions.read(rows));
-      case FILE_SYSTEM -> {
-        VersionId id = id(rows);
-        yield CanonicalRow.fileSystem(id, FileSystems.read(rows, id));
-      }
-      case LIVE_IMAGE -> CanonicalRow.live(LiveRows.read(rows));
-      case RECORD -> Records.readLine(rows);
-      case AUTHOR -> Authors.readLine(rows);
-      case IMAGE_DETAIL -> DetailRows.readLine(rows);
-    };
   }
 
   private static VersionId id(Rows rows) throws CatalogException {

@@ -4,7 +4,6 @@ import io.intarsia.catalog.CanonicalRow;
 import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -31,14 +30,12 @@ final class FileSystems {
   }
 
   static List<VersionFileSystem> of(Database database, VersionId id) throws CatalogException {
-    List<VersionFileSystem> found = new ArrayList<>();
-    try (Rows rows =
-        database.query(
-            SELECT + "WHERE image_id = ? AND number = ? " + ORDER, id.imageId(), id.number())) {
-      while (rows.next()) {
-        found.add(read(rows, id));
-      }
-    }
+    List<VersionFileSystem> found =
+        database.list(
+            rows -> read(rows, id),
+            SELECT + "WHERE image_id = ? AND number = ? " + ORDER,
+            id.imageId(),
+            id.number());
     if (!database.cipher().isPlain()) {
       found.sort(
           Comparator.comparingInt(VersionFileSystem::disk)

@@ -5,7 +5,6 @@ import io.intarsia.catalog.CatalogException;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.VersionId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +32,7 @@ final class Images {
   /** Appends {@code rest} to the query, in which {@code image} has the alias {@code i}. */
   static List<Image> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
-    List<Image> images = new ArrayList<>();
-    try (Rows rows = database.query(SELECT + rest, parameters)) {
-      while (rows.next()) {
-        images.add(read(rows));
-      }
-    }
+    List<Image> images = database.list(Images::read, SELECT + rest, parameters);
     if (images.isEmpty()) {
       return images;
     }

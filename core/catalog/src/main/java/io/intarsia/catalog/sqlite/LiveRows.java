@@ -31,15 +31,9 @@ final class LiveRows {
   /** Appends {@code rest} to the query. */
   static List<LiveEntry> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
-    List<LiveEntry> found = new ArrayList<>();
-    if (exist(database)) {
-      try (Rows rows = database.query(SELECT + rest, parameters)) {
-        while (rows.next()) {
-          found.add(read(rows));
-        }
-      }
-    }
-    return found;
+    return exist(database)
+        ? database.list(LiveRows::read, SELECT + rest, parameters)
+        : new ArrayList<>();
   }
 
   static LiveEntry read(Rows rows) throws CatalogException {

@@ -36,7 +36,7 @@ final class Opening {
 
   /** A database in memory without tables. */
   static Database empty(CatalogCipher cipher) throws CatalogException {
-    return new Database(connect("jdbc:sqlite::memory:", "in memory"), "in memory", cipher);
+    return new Database(connect("jdbc:sqlite::memory:", "in memory"), "in memory", cipher, null);
   }
 
   Database forWriting() throws CatalogException {
@@ -87,7 +87,10 @@ final class Opening {
     properties.setProperty("busy_timeout", Long.toString(BUSY_TIMEOUT_MILLIS));
     Database database =
         new Database(
-            connect(url(file, "mode=rw"), file.toString(), properties), file.toString(), cipher);
+            connect(url(file, "mode=rw"), file.toString(), properties),
+            file.toString(),
+            cipher,
+            null);
     // before anything is read
     try (Rows rows = database.query("PRAGMA locking_mode = EXCLUSIVE")) {
       rows.next();
@@ -148,7 +151,8 @@ final class Opening {
   }
 
   private Database connect(String options) throws CatalogException {
-    return new Database(connect(url(file, options), file.toString()), file.toString(), cipher);
+    return new Database(
+        connect(url(file, options), file.toString()), file.toString(), cipher, null);
   }
 
   private static Connection connect(String url, String name) throws CatalogException {

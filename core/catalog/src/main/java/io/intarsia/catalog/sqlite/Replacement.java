@@ -7,13 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Puts a rebuilt catalog, or its rows, in the place of another. */
 final class Replacement {
   private Replacement() {}
 
+  /**
+   * Durably renames a closed, rebuilt catalog over a damaged one. Use it only then: a process with
+   * the old file open would delete the new one's WAL on close.
+   */
   static void replace(Path target, Path rebuilt) throws CatalogException {
     if (Files.exists(Path.of(rebuilt + "-wal"))) {
       throw new CatalogException("the rebuilt catalog " + rebuilt + " was not closed", null);
@@ -39,8 +42,7 @@ final class Replacement {
     // meanwhile.
     target.execute("PRAGMA foreign_keys = FALSE");
     try {
-      target.execute("BEGIN IMMEDIATE");
-      try {
+      target.writing(() -> {
         Schema.CURRENT.migrate(target, (int) target.number("PRAGMA rebuilt.user_version"));
         for (String table : tables(target, "main")) {
           target.execute("DELETE FROM main." + table);
@@ -48,11 +50,8 @@ final class Replacement {
         for (String table : tables(target, "rebuilt")) {
           target.execute("INSERT INTO main." + table + " SELECT * FROM rebuilt." + table);
         }
-        target.execute("COMMIT");
-      } catch (CatalogException | RuntimeException e) {
-        target.rollback(e);
-        throw e;
-      }
+        return true;
+      });
     } finally {
       target.execute("PRAGMA foreign_keys = TRUE");
       target.execute("DETACH DATABASE rebuilt");
@@ -60,15 +59,9 @@ final class Replacement {
   }
 
   private static List<String> tables(Database target, String database) throws CatalogException {
-    List<String> tables = new ArrayList<>();
-    try (Rows rows =
-        target.query(
-            "SELECT name FROM " + database + ".sqlite_master WHERE type = 'table' ORDER BY name")) {
-      while (rows.next()) {
-        tables.add(rows.text(1));
-      }
-    }
-    return tables;
+    return target.list(
+        rows -> rows.text(1),
+        "SELECT name FROM " + database + ".sqlite_master WHERE type = 'table' ORDER BY name");
   }
 
   private static void sync(Path path, StandardOpenOption option) throws IOException {

@@ -40,11 +40,6 @@ record Schema(String folder, List<String> migrations, int required) {
   /** The schema that has authors of records, and details of images. */
   static final int DETAILS = 5;
 
-  /** A schema whose migrations are all required. */
-  Schema(String folder, List<String> migrations) {
-    this(folder, migrations, migrations.size());
-  }
-
   enum State {
     NEW,
     BEHIND,
@@ -53,15 +48,7 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** Inspects one snapshot, since another process may be creating the tables. */
   State inspect(Database database) throws CatalogException {
-    database.execute("BEGIN");
-    try {
-      State state = inspectWithin(database);
-      database.execute("COMMIT");
-      return state;
-    } catch (CatalogException | RuntimeException e) {
-      database.rollback(e);
-      throw e;
-    }
+    return database.inOneMoment(() -> inspectWithin(database));
   }
 
   private State inspectWithin(Database database) throws CatalogException {
@@ -101,16 +88,12 @@ record Schema(String folder, List<String> migrations, int required) {
 
   /** Runs the missing migrations in one transaction; another process may just have done so. */
   void complete(Database database) throws CatalogException {
-    database.execute("BEGIN IMMEDIATE");
-    try {
+    database.writing(() -> {
       if (inspectWithin(database) != State.READY) {
         migrate(database, required);
       }
-      database.execute("COMMIT");
-    } catch (CatalogException | RuntimeException e) {
-      database.rollback(e);
-      throw e;
-    }
+      return true;
+    });
   }
 
   /** Runs the missing migrations up to {@code last}, inside the caller's transaction. */

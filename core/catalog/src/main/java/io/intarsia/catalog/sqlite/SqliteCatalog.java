@@ -49,15 +49,6 @@ final class SqliteCatalog implements Catalog {
     return new SqliteCatalog(new Opening(file, Schema.CURRENT, cipher).alone());
   }
 
-  /** Preloads the driver and its native library, typically on a background thread. */
-  static void load() {
-    try {
-      Opening.empty(CatalogCipher.none()).close();
-    } catch (CatalogException e) {
-      // Opening a catalog will report the same error.
-    }
-  }
-
   /** A new, empty catalog in memory, gone when closed: for comparing a catalog with its records. */
   static SqliteCatalog openInMemory(CatalogCipher cipher) throws CatalogException {
     return new SqliteCatalog(Opening.inMemory(Schema.CURRENT, cipher));
@@ -65,18 +56,10 @@ final class SqliteCatalog implements Catalog {
 
   /**
    * Replaces all rows with those of a closed, rebuilt catalog in one transaction, which other
-   * processes then see. If this one is too damaged for that, use {@link #replace}.
+   * processes then see. If this one is too damaged for that, use {@link Replacement#replace}.
    */
   synchronized void takeOver(Path rebuilt) throws CatalogException {
     Replacement.takeOver(database, rebuilt);
-  }
-
-  /**
-   * Durably renames a closed, rebuilt catalog over a damaged one. Use it only then: a process with
-   * the old file open would delete the new one's WAL on close.
-   */
-  static void replace(Path target, Path rebuilt) throws CatalogException {
-    Replacement.replace(target, rebuilt);
   }
 
   /** Checks that the catalog belongs to this store, claiming an unowned one if writable. */
@@ -98,19 +81,14 @@ final class SqliteCatalog implements Catalog {
     if (recordNumber < 1) {
       throw new IllegalArgumentException("record numbers start at 1: " + recordNumber);
     }
-    database.execute("BEGIN IMMEDIATE");
-    try {
+    return database.writing(() -> {
       boolean isNew = requireInOrder(recordNumber);
       if (isNew) {
         fold.apply(recordNumber, change, author);
         Records.insert(database, recordNumber, payload);
       }
-      database.execute("COMMIT");
       return isNew;
-    } catch (CatalogException | RuntimeException e) {
-      database.rollback(e);
-      throw e;
-    }
+    });
   }
 
   private boolean requireInOrder(long recordNumber) throws CatalogException {
@@ -164,7 +142,8 @@ final class SqliteCatalog implements Catalog {
 
   @Override
   public synchronized long nextVersionNumber(long imageId) throws CatalogException {
-    return fold.nextVersionNumber(imageId);
+    return database.number(
+        "SELECT COALESCE(MAX(number), 0) + 1 FROM version WHERE image_id = ?", imageId);
   }
 
   @Override

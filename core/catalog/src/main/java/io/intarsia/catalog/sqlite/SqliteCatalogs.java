@@ -19,7 +19,11 @@ public record SqliteCatalogs(Path directory) implements Catalogs {
 
   /** Preloads the driver and its native library, typically on a background thread. */
   public static void load() {
-    SqliteCatalog.load();
+    try {
+      Opening.empty(CatalogCipher.none()).close();
+    } catch (CatalogException e) {
+      // Opening a catalog will report the same error.
+    }
   }
 
   /** A new, empty catalog in memory, gone when closed. */
@@ -82,7 +86,7 @@ public record SqliteCatalogs(Path directory) implements Catalogs {
       old.takeOver(rebuilt);
     } catch (CatalogDamagedException | CatalogTooNewException e) {
       source.requireAll(last); // also of a damaged one, as far as it can be read
-      SqliteCatalog.replace(file(key), rebuilt);
+      Replacement.replace(file(key), rebuilt);
     }
   }
 

@@ -7,12 +7,11 @@ import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.catalog.VersionSizes;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 final class Versions {
-  private static final String SELECT =
+  static final String SELECT =
       """
       SELECT v.image_id, v.number, v.manifest, v.created_millis, v.message, v.derived_image_id,
         v.derived_number, v.virtual_bytes, v.data_bytes, v.new_file_bytes, v.new_skeleton_bytes,
@@ -89,13 +88,7 @@ final class Versions {
   /** Appends {@code rest} to the query, in which the table has the alias {@code v}. */
   static List<Version> select(Database database, String rest, @Nullable Object... parameters)
       throws CatalogException {
-    List<Version> versions = new ArrayList<>();
-    try (Rows rows = cursor(database, rest, parameters)) {
-      while (rows.next()) {
-        versions.add(read(rows));
-      }
-    }
-    return versions;
+    return database.list(Versions::read, SELECT + rest, parameters);
   }
 
   static Rows cursor(Database database, String rest, @Nullable Object... parameters)

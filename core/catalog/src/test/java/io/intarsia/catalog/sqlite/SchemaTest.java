@@ -28,7 +28,8 @@ class SchemaTest {
   private static final Schema NEXT =
       new Schema(
           "io/intarsia/catalog/sqlite/testmigrations",
-          List.of("V1__seen.sql", "V2__seen.sql", "V3__seen.sql", "V4__next.sql"));
+          List.of("V1__seen.sql", "V2__seen.sql", "V3__seen.sql", "V4__next.sql"),
+          4);
 
   @TempDir Path folder;
 
@@ -80,7 +81,8 @@ class SchemaTest {
   @Test
   void aCatalogThatKeptNoRecordsIsGivenThem() throws IOException {
     Path file = folder.resolve("catalog.db");
-    Schema before = new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 2));
+    Schema before =
+        new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 2), 2);
     try (Database database = new Opening(file, before, CatalogCipher.none()).forWriting()) {
       ChangeApplier fold = new ChangeApplier(database);
       fold.apply(1, Changes.added(1, 1, "web"), null);
@@ -114,7 +116,7 @@ class SchemaTest {
   void onlyALiveImageMakesACatalogUnreadableForOlderPrograms() throws IOException {
     Path file = folder.resolve("catalog.db");
     Schema released =
-        new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 3));
+        new Schema(Schema.CURRENT.folder(), Schema.CURRENT.migrations().subList(0, 3), 3);
     CatalogChange live =
         new CatalogChange.LiveCreated("vm", "alice", Changes.START, 1, new byte[0], null);
     try (SqliteCatalog catalog =
@@ -253,11 +255,11 @@ class SchemaTest {
     try (SqliteCatalog catalog =
         SqliteCatalog.open(rebuilt, Catalogs.Mode.READ_WRITE, CatalogCipher.none())) {
       catalog.apply(1, Changes.added(1, 1, "web"), Changes.payload(1));
-      assertThatThrownBy(() -> SqliteCatalog.replace(target, rebuilt))
+      assertThatThrownBy(() -> Replacement.replace(target, rebuilt))
           .isInstanceOf(CatalogException.class)
           .hasMessageContaining("was not closed");
     }
-    SqliteCatalog.replace(target, rebuilt);
+    Replacement.replace(target, rebuilt);
     assertThat(FilesIn.names(folder)).containsExactly("catalog.db");
     try (SqliteCatalog catalog =
         SqliteCatalog.open(target, Catalogs.Mode.READ_ONLY, CatalogCipher.none())) {
