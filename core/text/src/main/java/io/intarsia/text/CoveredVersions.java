@@ -21,9 +21,7 @@ final class CoveredVersions {
   }
 
   private static String write(Collection<Fingerprint> versions) {
-    return versions.stream()
-        .map(each -> HexFormat.of().formatHex(each.toBytes()))
-        .collect(Collectors.joining());
+    return versions.stream().map(Fingerprint::toHex).collect(Collectors.joining());
   }
 
   static ReadVersions read(Map<String, String> data) {

@@ -126,16 +126,13 @@ public final class LuceneText implements TextIndex {
 
   @Override
   public Update update(Store store) throws IOException {
-    return begin(store, store.parts().coordination().lock(Coordination.Lock.TEXT));
+    return LuceneUpdate.begin(
+        store.parts().blobs(), store.parts().coordination().lock(Coordination.Lock.TEXT));
   }
 
   @Override
   public @Nullable Update tryUpdate(Store store) throws IOException {
     Coordination.Held lock = store.parts().coordination().tryLock(Coordination.Lock.TEXT);
-    return lock == null ? null : begin(store, lock);
-  }
-
-  private static Update begin(Store store, Coordination.Held lock) throws IOException {
-    return LuceneUpdate.begin(store.parts().blobs(), lock);
+    return lock == null ? null : LuceneUpdate.begin(store.parts().blobs(), lock);
   }
 }

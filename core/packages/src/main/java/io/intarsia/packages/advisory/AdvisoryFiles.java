@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
@@ -110,9 +110,7 @@ public final class AdvisoryFiles {
 
   private void readArchive(Path file) throws IOException {
     try (ZipFile archive = new ZipFile(file.toFile())) {
-      Enumeration<? extends ZipEntry> entries = archive.entries();
-      while (entries.hasMoreElements()) {
-        ZipEntry entry = entries.nextElement();
+      for (ZipEntry entry : Collections.list(archive.entries())) {
         if (!entry.isDirectory()) {
           try (InputStream in = archive.getInputStream(entry)) {
             document(in, file + ":" + entry.getName(), entry.getName());

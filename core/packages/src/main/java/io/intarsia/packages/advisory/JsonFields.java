@@ -1,7 +1,7 @@
 package io.intarsia.packages.advisory;
 
 import io.intarsia.packages.files.TextFile;
-import java.util.List;
+import java.util.Collection;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
@@ -45,7 +45,7 @@ final class JsonFields {
   }
 
   /** Adds the texts of an array. */
-  static void texts(JsonParser json, List<String> texts) {
+  static void texts(JsonParser json, Collection<String> texts) {
     each(
         json,
         () -> {

@@ -80,11 +80,7 @@ final class OsvRecord {
         name -> {
           switch (name) {
             case "package" -> JsonFields.visit(json, field -> name(versions, field));
-            case "versions" -> {
-              List<String> all = new ArrayList<>();
-              JsonFields.texts(json, all);
-              versions.versions.addAll(all);
-            }
+            case "versions" -> JsonFields.texts(json, versions.versions);
             case "ranges" -> JsonFields.each(json, () -> range(versions));
             case "ecosystem_specific", "database_specific" ->
                 versions.severity = severity(versions.severity);

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -37,10 +38,8 @@ public final class GoProgram {
       return;
     }
     byte[] header = source.read(info.offset(), HEADER_BYTES);
-    for (int i = 0; i < MAGIC.length; i++) {
-      if (header[i] != MAGIC[i]) {
-        return;
-      }
+    if (!Arrays.equals(header, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+      return;
     }
     String[] texts =
         (header[FLAGS] & STRINGS_FOLLOW) != 0

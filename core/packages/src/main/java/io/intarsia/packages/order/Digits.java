@@ -1,5 +1,8 @@
 package io.intarsia.packages.order;
 
+import java.util.Comparator;
+import java.util.List;
+
 /** Numbers of any length, as text. */
 final class Digits {
   private Digits() {}
@@ -33,6 +36,22 @@ final class Digits {
     return first.length() == second.length()
         ? first.compareTo(second)
         : Integer.compare(first.length(), second.length());
+  }
+
+  /** Compares numbers by value and words as text; a number is newer than a word. */
+  static int compareSegments(String a, String b) {
+    return isNumber(a) != isNumber(b)
+        ? Boolean.compare(isNumber(a), isNumber(b))
+        : isNumber(a) ? compare(a, b) : a.compareTo(b);
+  }
+
+  /** Compares segment by segment; missing segments count as 0. */
+  static int comparePadded(List<String> a, List<String> b, Comparator<String> order) {
+    int result = 0;
+    for (int i = 0; result == 0 && i < Math.max(a.size(), b.size()); i++) {
+      result = order.compare(i < a.size() ? a.get(i) : "0", i < b.size() ? b.get(i) : "0");
+    }
+    return result;
   }
 
   static String withoutZeros(String digits) {

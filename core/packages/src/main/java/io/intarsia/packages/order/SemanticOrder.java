@@ -1,6 +1,9 @@
 package io.intarsia.packages.order;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Semantic versions ({@code 1.2.3-rc.1+build}), of Node's packages and Go's modules. A {@code v} or
@@ -8,40 +11,35 @@ import java.util.List;
  * 1.22.0-rc.1}.
  */
 public final class SemanticOrder {
+  /** Skips a prefix such as "v"; captures the numbers, and the rest up to the build metadata. */
+  private static final Pattern VERSION = Pattern.compile("\\D*([0-9.]*)([^+]*)");
+
   private SemanticOrder() {}
 
   public static int compare(String a, String b) {
     Parts first = Parts.of(a);
     Parts second = Parts.of(b);
-    int result = compareNumbers(first.numbers, second.numbers);
+    int result = Digits.comparePadded(first.numbers, second.numbers, Digits::compare);
     if (result != 0) {
       return result;
     }
-    if (first.before.isEmpty() || second.before.isEmpty()) {
-      return Boolean.compare(first.before.isEmpty(), second.before.isEmpty());
+    if (first.before.length == 0 || second.before.length == 0) {
+      return Boolean.compare(first.before.length == 0, second.before.length == 0);
     }
-    return compareIdentifiers(first.before, second.before);
+    return Arrays.compare(first.before, second.before, SemanticOrder::compareIdentifiers);
   }
 
   /** The numbers and the pre-release identifiers, if any. */
-  private record Parts(List<String> numbers, List<String> before) {
+  private record Parts(List<String> numbers, String[] before) {
     static Parts of(String version) {
-      int start = 0;
-      while (start < version.length() && !Digits.isDigit(version.charAt(start))) {
-        start++;
-      }
-      int plus = version.indexOf('+', start);
-      String text = version.substring(start, plus < 0 ? version.length() : plus);
-      int end = 0;
-      while (end < text.length() && (Digits.isDigit(text.charAt(end)) || text.charAt(end) == '.')) {
-        end++;
-      }
-      String rest = text.substring(end);
+      Matcher parts = VERSION.matcher(version);
+      parts.lookingAt(); // every text matches
+      String rest = parts.group(2);
       return new Parts(
-          List.of(text.substring(0, end).split("\\.")),
+          List.of(parts.group(1).split("\\.")),
           rest.isEmpty()
-              ? List.of()
-              : List.of((rest.startsWith("-") ? rest.substring(1) : parted(rest)).split("\\.")));
+              ? new String[0]
+              : (rest.startsWith("-") ? rest.substring(1) : parted(rest)).split("\\."));
     }
 
     /** Go's own {@code rc1} as {@code rc.1}. */
@@ -51,29 +49,8 @@ public final class SemanticOrder {
     }
   }
 
-  private static int compareNumbers(List<String> a, List<String> b) {
-    for (int i = 0; i < Math.max(a.size(), b.size()); i++) {
-      int result = Digits.compare(i < a.size() ? a.get(i) : "", i < b.size() ? b.get(i) : "");
-      if (result != 0) {
-        return result;
-      }
-    }
-    return 0;
-  }
-
-  private static int compareIdentifiers(List<String> a, List<String> b) {
-    for (int i = 0; i < Math.min(a.size(), b.size()); i++) {
-      String first = a.get(i);
-      String second = b.get(i);
-      boolean isNumber = Digits.isNumber(first);
-      int result = Boolean.compare(Digits.isNumber(second), isNumber);
-      if (result == 0) {
-        result = isNumber ? Digits.compare(first, second) : first.compareTo(second);
-      }
-      if (result != 0) {
-        return result;
-      }
-    }
-    return Integer.compare(a.size(), b.size());
+  private static int compareIdentifiers(String a, String b) {
+    int result = Boolean.compare(Digits.isNumber(b), Digits.isNumber(a));
+    return result != 0 ? result : Digits.compareSegments(a, b);
   }
 }
