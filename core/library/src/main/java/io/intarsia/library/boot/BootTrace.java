@@ -1,9 +1,8 @@
 package io.intarsia.library.boot;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -94,21 +93,13 @@ public record BootTrace(List<Run> runs) {
 
   /** Encodes the trace, using a few bytes per run. */
   public byte[] toBytes() {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(bytes)) {
-      out.writeByte(FORMAT);
-      writeNumber(out, runs.size());
-      long end = 0;
-      for (Run run : runs) {
-        long ahead = run.first - end;
-        writeNumber(out, ahead << 1 ^ ahead >> 63);
-        writeNumber(out, run.count);
-        end = run.first + run.count;
-      }
-    } catch (IOException e) {
-      throw new IllegalStateException(e); // writing to an array cannot fail
+    BodyWriter body = new BodyWriter().u8(FORMAT).varint(runs.size());
+    long end = 0;
+    for (Run run : runs) {
+      body.signed(run.first - end).varint(run.count);
+      end = run.first + run.count;
     }
-    return bytes.toByteArray();
+    return body.toByteArray();
   }
 
   /**
@@ -117,49 +108,30 @@ public record BootTrace(List<Run> runs) {
    * @throws IOException if the data is not a trace
    */
   public static BootTrace of(byte[] bytes) throws IOException {
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
-    if (in.readByte() != FORMAT) {
+    try {
+      return read(new BodyReader(bytes));
+    } catch (InvalidObjectException e) {
+      throw new IOException("a boot trace is damaged", e);
+    }
+  }
+
+  private static BootTrace read(BodyReader body) throws InvalidObjectException {
+    if (body.u8() != FORMAT) {
       return EMPTY;
     }
     List<Run> runs = new ArrayList<>();
     long end = 0;
     long blocksLeft = MAX_BLOCKS;
-    for (long left = within(readNumber(in), MAX_BLOCKS); left > 0; left--) {
-      long ahead = readNumber(in);
-      long first = within(end + (ahead >>> 1 ^ -(ahead & 1)), MAX_DISK_BLOCKS);
-      int count = (int) within(readNumber(in), blocksLeft);
+    for (long left = body.varint(MAX_BLOCKS); left > 0; left--) {
+      long first = end + body.signed();
+      if (first < 0 || first > MAX_DISK_BLOCKS) {
+        throw new InvalidObjectException("a run lies outside the disk");
+      }
+      int count = (int) body.varint(blocksLeft);
       runs.add(new Run(first, count));
       end = first + count;
       blocksLeft -= count;
     }
     return new BootTrace(runs);
-  }
-
-  private static long within(long value, long most) throws IOException {
-    if (value < 0 || value > most) {
-      throw new IOException("a boot trace is damaged");
-    }
-    return value;
-  }
-
-  /** Seven bits in each byte, the lowest first; the last byte is below 128. */
-  private static void writeNumber(DataOutputStream out, long value) throws IOException {
-    long left = value;
-    for (; (left & ~0x7FL) != 0; left >>>= 7) {
-      out.writeByte((int) (left | 0x80));
-    }
-    out.writeByte((int) left);
-  }
-
-  private static long readNumber(DataInputStream in) throws IOException {
-    long value = 0;
-    for (int shift = 0; shift < Long.SIZE; shift += 7) {
-      byte next = in.readByte();
-      value |= (next & 0x7FL) << shift;
-      if (next >= 0) {
-        return value;
-      }
-    }
-    throw new IOException("a boot trace is damaged");
   }
 }

@@ -4,7 +4,6 @@ import io.intarsia.library.transfer.Group;
 import io.intarsia.library.transfer.Parcel;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.chunk.Fingerprint;
@@ -122,10 +121,7 @@ public final class CacheFiles {
   /** Adds a file, and returns its key. After a power failure it may be damaged. */
   String add(byte[] encoded) throws IOException {
     String key = PARCELS + UUID.randomUUID() + ".parcel";
-    try (BlobWriter writer = blobs.createLosable(key)) {
-      writer.write(encoded, 0, encoded.length);
-      writer.commit();
-    }
+    Blobs.writeLosable(blobs, key, encoded);
     return key;
   }
 

@@ -4,7 +4,6 @@ import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.boot.BootChunks;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.OrderedWork;
-import io.intarsia.library.workspace.Threads;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.HostCache;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
 
 /** Fills this host's cluster cache, which holds whole frames. */
 public final class FillHost {
@@ -159,17 +157,14 @@ public final class FillHost {
     StoreParts parts = workspace.store().parts();
     progress.begin(
         "filling the cache", chosen.stream().mapToLong(each -> each.frame.storedLength()).sum());
-    ExecutorService threads = Threads.start("fill", THREADS);
     try (PackReader packs =
             new PackReader(parts.keys().blobs(filled), parts.codec(), _ -> List.of());
         OrderedWork<Optional<FrameId>> work =
-            new OrderedWork<>(threads, THREADS, read -> read.ifPresent(held::add))) {
+            new OrderedWork<>("fill", THREADS, THREADS, read -> read.ifPresent(held::add))) {
       for (Chosen each : chosen) {
         work.submit(() -> read(packs, each.frame));
       }
       work.drain();
-    } finally {
-      threads.shutdownNow();
     }
     progress.end();
   }

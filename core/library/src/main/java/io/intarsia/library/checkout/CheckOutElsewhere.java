@@ -1,6 +1,7 @@
 package io.intarsia.library.checkout;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.image.mapped.DataBlocks;
 import io.intarsia.formats.partition.PartitionTables;
 import io.intarsia.library.progress.Progress;
@@ -37,11 +38,6 @@ public record CheckOutElsewhere(CheckOutRequest request, Progress progress) {
         disk.source.close();
       }
     }
-  }
-
-  @FunctionalInterface
-  private interface DataVisitor {
-    void data(long offset, long length) throws IOException;
   }
 
   /** A piece of data, and how many zeros are known to follow up to the end of a block. */
@@ -81,15 +77,15 @@ public record CheckOutElsewhere(CheckOutRequest request, Progress progress) {
 
     @Override
     public void addTo(DataBlocks data) throws IOException {
-      visitData(0, size(), data::add);
+      visitData(0, size(), (from, to) -> data.add(from, to - from));
     }
 
     /** Visits what is no hole, from one place to another. */
-    private void visitData(long start, long end, DataVisitor visitor) throws IOException {
+    private void visitData(long start, long end, RangeList.Visitor visitor) throws IOException {
       long from = source.nextData(start);
       while (from < end) {
         long to = Math.min(end, source.nextHole(from));
-        visitor.data(from, to - from);
+        visitor.range(from, to);
         from = to < end ? source.nextData(to) : end;
       }
     }
@@ -97,7 +93,7 @@ public record CheckOutElsewhere(CheckOutRequest request, Progress progress) {
     @Override
     public long copy(DiskSink sink, LongConsumer begin) throws IOException {
       long[] dataBytes = {0};
-      visitData(0, size(), (_, length) -> dataBytes[0] += length);
+      visitData(0, size(), (from, to) -> dataBytes[0] += to - from);
       sink.expect(dataBytes[0]);
       begin.accept(sink.wantsZeros() ? size() : dataBytes[0]);
       new DiskSteps<List<Piece>>(
@@ -115,11 +111,10 @@ public record CheckOutElsewhere(CheckOutRequest request, Progress progress) {
       visitData(
           start,
           start + length,
-          (from, count) -> {
-            long end = from + count;
+          (from, end) -> {
             int toLine = (int) (-end & (GatheredBlocks.BLOCK - 1));
             boolean isHole = toLine > 0 && end < size() && source.nextData(end) - end >= toLine;
-            pieces.add(new Piece(from, source.read(from, (int) count), isHole ? toLine : 0));
+            pieces.add(new Piece(from, source.read(from, (int) (end - from)), isHole ? toLine : 0));
           });
       return pieces;
     }

@@ -11,7 +11,7 @@ import io.intarsia.formats.image.vmdk.VmdkWriter;
 import io.intarsia.library.error.LibraryException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** An output format for disks. */
@@ -47,11 +47,7 @@ enum ContainerFormat {
   }
 
   static List<String> names() {
-    List<String> names = new ArrayList<>();
-    for (ContainerFormat format : values()) {
-      names.add(format.formatName);
-    }
-    return names;
+    return Arrays.stream(values()).map(ContainerFormat::formatName).toList();
   }
 
   String formatName() {

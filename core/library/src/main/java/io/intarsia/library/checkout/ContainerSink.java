@@ -6,15 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** An image file in a format that allocates space for each data block. */
-final class ContainerSink implements DiskSink {
-  private final NewFile file;
-  private final BlockWriter writer;
-
-  private ContainerSink(NewFile file, BlockWriter writer) {
-    this.file = file;
-    this.writer = writer;
-  }
-
+record ContainerSink(NewFile file, BlockWriter writer) implements DiskSink {
   /** Begins an image; goes through the disk once to learn where data is. */
   static ContainerSink create(
       ContainerFormat format, NewFile.Target target, OutgoingDisk disk, int sectorBytes)

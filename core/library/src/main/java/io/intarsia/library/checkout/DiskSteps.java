@@ -1,9 +1,7 @@
 package io.intarsia.library.checkout;
 
 import io.intarsia.library.workspace.OrderedWork;
-import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
 
 /**
  * Processes a disk in steps, one thread per CPU, and delivers the results in disk order with
@@ -13,7 +11,7 @@ record DiskSteps<T>(Maker<T> maker, OrderedWork.Taker<T> taker) {
   /** Bytes of a step, and what each is a multiple of. */
   static final int STEP_BYTES = 1 << 20;
 
-  private static final int STEPS_AHEAD = 2 * Runtime.getRuntime().availableProcessors();
+  private static final int THREADS = Runtime.getRuntime().availableProcessors();
 
   /** Processes one step; called from several threads. */
   @FunctionalInterface
@@ -42,8 +40,7 @@ record DiskSteps<T>(Maker<T> maker, OrderedWork.Taker<T> taker) {
 
   /** Goes through all steps in which there may be data. */
   void run(long diskSize, Data data) throws IOException {
-    ExecutorService threads = Threads.start("check-out");
-    try (OrderedWork<T> ahead = new OrderedWork<>(threads, STEPS_AHEAD, taker)) {
+    try (OrderedWork<T> ahead = new OrderedWork<>("check-out", THREADS, 2 * THREADS, taker)) {
       long pos = data.next(0);
       while (pos < diskSize) {
         long start = pos - pos % STEP_BYTES;
@@ -52,8 +49,6 @@ record DiskSteps<T>(Maker<T> maker, OrderedWork.Taker<T> taker) {
         pos = start + length == diskSize ? diskSize : data.next(start + length);
       }
       ahead.drain();
-    } finally {
-      threads.shutdownNow();
     }
   }
 }

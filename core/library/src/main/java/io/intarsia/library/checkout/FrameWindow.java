@@ -55,7 +55,10 @@ public final class FrameWindow {
 
   public void add(FrameId frame, FrameWork.Piece piece) {
     boolean isSmall = piece.chunkLength() == frame.plainLength();
-    (isSmall ? smallFrames : frames).computeIfAbsent(frame, FrameWork::new).add(piece);
+    (isSmall ? smallFrames : frames)
+        .computeIfAbsent(frame, _ -> new FrameWork(frame, new ArrayList<>()))
+        .pieces()
+        .add(piece);
     pieces++;
   }
 

@@ -2,12 +2,11 @@ package io.intarsia.library.checkout;
 
 import io.intarsia.store.FrameId;
 import io.intarsia.store.chunk.Fingerprint;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /** The pieces that one window needs from one frame. */
-public final class FrameWork {
+public record FrameWork(FrameId frame, List<Piece> pieces) {
   /**
    * A disk piece at {@code from} in the chunk at {@code chunkOffset} of the frame, followed by
    * {@code zeros} up to a block boundary.
@@ -28,21 +27,6 @@ public final class FrameWork {
     Piece before(int count) {
       return new Piece(disk, chunk, chunkOffset, chunkLength, from, length, count);
     }
-  }
-
-  private final FrameId frame;
-  private final List<Piece> pieces = new ArrayList<>();
-
-  FrameWork(FrameId frame) {
-    this.frame = frame;
-  }
-
-  FrameId frame() {
-    return frame;
-  }
-
-  void add(Piece piece) {
-    pieces.add(piece);
   }
 
   /** The pieces in order of the frame, so that chunks stand together and runs can be joined. */

@@ -1,5 +1,6 @@
 package io.intarsia.library.derived;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
@@ -17,8 +18,10 @@ import java.util.TreeMap;
 /**
  * An immutable file of facts. Its table is kept in memory, and the facts are read on demand.
  * Specified in docs/internals/formats/search.md.
+ *
+ * @param size in bytes
  */
-final class FactFile {
+record FactFile(BlobStore blobs, String key, byte[] table, long size) {
   /** Larger facts are not stored. */
   static final int MAX_FACT_BYTES = 64 << 20;
 
@@ -31,18 +34,6 @@ final class FactFile {
   private static final int CHECKSUM = BYTES + 4;
   private static final int ENTRY_LENGTH = CHECKSUM + 8;
   private static final int MAX_TABLE_BYTES = 1 << 30;
-
-  private final BlobStore blobs;
-  private final String key;
-  private final byte[] table;
-  private final long size;
-
-  private FactFile(BlobStore blobs, String key, byte[] table, long size) {
-    this.blobs = blobs;
-    this.key = key;
-    this.table = table;
-    this.size = size;
-  }
 
   @FunctionalInterface
   interface Source {
@@ -101,15 +92,6 @@ final class FactFile {
     }
   }
 
-  String key() {
-    return key;
-  }
-
-  /** In bytes. */
-  long size() {
-    return size;
-  }
-
   /** All facts, to be written to another file. */
   SortedMap<Fingerprint, Source> all() {
     SortedMap<Fingerprint, Source> all = new TreeMap<>();
@@ -122,18 +104,12 @@ final class FactFile {
 
   /** The place of a fact in the table; -1 if it is not here. */
   int find(Fingerprint id) {
-    int low = 0;
-    int high = table.length / ENTRY_LENGTH - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int order = Fingerprint.read(table, middle * ENTRY_LENGTH).compareTo(id);
-      if (order == 0) {
-        return middle * ENTRY_LENGTH;
-      }
-      low = order < 0 ? middle + 1 : low;
-      high = order < 0 ? high : middle - 1;
-    }
-    return -1;
+    int count = table.length / ENTRY_LENGTH;
+    int at =
+        ENTRY_LENGTH
+            * BinarySearch.first(
+                0, count, i -> Fingerprint.read(table, i * ENTRY_LENGTH).compareTo(id) >= 0);
+    return at < table.length && Fingerprint.read(table, at).equals(id) ? at : -1;
   }
 
   /** The fact at an index of the table. */

@@ -5,13 +5,7 @@ import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.VersionTree;
-import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -32,19 +26,16 @@ public record ExtractFiles(
    * @throws DamagedVersionException when what leads to the path is damaged; nothing was written
    */
   public ExtractResult run() throws IOException {
-    VersionFinder.Found found = VersionFinder.version(workspace, path.image());
-    try {
-      VersionTree tree = new VersionTree(workspace, found);
-      MountedPath start = tree.require(path, false);
-      boolean isFile = start.entry().type() == FileType.FILE;
-      progress.begin("extracting", isFile ? start.entry().size() : -1);
-      ExtractResult result =
-          new Extraction(directory, progress)
-              .run(new StoredOrigin(workspace.store().reader(), start));
-      progress.end();
-      return result;
-    } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
-      throw new DamagedVersionException(found.name(), e);
-    }
+    Extraction extraction = new Extraction(directory, progress);
+    StoredOrigin.read(
+        workspace,
+        path,
+        origin -> {
+          progress.begin(
+              "extracting", origin.start().type() == FileType.FILE ? origin.start().size() : -1);
+          extraction.run(origin);
+          progress.end();
+        });
+    return extraction.result();
   }
 }

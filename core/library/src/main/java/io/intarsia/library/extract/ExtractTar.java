@@ -4,13 +4,7 @@ import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
-import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.VersionTree;
-import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.InvalidObjectException;
-import io.intarsia.store.error.MissingChunkException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -39,14 +33,10 @@ public final class ExtractTar {
     OutputStream out = new BufferedOutputStream(target, BUFFER_BYTES);
     progress.begin("extracting", -1);
     for (PathReference path : paths) {
-      VersionFinder.Found found = VersionFinder.version(workspace, path.image());
-      try {
-        VersionTree tree = new VersionTree(workspace, found);
-        MountedPath start = tree.require(path, false);
-        new TarExtraction(workspace.store().reader(), out, notes, progress).write(start);
-      } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
-        throw new DamagedVersionException(found.name(), e);
-      }
+      StoredOrigin.read(
+          workspace,
+          path,
+          origin -> new TarExtraction(origin.reader(), out, notes, progress).write(origin.place()));
     }
     out.write(new byte[2 * TarHeader.BLOCK]);
     out.flush();

@@ -22,6 +22,10 @@ final class Extraction {
   }
 
   /** Extracts, and returns what could not be preserved or written, including damaged files. */
+  ExtractResult result() {
+    return notes.result();
+  }
+
   ExtractResult run(TreeOrigin origin) throws IOException {
     boolean isNew = Files.notExists(directory);
     if (isNew) {
@@ -46,7 +50,7 @@ final class Extraction {
 
   private void write(Posix posix, int base, boolean isNew, TreeOrigin origin) throws IOException {
     DirectoryEntry start = origin.start();
-    byte[] prefix = prefix(origin);
+    byte[] prefix = origin.prefix();
     try (OpenDirectories where = new OpenDirectories(posix, base, prefix)) {
       EntryWriter writer = new EntryWriter(posix, origin, where, origin.links(), notes, progress);
       if (!origin.isRoot() && start.type() == FileType.FILE) {
@@ -66,15 +70,6 @@ final class Extraction {
         throw new LibraryException(result.notKept().getFirst().toString());
       }
     }
-  }
-
-  /** The path inside the image of what the directory stands for; empty for the root. */
-  private static byte[] prefix(TreeOrigin origin) {
-    byte[] path = origin.path();
-    if (!origin.isRoot()) {
-      return HostPath.parent(path, origin.start().name());
-    }
-    return path.length == 1 ? new byte[0] : path;
   }
 
   private void refuseExisting(Posix posix, int base, byte[] name) throws LibraryException {

@@ -1,6 +1,7 @@
 package io.intarsia.library.extract;
 
 import io.intarsia.bytes.ControlCharacters;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -11,20 +12,9 @@ final class HostPath {
 
   /** The bytes of an absolute path. Taken from the URI, which every locale can express. */
   static byte[] bytes(Path path) {
-    byte[] uri = path.toAbsolutePath().toUri().getRawPath().getBytes(StandardCharsets.US_ASCII);
-    byte[] bytes = new byte[uri.length];
-    int length = 0;
-    int at = 0;
-    while (at < uri.length) {
-      boolean escaped = uri[at] == '%';
-      bytes[length++] = escaped ? (byte) (digit(uri[at + 1]) << 4 | digit(uri[at + 2])) : uri[at];
-      at += escaped ? 3 : 1;
-    }
-    return Arrays.copyOf(bytes, length);
-  }
-
-  private static int digit(byte hexadecimal) {
-    return Character.digit(hexadecimal, 16);
+    String uri = path.toAbsolutePath().toUri().getRawPath().replace("+", "%2B");
+    return URLDecoder.decode(uri, StandardCharsets.ISO_8859_1)
+        .getBytes(StandardCharsets.ISO_8859_1);
   }
 
   static boolean hasZero(byte[] bytes) {

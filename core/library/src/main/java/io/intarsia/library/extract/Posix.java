@@ -6,6 +6,7 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
 
 /**
  * The C library functions that create files relative to an open directory. They share one method
@@ -111,34 +112,25 @@ final class Posix implements AutoCloseable {
   }
 
   private int openat(int directory, byte[] path, int flags, int mode) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(OPENAT, directory, text(call, path), flags | O_CLOEXEC, mode, 0);
-    }
+    return (int) call(OPENAT, directory, path, flags | O_CLOEXEC, mode);
   }
 
   void close(int descriptor) {
-    call(CLOSE, descriptor, 0, 0, 0, 0);
+    call(CLOSE, descriptor);
   }
 
   /** Creates a directory that only its owner can enter. */
   int makeDirectory(int directory, byte[] name) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(MKDIRAT, directory, text(call, name), PRIVATE_DIRECTORY, 0, 0);
-    }
+    return (int) call(MKDIRAT, directory, name, PRIVATE_DIRECTORY);
   }
 
   int makeSymlink(int directory, byte[] name, byte[] target) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(SYMLINKAT, text(call, target), directory, text(call, name), 0, 0);
-    }
+    return (int) call(SYMLINKAT, target, directory, name);
   }
 
   /** Gives an existing file a second name; a symbolic link is linked, not followed. */
   int makeLink(int oldDirectory, byte[] oldName, int directory, byte[] name) {
-    try (Arena call = Arena.ofConfined()) {
-      long oldText = text(call, oldName);
-      return (int) call(LINKAT, oldDirectory, oldText, directory, text(call, name), 0);
-    }
+    return (int) call(LINKAT, oldDirectory, oldName, directory, name, 0);
   }
 
   /** Creates a private device or FIFO; the type is one of the S_IF constants. */
@@ -148,96 +140,74 @@ final class Posix implements AutoCloseable {
             | (major & 0xFFFF_F000L) << 32
             | (minor & 0xFFL)
             | (minor & 0xFFFF_FF00L) << 12;
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(MKNODAT, directory, text(call, name), type | PRIVATE_FILE, device, 0);
-    }
+    return (int) call(MKNODAT, directory, name, type | PRIVATE_FILE, device);
   }
 
   int unlink(int directory, byte[] name) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(UNLINKAT, directory, text(call, name), 0, 0, 0);
-    }
+    return (int) call(UNLINKAT, directory, name, 0);
   }
 
   int removeDirectory(int directory, byte[] name) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(UNLINKAT, directory, text(call, name), AT_REMOVEDIR, 0, 0);
-    }
+    return (int) call(UNLINKAT, directory, name, AT_REMOVEDIR);
   }
 
   /** Gives a file another name in its directory, in place of what has that name. */
   int rename(int directory, byte[] oldName, byte[] newName) {
-    try (Arena call = Arena.ofConfined()) {
-      long oldText = text(call, oldName);
-      return (int) call(RENAMEAT, directory, oldText, directory, text(call, newName), 0);
-    }
+    return (int) call(RENAMEAT, directory, oldName, directory, newName);
   }
 
   int changeOwner(int descriptor, long uid, long gid) {
-    return (int) call(FCHOWN, descriptor, uid, gid, 0, 0);
+    return (int) call(FCHOWN, descriptor, uid, gid);
   }
 
   int changeOwner(int directory, byte[] name, long uid, long gid) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(FCHOWNAT, directory, text(call, name), uid, gid, AT_SYMLINK_NOFOLLOW);
-    }
+    return (int) call(FCHOWNAT, directory, name, uid, gid, AT_SYMLINK_NOFOLLOW);
   }
 
   int changeMode(int descriptor, int mode) {
-    return (int) call(FCHMOD, descriptor, mode, 0, 0, 0);
+    return (int) call(FCHMOD, descriptor, mode);
   }
 
   int changeMode(int directory, byte[] name, int mode) {
-    try (Arena call = Arena.ofConfined()) {
-      return (int) call(FCHMODAT, directory, text(call, name), mode, AT_SYMLINK_NOFOLLOW, 0);
-    }
+    return (int) call(FCHMODAT, directory, name, mode, AT_SYMLINK_NOFOLLOW);
   }
 
   /** Sets the modification time without changing the access time. */
   int changeTime(int descriptor, long seconds, int nanos) {
-    return (int) call(FUTIMENS, descriptor, times(seconds, nanos), 0, 0, 0);
+    return (int) call(FUTIMENS, descriptor, times(seconds, nanos));
   }
 
   int changeTime(int directory, byte[] name, long seconds, int nanos) {
-    try (Arena call = Arena.ofConfined()) {
-      long when = times(seconds, nanos);
-      return (int) call(UTIMENSAT, directory, text(call, name), when, AT_SYMLINK_NOFOLLOW, 0);
-    }
+    return (int) call(UTIMENSAT, directory, name, times(seconds, nanos), AT_SYMLINK_NOFOLLOW);
   }
 
   int setAttribute(int descriptor, byte[] attribute, byte[] value) {
-    try (Arena call = Arena.ofConfined()) {
-      long name = text(call, attribute);
-      return (int) call(FSETXATTR, descriptor, name, copy(call, value), value.length, 0);
-    }
+    return (int) call(FSETXATTR, descriptor, attribute, value, value.length, 0);
   }
 
   /** Sets an attribute of what a path of this machine leads to, its last name not followed. */
   int setAttribute(byte[] path, byte[] attribute, byte[] value) {
-    try (Arena call = Arena.ofConfined()) {
-      long name = text(call, attribute);
-      return (int) call(LSETXATTR, text(call, path), name, copy(call, value), value.length, 0);
-    }
+    return (int) call(LSETXATTR, path, attribute, value, value.length, 0);
   }
 
   /** Writes up to {@link #MAX_WRITE} bytes, and returns how many were written. */
   int write(int descriptor, byte[] bytes, int from, int length, long offset) {
     MemorySegment.copy(bytes, from, data, ValueLayout.JAVA_BYTE, 0, length);
-    return (int) call(PWRITE, descriptor, data.address(), length, offset, 0);
+    return (int) call(PWRITE, descriptor, data.address(), length, offset);
   }
 
   int truncate(int descriptor, long size) {
-    return (int) call(FTRUNCATE, descriptor, size, 0, 0, 0);
+    return (int) call(FTRUNCATE, descriptor, size);
   }
 
   /** Waits until a file or directory is on the disk. */
   int sync(int descriptor) {
-    return (int) call(FSYNC, descriptor, 0, 0, 0, 0);
+    return (int) call(FSYNC, descriptor);
   }
 
   /** The message for an error number. */
   String message(int error) {
-    long text = call(STRERROR, error, 0, 0, 0, 0);
+    long text = call(STRERROR, error);
     return text <= 0
         ? "error " + error
         : MemorySegment.ofAddress(text).reinterpret(1 << 10).getString(0);
@@ -250,20 +220,23 @@ final class Posix implements AutoCloseable {
     return times.address();
   }
 
-  private static long text(Arena arena, byte[] bytes) {
-    MemorySegment text = arena.allocate(bytes.length + 1L);
-    MemorySegment.copy(bytes, 0, text, ValueLayout.JAVA_BYTE, 0, bytes.length);
-    return text.address();
-  }
-
-  private static long copy(Arena arena, byte[] bytes) {
-    return arena.allocateFrom(ValueLayout.JAVA_BYTE, bytes).address();
-  }
-
-  /** The failure of a function that returns {@code int} is -1 in the lower half of the register. */
-  private long call(MemorySegment function, long a, long b, long c, long d, long e) {
-    try {
-      long result = (long) CALL.invokeExact(function, errno, a, b, c, d, e);
+  /**
+   * Takes numbers, and byte arrays that are passed as C strings. The failure of a function that
+   * returns {@code int} is -1 in the lower half of the register.
+   */
+  private long call(MemorySegment function, Object... arguments) {
+    try (Arena call = Arena.ofConfined()) {
+      long[] words = new long[5];
+      for (int i = 0; i < arguments.length; i++) {
+        words[i] =
+            arguments[i] instanceof byte[] bytes
+                ? call.allocateFrom(ValueLayout.JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1))
+                    .address()
+                : ((Number) arguments[i]).longValue();
+      }
+      long result =
+          (long)
+              CALL.invokeExact(function, errno, words[0], words[1], words[2], words[3], words[4]);
       return (int) result == -1 ? -errno.get(ValueLayout.JAVA_INT, 0) : result;
     } catch (RuntimeException | Error failure) {
       throw failure;

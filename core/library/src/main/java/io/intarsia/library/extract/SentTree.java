@@ -1,15 +1,12 @@
 package io.intarsia.library.extract;
 
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ContentBytes;
-import io.intarsia.library.view.MountedPath;
-import io.intarsia.library.view.VersionTree;
-import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.view.Paths;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
@@ -66,25 +63,14 @@ public final class SentTree implements TreeTarget {
     this.links = origin.links();
     this.out = out;
     this.progress = progress;
-    byte[] path = origin.path();
-    paths.add(
-        !origin.isRoot()
-            ? HostPath.parent(path, origin.start().name())
-            : path.length == 1 ? new byte[0] : path);
+    paths.add(origin.prefix());
   }
 
   /** Sends a file or tree; throws before sending anything if the path to it is damaged. */
   public static void send(
       Workspace workspace, PathReference path, OutputStream target, Progress progress)
       throws IOException {
-    VersionFinder.Found found = VersionFinder.version(workspace, path.image());
-    try {
-      VersionTree tree = new VersionTree(workspace, found);
-      MountedPath start = tree.require(path, false);
-      send(new StoredOrigin(workspace.store().reader(), start), target, progress);
-    } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
-      throw new DamagedVersionException(found.name(), e);
-    }
+    StoredOrigin.read(workspace, path, origin -> send(origin, target, progress));
   }
 
   static void send(StoredOrigin origin, OutputStream target, Progress progress) throws IOException {
@@ -113,12 +99,7 @@ public final class SentTree implements TreeTarget {
   }
 
   private byte[] path(DirectoryEntry entry) {
-    byte[] parent = paths.getLast();
-    byte[] path = new byte[parent.length + 1 + entry.name().length];
-    System.arraycopy(parent, 0, path, 0, parent.length);
-    path[parent.length] = '/';
-    System.arraycopy(entry.name(), 0, path, parent.length + 1, entry.name().length);
-    return path;
+    return Paths.child(paths.getLast(), entry.name());
   }
 
   @Override

@@ -1,14 +1,13 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.bytes.Zeros;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
-import java.util.Arrays;
 
 /** Writes a content into a file that already has its final size, leaving zero blocks as holes. */
 final class SparseWriter implements ContentBytes.Visitor {
   private static final int BLOCK_BYTES = 4096;
-  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
   private final Posix posix;
   private final OpenDirectories where;
@@ -42,7 +41,7 @@ final class SparseWriter implements ContentBytes.Visitor {
 
   private static boolean isZero(byte[] bytes, int at) {
     int length = Math.min(BLOCK_BYTES, bytes.length - at);
-    return bytes[at] == 0 && Arrays.equals(bytes, at, at + length, ZEROS, 0, length);
+    return bytes[at] == 0 && Zeros.isZero(bytes, at, length);
   }
 
   private void write(byte[] bytes, int from, int to) throws IOException {

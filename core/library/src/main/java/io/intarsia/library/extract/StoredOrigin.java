@@ -1,15 +1,38 @@
 package io.intarsia.library.extract;
 
+import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
+import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.library.view.MountedPath;
+import io.intarsia.library.view.VersionTree;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
+import io.intarsia.store.error.DamagedException;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
 import java.util.List;
 
 /** A file or tree in a local store. */
 record StoredOrigin(ChunkReader reader, MountedPath place) implements TreeOrigin {
+  @FunctionalInterface
+  interface Reading {
+    void read(StoredOrigin origin) throws IOException;
+  }
+
+  /** Finds a path and reads it; damage is reported with the name of the version. */
+  static void read(Workspace workspace, PathReference path, Reading reading) throws IOException {
+    VersionFinder.Found found = VersionFinder.version(workspace, path.image());
+    try {
+      MountedPath start = new VersionTree(workspace, found).require(path, false);
+      reading.read(new StoredOrigin(workspace.store().reader(), start));
+    } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
+      throw new DamagedVersionException(found.name(), e);
+    }
+  }
 
   @Override
   public DirectoryEntry start() {

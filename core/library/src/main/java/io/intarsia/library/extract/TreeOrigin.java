@@ -7,7 +7,6 @@ import java.util.List;
 
 /** The source of an extraction. */
 interface TreeOrigin extends FileContents {
-
   /** What the path leads to. */
   DirectoryEntry start();
 
@@ -16,6 +15,14 @@ interface TreeOrigin extends FileContents {
 
   /** Whether it is a root, of which only what is in it is written. */
   boolean isRoot();
+
+  /** The path of the directory that the top entries are in; empty for the root directory. */
+  default byte[] prefix() {
+    if (!isRoot()) {
+      return HostPath.parent(path(), start().name());
+    }
+    return path().length == 1 ? new byte[0] : path();
+  }
 
   @FunctionalInterface
   interface NameVisitor {

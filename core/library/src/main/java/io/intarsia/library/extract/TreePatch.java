@@ -71,7 +71,8 @@ public final class TreePatch implements AutoCloseable {
   public void write(byte[] path, DirectoryEntry entry) throws IOException {
     byte[] name = HostPath.lastName(path);
     int directory = require(directoryOf(path, name), path);
-    try (OpenDirectories where = new OpenDirectories(posix, directory, parent(path, name))) {
+    try (OpenDirectories where =
+        new OpenDirectories(posix, directory, HostPath.parent(path, name))) {
       if (entry.type() == FileType.DIRECTORY) {
         makeDirectory(where, path, name, entry);
         return;
@@ -89,7 +90,8 @@ public final class TreePatch implements AutoCloseable {
     int directory = require(directoryOf(path, name), path);
     posix.unlink(directory, NEW);
     int file = require(posix.createFile(directory, NEW), path);
-    try (OpenDirectories where = new OpenDirectories(posix, directory, parent(path, name))) {
+    try (OpenDirectories where =
+        new OpenDirectories(posix, directory, HostPath.parent(path, name))) {
       require(posix.truncate(file, content.length), path);
       new SparseWriter(posix, where, name, file, progress).bytes(content);
       new Metadata(posix, notes).apply(new HostNode.Opened(posix, file), attributes, () -> path);
@@ -150,13 +152,9 @@ public final class TreePatch implements AutoCloseable {
     require(result, path);
   }
 
-  private static byte[] parent(byte[] path, byte[] name) {
-    return HostPath.parent(path, name);
-  }
-
   /** The open directory that a path lies in, or a negated error number. The last one is kept. */
   private int directoryOf(byte[] path, byte[] name) {
-    byte[] parent = parent(path, name);
+    byte[] parent = HostPath.parent(path, name);
     if (Arrays.equals(parent, openPath)) {
       return open;
     }

@@ -8,7 +8,6 @@ import io.intarsia.library.checkout.NewFile;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.OrderedWork;
-import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -16,7 +15,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the image file that a version was checked in from. */
@@ -82,10 +80,9 @@ public final class WriteFile {
           writtenBytes += step.bytes.length;
           progress.advance(step.bytes.length);
         };
-    ExecutorService threads = Threads.start("image file");
-    int underWay = 2 * Runtime.getRuntime().availableProcessors();
-    try (OrderedWork<Step> work =
-        new OrderedWork<>(threads, OrderedWork.withBuffers(underWay, STEP_BYTES), taker)) {
+    int processors = Runtime.getRuntime().availableProcessors();
+    int underWay = OrderedWork.withBuffers(2 * processors, STEP_BYTES);
+    try (OrderedWork<Step> work = new OrderedWork<>("image file", processors, underWay, taker)) {
       long at = 0;
       while (at < file.size()) {
         long from = skipsHoles ? file.nextData(at) : at;
@@ -97,8 +94,6 @@ public final class WriteFile {
         at = from + length;
       }
       work.drain();
-    } finally {
-      threads.shutdownNow();
     }
     progress.end();
   }

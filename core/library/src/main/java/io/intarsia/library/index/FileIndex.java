@@ -1,5 +1,6 @@
 package io.intarsia.library.index;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import java.util.ArrayList;
@@ -84,14 +85,7 @@ public final class FileIndex {
   }
 
   private static int part(int[] first, int number) {
-    int low = 0;
-    int high = first.length - 1;
-    while (high - low > 1) {
-      int middle = (low + high) >>> 1;
-      low = first[middle] <= number ? middle : low;
-      high = first[middle] <= number ? high : middle;
-    }
-    return low;
+    return BinarySearch.first(1, first.length - 1, i -> first[i] > number) - 1;
   }
 
   private IndexReader record(int entry) {
@@ -145,17 +139,9 @@ public final class FileIndex {
   /** The entry of a name in a directory, or -1. */
   public int find(int directory, byte[] name) {
     int[] entries = list(directory);
-    int low = 0;
-    int high = entries.length - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int order = Arrays.compareUnsigned(name(entries[middle]), name);
-      if (order == 0) {
-        return entries[middle];
-      }
-      low = order < 0 ? middle + 1 : low;
-      high = order < 0 ? high : middle - 1;
-    }
-    return -1;
+    int at =
+        BinarySearch.first(
+            0, entries.length, i -> Arrays.compareUnsigned(name(entries[i]), name) >= 0);
+    return at < entries.length && Arrays.equals(name(entries[at]), name) ? entries[at] : -1;
   }
 }

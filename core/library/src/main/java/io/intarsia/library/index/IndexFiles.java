@@ -9,7 +9,7 @@ import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
 import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.session.Coordination;
@@ -171,10 +171,7 @@ public final class IndexFiles {
   private void write(String key, IndexPart part) throws IOException {
     byte[] bytes = new byte[part.length()];
     part.bytes().get(bytes);
-    try (BlobWriter writer = blobs.createLosable(key)) {
-      writer.write(bytes, 0, bytes.length);
-      writer.commit();
-    }
+    Blobs.writeLosable(blobs, key, bytes);
   }
 
   private static String key(int number) {

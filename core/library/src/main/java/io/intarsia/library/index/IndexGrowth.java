@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,16 +42,7 @@ final class IndexGrowth {
   }
 
   /** A directory that waits for those below it. */
-  private static final class Level {
-    private final Fingerprint id;
-    private final int like;
-    private final List<DirectoryEntry> below = new ArrayList<>();
-
-    Level(Fingerprint id, int like) {
-      this.id = id;
-      this.like = like;
-    }
-  }
+  private record Level(Fingerprint id, int like, List<DirectoryEntry> below) {}
 
   private final class Addition {
     private final IndexPart.Builder part = new IndexPart.Builder();
@@ -103,7 +95,7 @@ final class IndexGrowth {
 
     private void enter(ArrayDeque<Level> way, Fingerprint directory, int like) throws IOException {
       if (!known.containsKey(directory)) {
-        Level level = new Level(directory, like);
+        Level level = new Level(directory, like, new ArrayList<>());
         DirectoryObject.read(
             objects,
             directory,
@@ -130,7 +122,7 @@ final class IndexGrowth {
         return; // it also was below one that was entered after it
       }
       Likes likes = new Likes(level.like < 0 ? new int[0] : index.list(level.like));
-      Numbers numbers = new Numbers();
+      IntStream.Builder numbers = IntStream.builder();
       DirectoryObject.read(
           objects,
           level.id,
@@ -142,7 +134,7 @@ final class IndexGrowth {
             boolean isSame = like >= 0 && index.isRecord(like, record);
             numbers.add(isSame ? like : firstEntry + part.entry(record));
           });
-      byte[] record = IndexPart.directoryRecord(level.id, numbers.values, numbers.count);
+      byte[] record = IndexPart.directoryRecord(level.id, numbers.build().toArray());
       known.put(level.id, firstDirectory + part.directory(record));
     }
   }
@@ -187,18 +179,6 @@ final class IndexGrowth {
         next++;
       }
       return -1;
-    }
-  }
-
-  private static final class Numbers {
-    private int[] values = new int[64];
-    private int count;
-
-    void add(int value) {
-      if (count == values.length) {
-        values = Arrays.copyOf(values, 2 * count);
-      }
-      values[count++] = value;
     }
   }
 }

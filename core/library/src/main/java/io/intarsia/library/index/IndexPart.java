@@ -175,7 +175,8 @@ final class IndexPart {
   }
 
   /** A directory as it is written. */
-  static byte[] directoryRecord(Fingerprint id, int[] entries, int count) {
+  static byte[] directoryRecord(Fingerprint id, int[] entries) {
+    int count = entries.length;
     BodyWriter record = new BodyWriter(Fingerprint.LENGTH + 2 * count);
     record.raw(id.toBytes(), 0, Fingerprint.LENGTH).varint(count);
     int expected = 0;

@@ -10,7 +10,6 @@ import io.intarsia.packages.InstalledPackage;
 import io.intarsia.packages.InstalledSoftware;
 import io.intarsia.packages.reader.SoftwareCodec;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.BlobWriter;
 import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
@@ -178,9 +177,8 @@ public final class PackageIndex {
 
   private void write(BlobStore blobs) throws IOException {
     byte[] bytes = encode();
-    try (BlobWriter writer = blobs.createLosable(FILE)) {
-      writer.write(bytes, 0, bytes.length);
-      writer.commit();
+    try {
+      Blobs.writeLosable(blobs, FILE, bytes);
     } catch (FileSystemException | StoreException e) {
       return; // on a full disk the next search makes it again
     }

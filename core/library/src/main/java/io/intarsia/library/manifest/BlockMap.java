@@ -112,7 +112,7 @@ public final class BlockMap {
 
   /** Takes pieces in order of disk offset. */
   public interface Visitor {
-    void zeros(long diskOffset, long length) throws IOException;
+    default void zeros(long diskOffset, long length) throws IOException {}
 
     /** A piece at offset {@code from} of a content of kind CHUNK or LIST. */
     void place(long diskOffset, ContentId content, long from, long length) throws IOException;
@@ -175,16 +175,9 @@ public final class BlockMap {
                         visitor.chunk(
                             start, chunk, from + (int) (start - disk), (int) (end - start))));
     Visitor inRanges =
-        new Visitor() {
-          @Override
-          public void zeros(long disk, long length) {}
-
-          @Override
-          public void place(long disk, ContentId content, long from, long length)
-              throws IOException {
-            if (ranges.overlaps(disk, disk + length)) {
-              resolver.place(disk, content, from, length);
-            }
+        (disk, content, from, length) -> {
+          if (ranges.overlaps(disk, disk + length)) {
+            resolver.place(disk, content, from, length);
           }
         };
     ranges.widened(SEGMENT_BYTES).visit(0, diskSize, (from, to) -> visit(from, to, inRanges));
@@ -234,18 +227,7 @@ public final class BlockMap {
   /** Bytes of a range of whole segments that are not zeros. */
   public long mappedBytes(long from, long to) throws IOException {
     long[] mapped = {0};
-    visit(
-        from,
-        to,
-        new Visitor() {
-          @Override
-          public void zeros(long diskOffset, long length) {}
-
-          @Override
-          public void place(long diskOffset, ContentId content, long start, long length) {
-            mapped[0] += length;
-          }
-        });
+    visit(from, to, (_, _, _, length) -> mapped[0] += length);
     return mapped[0];
   }
 

@@ -68,7 +68,7 @@ public final class ContentList {
     /** A chunk at this offset of the content. */
     void chunk(long offset, int length, Fingerprint fingerprint) throws IOException;
 
-    void hole(long offset, long length) throws IOException;
+    default void hole(long offset, long length) throws IOException {}
   }
 
   /** Visits the chunks and holes that lie in {@code [from, to)}, whole, in order. */
@@ -101,7 +101,7 @@ public final class ContentList {
     /** A piece at {@code offset} of the content and {@code from} of the chunk. */
     void piece(long offset, Fingerprint chunk, int from, int length) throws IOException;
 
-    void hole(long offset, long length) throws IOException;
+    default void hole(long offset, long length) throws IOException {}
   }
 
   /** Visits the chunks and holes of a range inside the content, in order and clipped to it. */

@@ -54,18 +54,7 @@ public final class SmallFrames {
         return false;
       }
       boolean[] suits = {true};
-      content.visit(
-          0,
-          1,
-          new ContentList.Visitor() {
-            @Override
-            public void chunk(long offset, int length, Fingerprint first) throws IOException {
-              suits[0] = suitStart(reader.readChunk(first), 0);
-            }
-
-            @Override
-            public void hole(long offset, long length) {}
-          });
+      content.visit(0, 1, (_, _, first) -> suits[0] = suitStart(reader.readChunk(first), 0));
       return suits[0];
     } catch (StoreException e) {
       return false;

@@ -3,15 +3,7 @@ package io.intarsia.library.patch;
 import java.util.Arrays;
 
 /** A text as lines, each with the line feed that ends it. */
-final class Lines {
-  private final byte[] bytes;
-  private final int[] starts;
-
-  private Lines(byte[] bytes, int[] starts) {
-    this.bytes = bytes;
-    this.starts = starts;
-  }
-
+record Lines(byte[] bytes, int[] starts) {
   static Lines of(byte[] bytes) {
     int count = 0;
     int[] starts = new int[16];
@@ -25,10 +17,6 @@ final class Lines {
     }
     starts[count] = bytes.length;
     return new Lines(bytes, Arrays.copyOf(starts, count + 1));
-  }
-
-  byte[] bytes() {
-    return bytes;
   }
 
   int count() {
@@ -73,7 +61,7 @@ final class Lines {
       if (firsts[slot] == 0) {
         firsts[slot] = i + 1;
       }
-      numbers[text == a && i < a.count() ? 0 : 1][line] = firsts[slot];
+      numbers[i < a.count() ? 0 : 1][line] = firsts[slot];
     }
     return numbers;
   }

@@ -6,7 +6,6 @@ import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.chunk.Fingerprint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Objects;
@@ -54,24 +53,12 @@ final class StoredText {
     if (content.kind() == ContentId.Kind.CHUNK) {
       return reader.readChunk(content.requireFingerprint());
     }
-    ByteArrayOutputStream start = new ByteArrayOutputStream();
-    if (content.kind() == ContentId.Kind.LIST) {
-      ContentList list = ContentList.open(reader::readObject, content.requireFingerprint());
-      list.visit(
-          0,
-          1,
-          new ContentList.Visitor() {
-            @Override
-            public void chunk(long offset, int length, Fingerprint fingerprint) throws IOException {
-              start.writeBytes(reader.readChunk(fingerprint));
-            }
-
-            @Override
-            public void hole(long offset, long length) {
-              start.write(0);
-            }
-          });
+    if (content.kind() == ContentId.Kind.EMPTY) {
+      return new byte[0];
     }
-    return start.toByteArray();
+    ContentList list = ContentList.open(reader::readObject, content.requireFingerprint());
+    byte[][] start = {new byte[list.size() == 0 ? 0 : 1]}; // a hole reads as a zero
+    list.visit(0, 1, (_, _, chunk) -> start[0] = reader.readChunk(chunk));
+    return start[0];
   }
 }

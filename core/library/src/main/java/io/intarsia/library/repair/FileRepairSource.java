@@ -15,17 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An image file, of any format that can be checked in without unpacking it first. */
-final class FileRepairSource implements RepairSource {
-  private final String name;
-  private final FileSource file;
-  private final DiskImage image;
-
-  private FileRepairSource(String name, FileSource file, DiskImage image) {
-    this.name = name;
-    this.file = file;
-    this.image = image;
-  }
-
+record FileRepairSource(String name, FileSource file, DiskImage image) implements RepairSource {
   static FileRepairSource open(Path path) throws IOException {
     Threads.ahead("load-holes", FileSource::loadHoleDetection);
     FileSource file = FileSource.open(path);
@@ -39,11 +29,6 @@ final class FileRepairSource implements RepairSource {
       file.close();
       throw e;
     }
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

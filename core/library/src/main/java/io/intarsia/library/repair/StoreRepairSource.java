@@ -28,15 +28,7 @@ import org.jspecify.annotations.Nullable;
  * incompatible unless one is a copy of the other. Only the content of its disks can be used in that
  * case.
  */
-final class StoreRepairSource implements RepairSource {
-  private final String name;
-  private final Store store;
-
-  private StoreRepairSource(String name, Store store) {
-    this.name = name;
-    this.store = store;
-  }
-
+record StoreRepairSource(String name, Store store) implements RepairSource {
   /** Opens a store, asking for its key if needed; throws {@link LibraryException} if unreadable. */
   static StoreRepairSource open(Path path, KeySource keys) throws IOException {
     try {
@@ -46,11 +38,6 @@ final class StoreRepairSource implements RepairSource {
       throw new LibraryException(
           "cannot use '" + path + "' as a repair source: " + e.getMessage(), e);
     }
-  }
-
-  @Override
-  public String name() {
-    return name;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,10 +42,7 @@ final class ScanDirectory implements AutoCloseable {
           new ContentBytes.Visitor() {
             @Override
             public void bytes(byte[] bytes) throws IOException {
-              ByteBuffer buffer = ByteBuffer.wrap(bytes);
-              while (buffer.hasRemaining()) {
-                out.write(buffer);
-              }
+              Channels.newOutputStream(out).write(bytes);
             }
 
             @Override

@@ -18,10 +18,12 @@ import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -142,16 +144,7 @@ public final class FileSearch {
   }
 
   /** A directory on the way down. */
-  private static final class Level {
-    private final byte[] path;
-    private final int[] entries;
-    private int next;
-
-    Level(byte[] path, int[] entries) {
-      this.path = path;
-      this.entries = entries;
-    }
-  }
+  private record Level(byte[] path, PrimitiveIterator.OfInt entries) {}
 
   /** Walks through the directories of a tree that lead to hits. */
   private final class Walk {
@@ -179,10 +172,10 @@ public final class FileSearch {
       enter(new byte[] {'/'}, root);
       while (!way.isEmpty()) {
         Level level = way.element();
-        if (level.next == level.entries.length) {
+        if (!level.entries.hasNext()) {
           way.pop();
         } else {
-          int entry = level.entries[level.next++];
+          int entry = level.entries.nextInt();
           if (matches.leads(entry)) {
             enter(Paths.child(level.path, index.name(entry)), index.child(entry));
           }
@@ -200,7 +193,7 @@ public final class FileSearch {
           hit(Paths.child(path, index.name(entry)), entry);
         }
       }
-      way.push(new Level(path, entries));
+      way.push(new Level(path, Arrays.stream(entries).iterator()));
     }
 
     private void hit(byte[] path, int entry) throws IOException {

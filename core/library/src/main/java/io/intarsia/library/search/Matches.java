@@ -22,31 +22,17 @@ final class Matches {
   /** For each entry the number of its directory, or -1. Thousands of directories list the same. */
   private final int[] children;
 
-  static final class Condition {
-    private final @Nullable Glob glob;
-    private final SearchQuery query;
-    private final @Nullable FingerprintSet contents;
-    private final long owner;
-    private final Predicate<Fingerprint> unhashed;
-
-    /**
-     * Null contents and an owner of -1 match everything.
-     *
-     * @param unhashed which contents without an indexed SHA-256 match the query's SHA-256
-     */
-    Condition(
-        SearchQuery query,
-        @Nullable Glob glob,
-        @Nullable FingerprintSet contents,
-        long owner,
-        Predicate<Fingerprint> unhashed) {
-      this.query = query;
-      this.glob = glob;
-      this.contents = contents;
-      this.owner = owner;
-      this.unhashed = unhashed;
-    }
-
+  /**
+   * Null contents and an owner of -1 match everything.
+   *
+   * @param unhashed which contents without an indexed SHA-256 match the query's SHA-256
+   */
+  record Condition(
+      SearchQuery query,
+      @Nullable Glob glob,
+      @Nullable FingerprintSet contents,
+      long owner,
+      Predicate<Fingerprint> unhashed) {
     private boolean isNamed(FileIndex index, int entry) {
       if (glob == null) {
         return true;

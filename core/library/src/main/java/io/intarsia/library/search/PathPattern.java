@@ -1,5 +1,6 @@
 package io.intarsia.library.search;
 
+import io.intarsia.formats.filesystem.EntryNames;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NotFoundException;
@@ -20,16 +21,8 @@ import java.util.List;
  * Wildcards do not match slashes. Symbolic links are followed only before the first component with
  * a wildcard.
  */
-public final class PathPattern {
+public record PathPattern(ObjectSource objects, VersionTree tree) {
   private static final int MAX_PATHS = 100_000;
-
-  private final ObjectSource objects;
-  private final VersionTree tree;
-
-  public PathPattern(ObjectSource objects, VersionTree tree) {
-    this.objects = objects;
-    this.tree = tree;
-  }
 
   /** The paths that match, or the file with exactly that name; fails for none or too many. */
   public List<PathReference> expand(PathReference pattern) throws IOException {
@@ -47,7 +40,8 @@ public final class PathPattern {
             pattern.image(), pattern.partition(), Arrays.copyOf(pattern.path(), start));
     MountedPath top = tree.require(directory, true);
     found.add(top);
-    for (byte[] name : names(pattern.path(), start)) {
+    byte[] rest = Arrays.copyOfRange(pattern.path(), start, pattern.path().length);
+    for (byte[] name : EntryNames.split(rest)) {
       found = children(found, name);
     }
     if (found.isEmpty()) {
@@ -91,20 +85,6 @@ public final class PathPattern {
       }
       children.add(directory.child(entry));
     }
-  }
-
-  private static List<byte[]> names(byte[] path, int start) {
-    List<byte[]> names = new ArrayList<>();
-    int from = start;
-    for (int i = start; i <= path.length; i++) {
-      if (i == path.length || path[i] == '/') {
-        if (i > from) {
-          names.add(Arrays.copyOfRange(path, from, i));
-        }
-        from = i + 1;
-      }
-    }
-    return names;
   }
 
   private static int firstWildcard(byte[] path) {

@@ -8,7 +8,6 @@ import io.intarsia.library.manifest.ContentList;
 import io.intarsia.library.view.ContentBytes;
 import io.intarsia.packages.files.LostFileException;
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.MissingChunkException;
@@ -72,28 +71,14 @@ final class ContentSource extends AbstractSource {
               content.requireFingerprint(), (int) offset, target, targetOffset, length);
         }
       } else {
-        read(list, offset, target, targetOffset, length);
+        Arrays.fill(target, targetOffset, targetOffset + length, (byte) 0);
+        list.visitPieces(
+            offset,
+            offset + length,
+            (at, chunk, from, count) ->
+                reader.readChunk(chunk, from, target, targetOffset + (int) (at - offset), count));
       }
       return length;
     });
-  }
-
-  private void read(ContentList from, long offset, byte[] target, int targetOffset, int length)
-      throws IOException {
-    from.visitPieces(
-        offset,
-        offset + length,
-        new ContentList.PieceVisitor() {
-          @Override
-          public void piece(long at, Fingerprint chunk, int first, int count) throws IOException {
-            reader.readChunk(chunk, first, target, targetOffset + (int) (at - offset), count);
-          }
-
-          @Override
-          public void hole(long at, long count) {
-            int start = targetOffset + (int) (at - offset);
-            Arrays.fill(target, start, start + (int) count, (byte) 0);
-          }
-        });
   }
 }

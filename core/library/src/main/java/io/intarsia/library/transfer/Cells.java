@@ -25,9 +25,6 @@ final class Cells implements BlockMap.Visitor {
   }
 
   @Override
-  public void zeros(long diskOffset, long length) {}
-
-  @Override
   public void place(long diskOffset, ContentId content, long from, long length) {}
 
   @Override

@@ -9,6 +9,7 @@ import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -30,18 +31,7 @@ final class Needed {
   private final ArrayDeque<Level> levels = new ArrayDeque<>();
 
   /** An object whose references are being listed. */
-  private static final class Level {
-    private final Fingerprint name;
-    private final StoredObject object;
-    private final List<Fingerprint> below;
-    private int next;
-
-    Level(Fingerprint name, StoredObject object, List<Fingerprint> below) {
-      this.name = name;
-      this.object = object;
-      this.below = below;
-    }
-  }
+  private record Level(Fingerprint name, StoredObject object, Iterator<Fingerprint> below) {}
 
   private Needed(SharedNames names, OlderParts older, FingerprintSet done, Groups groups) {
     this.names = names;
@@ -77,8 +67,8 @@ final class Needed {
     open(root);
     while (!levels.isEmpty()) {
       Level level = levels.getFirst();
-      if (level.next < level.below.size()) {
-        open(level.below.get(level.next++));
+      if (level.below.hasNext()) {
+        open(level.below.next());
       } else {
         levels.pop();
         close(level);
@@ -101,7 +91,7 @@ final class Needed {
         older.put(object.objectRefs().get(i), new OlderParts.Part(parts.get(i), true));
       }
     }
-    levels.push(new Level(name, object, inDiskOrder(name, object)));
+    levels.push(new Level(name, object, inDiskOrder(name, object).iterator()));
   }
 
   /** An object's references; for a disk, its block map comes first. */

@@ -82,15 +82,9 @@ record OlderBlocks(ObjectSource objects, OlderParts parts) {
     map.visit(
         segment,
         segment + 1,
-        new BlockMap.Visitor() {
-          @Override
-          public void zeros(long diskOffset, long length) {}
-
-          @Override
-          public void place(long diskOffset, ContentId content, long from, long length) {
-            if (content.kind() == ContentId.Kind.CHUNK) {
-              chunks.put(diskOffset, content.requireFingerprint());
-            }
+        (diskOffset, content, _, _) -> {
+          if (content.kind() == ContentId.Kind.CHUNK) {
+            chunks.put(diskOffset, content.requireFingerprint());
           }
         });
     return chunks;

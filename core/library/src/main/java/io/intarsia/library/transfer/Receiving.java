@@ -2,7 +2,6 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.OrderedWork;
-import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.Resembled;
 import io.intarsia.store.chunk.Fingerprint;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,13 +43,10 @@ final class Receiving {
   /** Stores all complete parcels; returns why the last was incomplete, or null. */
   @Nullable IOException receive(DataInputStream in) throws IOException {
     int processors = Runtime.getRuntime().availableProcessors();
-    ExecutorService threads = Threads.start("receive", processors);
+    int underWay = OrderedWork.withBuffers(processors + 1, 4 * Group.MAX_BYTES);
     try (FrameCodec codec = new FrameCodec(1);
         OrderedWork<Opened> work =
-            new OrderedWork<>(
-                threads,
-                OrderedWork.withBuffers(processors + 1, 4 * Group.MAX_BYTES),
-                this::store)) {
+            new OrderedWork<>("receive", processors, underWay, this::store)) {
       IOException end = null;
       try {
         for (Parcel next = Parcel.read(in); next != null; next = Parcel.read(in)) {
@@ -66,8 +61,6 @@ final class Receiving {
       }
       work.drain();
       return end;
-    } finally {
-      threads.shutdownNow();
     }
   }
 

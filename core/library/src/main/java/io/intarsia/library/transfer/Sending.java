@@ -1,12 +1,10 @@
 package io.intarsia.library.transfer;
 
 import io.intarsia.library.workspace.OrderedWork;
-import io.intarsia.library.workspace.Threads;
 import io.intarsia.store.frame.FrameCodec;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
 
 /** Reads groups from a store and compresses them, using all CPUs. */
 public final class Sending {
@@ -24,21 +22,16 @@ public final class Sending {
       Parcel.Bytes chunks, Parcel.Bytes objects, List<Group> groups, DataOutputStream out)
       throws IOException {
     int processors = Runtime.getRuntime().availableProcessors();
-    ExecutorService threads = Threads.start("send", processors);
+    int underWay = OrderedWork.withBuffers(processors + 1, 4 * Group.MAX_BYTES);
     try (FrameCodec codec = new FrameCodec(LEVEL);
         OrderedWork<Parcel> work =
-            new OrderedWork<>(
-                threads,
-                OrderedWork.withBuffers(processors + 1, 4 * Group.MAX_BYTES),
-                parcel -> parcel.write(out))) {
+            new OrderedWork<>("send", processors, underWay, parcel -> parcel.write(out))) {
       for (Group group : groups) {
         Parcel.Bytes bytes = group.kind() == Group.Kind.OBJECTS ? objects : chunks;
         work.submit(() -> Parcel.pack(group, bytes, codec));
       }
       work.drain();
       Group.writeEnd(out);
-    } finally {
-      threads.shutdownNow();
     }
   }
 }

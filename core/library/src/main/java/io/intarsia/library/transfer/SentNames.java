@@ -2,9 +2,8 @@ package io.intarsia.library.transfer;
 
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.Store;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
-import io.intarsia.store.blob.BlobWriter;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
@@ -81,14 +80,9 @@ final class SentNames {
   }
 
   private void read(BlobStore blobs, String key) throws IOException {
-    try (Blob blob = blobs.open(key)) {
-      byte[] bytes = new byte[(int) blob.size()];
-      blob.read(0, bytes, 0, bytes.length);
-      for (int at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
-        add(
-            new Entry(
-                Fingerprint.read(bytes, at), Fingerprint.read(bytes, at + Fingerprint.LENGTH)));
-      }
+    byte[] bytes = Blobs.readAll(blobs, key, Integer.MAX_VALUE);
+    for (int at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
+      add(new Entry(Fingerprint.read(bytes, at), Fingerprint.read(bytes, at + Fingerprint.LENGTH)));
     }
   }
 
@@ -114,10 +108,7 @@ final class SentNames {
       entries.get(i).name.write(bytes, i * ENTRY_BYTES);
       entries.get(i).own.write(bytes, i * ENTRY_BYTES + Fingerprint.LENGTH);
     }
-    try (BlobWriter writer = store.parts().blobs().createLosable(key)) {
-      writer.write(bytes, 0, bytes.length);
-      writer.commit();
-    }
+    Blobs.writeLosable(store.parts().blobs(), key, bytes);
     readFiles.add(key);
     entries.forEach(this::add);
   }

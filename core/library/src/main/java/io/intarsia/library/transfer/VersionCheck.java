@@ -247,16 +247,10 @@ final class VersionCheck {
       list.visit(
           0,
           list.size(),
-          new ContentList.Visitor() {
-            @Override
-            public void chunk(long offset, int length, Fingerprint fingerprint) throws IOException {
-              if (length(fingerprint) != length) {
-                throw new InvalidObjectException("a chunk of a file has the wrong length");
-              }
+          (_, length, fingerprint) -> {
+            if (length(fingerprint) != length) {
+              throw new InvalidObjectException("a chunk of a file has the wrong length");
             }
-
-            @Override
-            public void hole(long offset, long length) {}
           });
     }
   }

@@ -88,17 +88,7 @@ final class TreeCache {
           @Nullable Fingerprint[] chunks =
               new @Nullable Fingerprint[(int) Math.ceilDiv(end - start, (long) chunkSize)];
           list.visitPieces(
-              start,
-              end,
-              new ContentList.PieceVisitor() {
-                @Override
-                public void piece(long at, Fingerprint chunk, int from, int size) {
-                  chunks[(int) ((at - start) / chunkSize)] = chunk;
-                }
-
-                @Override
-                public void hole(long at, long size) {}
-              });
+              start, end, (at, chunk, _, _) -> chunks[(int) ((at - start) / chunkSize)] = chunk);
           return new Window(start, chunkSize, chunks);
         });
   }

@@ -1,5 +1,6 @@
 package io.intarsia.library.tree;
 
+import io.intarsia.bytes.BinarySearch;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.InvalidObjectException;
@@ -45,18 +46,12 @@ public final class TreeDirectory {
       }
     }
     List<DirectoryEntry> entries = entries(part);
-    int low = 0;
-    int high = entries.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int order = Arrays.compareUnsigned(entries.get(middle).name(), name);
-      if (order == 0) {
-        return entry(entries.get(middle), part << PART_BITS | middle);
-      }
-      low = order < 0 ? middle + 1 : low;
-      high = order < 0 ? high : middle - 1;
-    }
-    return null;
+    int at =
+        BinarySearch.first(
+            0, entries.size(), i -> Arrays.compareUnsigned(entries.get(i).name(), name) >= 0);
+    return at < entries.size() && Arrays.equals(entries.get(at).name(), name)
+        ? entry(entries.get(at), part << PART_BITS | at)
+        : null;
   }
 
   private byte[] firstName(TreeCache.Split split, int part) throws IOException {

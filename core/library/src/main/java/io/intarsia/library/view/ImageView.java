@@ -6,6 +6,7 @@ import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.store.ChunkReader;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A stored disk as a byte source. Chunks are read through the reader's frame cache, with read-ahead
@@ -59,15 +60,13 @@ public final class ImageView extends AbstractSource {
     while (pos < end) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
       long to = Math.min(end, segment + BlockMap.SEGMENT_BYTES);
-      SegmentPlaces places = segments.get(segment);
-      for (int i = places.firstEndingAfter(pos); i < places.size() && places.disk(i) < to; i++) {
-        long from = Math.max(pos, places.disk(i));
-        long until = Math.min(to, places.disk(i) + places.length(i));
-        visitor.chunk(
-            from,
-            places.chunk(i),
-            (int) (places.from(i) + from - places.disk(i)),
-            (int) (until - from));
+      for (SegmentPlaces.Place place : segments.get(segment).endingAfter(pos)) {
+        if (place.disk() >= to) {
+          break;
+        }
+        long from = Math.max(pos, place.disk());
+        int length = (int) (Math.min(to, place.end()) - from);
+        visitor.chunk(from, place.chunk(), (int) (place.from() + from - place.disk()), length);
       }
       pos = to;
     }
@@ -82,10 +81,9 @@ public final class ImageView extends AbstractSource {
     long pos = offset;
     while (pos < size()) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
-      SegmentPlaces places = segments.get(segment);
-      int i = places.firstEndingAfter(pos);
-      if (i < places.size()) {
-        return Math.max(pos, places.disk(i));
+      List<SegmentPlaces.Place> places = segments.get(segment).endingAfter(pos);
+      if (!places.isEmpty()) {
+        return Math.max(pos, places.getFirst().disk());
       }
       pos = map.nextStoredSegment(segment + BlockMap.SEGMENT_BYTES);
     }
@@ -107,11 +105,11 @@ public final class ImageView extends AbstractSource {
     long pos = offset;
     while (pos < size()) {
       long segment = pos - pos % BlockMap.SEGMENT_BYTES;
-      SegmentPlaces places = segments.get(segment);
-      int i = places.firstEndingAfter(pos);
-      while (i < places.size() && places.disk(i) <= pos) {
-        pos = places.disk(i) + places.length(i);
-        i++;
+      for (SegmentPlaces.Place place : segments.get(segment).endingAfter(pos)) {
+        if (place.disk() > pos) {
+          break;
+        }
+        pos = place.end();
       }
       if (pos < Math.min(size(), segment + BlockMap.SEGMENT_BYTES)) {
         return pos;

@@ -3,6 +3,7 @@ package io.intarsia.library.view;
 import io.intarsia.library.manifest.BlockMap;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,7 @@ final class SegmentCache {
     this.map = map;
     long count = Math.ceilDiv(map.diskSize(), BlockMap.SEGMENT_BYTES);
     this.segments = new AtomicReferenceArray<>(Math.clamp(count, 1, MAX_SEGMENTS));
-    for (int i = 0; i < loading.length; i++) {
-      loading[i] = new Object();
-    }
+    Arrays.setAll(loading, _ -> new Object());
   }
 
   /** The segment that starts at a disk offset, loaded by one thread at a time. */

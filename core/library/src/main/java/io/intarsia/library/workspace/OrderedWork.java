@@ -18,6 +18,7 @@ public final class OrderedWork<T> implements AutoCloseable {
   private final int maxUnderWay;
   private final Taker<T> taker;
   private final ArrayDeque<Future<T>> underWay = new ArrayDeque<>();
+  private boolean ownsThreads;
 
   @FunctionalInterface
   public interface Taker<T> {
@@ -29,6 +30,12 @@ public final class OrderedWork<T> implements AutoCloseable {
     this.threads = threads;
     this.maxUnderWay = maxUnderWay;
     this.taker = taker;
+  }
+
+  /** Runs the tasks on threads of its own, which {@link #close} stops. */
+  public OrderedWork(String name, int threadCount, int maxUnderWay, Taker<T> taker) {
+    this(Threads.start(name, threadCount), maxUnderWay, taker);
+    this.ownsThreads = true;
   }
 
   /** Limits the {@code wanted} concurrency so that buffers of up to 64 MiB each fit in memory. */
@@ -51,10 +58,9 @@ public final class OrderedWork<T> implements AutoCloseable {
 
   /** Takes all that is under way. */
   public void drain() throws IOException {
-    boolean more;
-    do {
-      more = takeFirst();
-    } while (more);
+    while (!underWay.isEmpty()) {
+      takeFirst();
+    }
   }
 
   /** Takes what was submitted first; false when nothing is under way. */
@@ -72,6 +78,9 @@ public final class OrderedWork<T> implements AutoCloseable {
   public void close() {
     for (Future<T> future : underWay) {
       future.cancel(false);
+    }
+    if (ownsThreads) {
+      threads.shutdownNow();
     }
   }
 }

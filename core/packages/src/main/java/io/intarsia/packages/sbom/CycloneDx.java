@@ -9,13 +9,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /** Writes bills in JSON as CycloneDX 1.6 defines it. */
-public final class CycloneDx {
-  private final JsonGenerator json;
-
-  private CycloneDx(JsonGenerator json) {
-    this.json = json;
-  }
-
+public record CycloneDx(JsonGenerator json) {
   /** Writes a bill reproducibly, and closes the stream. */
   public static void write(Bill bill, OutputStream out) {
     try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), out)) {

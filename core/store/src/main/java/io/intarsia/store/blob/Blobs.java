@@ -24,4 +24,12 @@ public final class Blobs {
   public static void write(BlobStore blobs, String key, byte[] bytes) throws IOException {
     Replacement.begin(blobs, key).with(bytes);
   }
+
+  /** Creates a blob that a power failure may lose, such as derived data. */
+  public static void writeLosable(BlobStore blobs, String key, byte[] bytes) throws IOException {
+    try (BlobWriter writer = blobs.createLosable(key)) {
+      writer.write(bytes, 0, bytes.length);
+      writer.commit();
+    }
+  }
 }
