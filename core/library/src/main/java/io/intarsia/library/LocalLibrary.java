@@ -26,7 +26,7 @@ import io.intarsia.library.checkout.CheckOutRequest;
 import io.intarsia.library.checkout.CheckOutResult;
 import io.intarsia.library.compare.CompareVersions;
 import io.intarsia.library.compare.Comparison;
-import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.compare.FoundDifferences;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.deploy.Deploy;
@@ -123,7 +123,6 @@ import io.intarsia.library.view.FileVisitor;
 import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.OpenDisk;
 import io.intarsia.library.view.ShowVersion;
-import io.intarsia.library.view.TreePath;
 import io.intarsia.library.view.VersionDetails;
 import io.intarsia.library.view.VersionDigest;
 import io.intarsia.library.view.VersionTree;
@@ -166,14 +165,18 @@ final class LocalLibrary
     this.stableFiles = new StableFiles(workspaces, openDisks);
   }
 
-  ServiceFiles serviceFiles() throws NotAllowedException {
+  /** The workspaces, for an operation that only administrators may run. */
+  private Workspaces asAdministrator() throws NotAllowedException {
     workspaces.rights().requireAdministrator();
-    return new ServiceFiles(workspaces);
+    return workspaces;
+  }
+
+  ServiceFiles serviceFiles() throws NotAllowedException {
+    return new ServiceFiles(asAdministrator());
   }
 
   void rename(UserRename user) throws IOException {
-    workspaces.rights().requireAdministrator();
-    workspaces.run(user::run);
+    asAdministrator().run(user::run);
   }
 
   Boots boots() {
@@ -359,19 +362,13 @@ final class LocalLibrary
 
   @Override
   public List<ImageSummary> list() throws IOException {
-    return workspaces.call(workspace -> {
-      DamageMarks marks = KnownDamage.of(workspace);
-      return workspace.read(catalog -> VersionLists.images(workspace.rights(), catalog, marks));
-    });
+    return workspaces.call(workspace -> VersionLists.read(workspace, VersionLists::images));
   }
 
   @Override
   public List<VersionSummary> versions(String name) throws IOException {
-    return workspaces.call(workspace -> {
-      DamageMarks marks = KnownDamage.of(workspace);
-      return workspace.read(
-          catalog -> VersionLists.versions(workspace.rights(), catalog, name, marks));
-    });
+    return workspaces.call(
+        workspace -> VersionLists.read(workspace, lists -> lists.versions(name)));
   }
 
   @Override
@@ -381,20 +378,12 @@ final class LocalLibrary
 
   @Override
   public ImageSummary image(String name) throws IOException {
-    return workspaces.call(workspace -> {
-      DamageMarks marks = KnownDamage.of(workspace);
-      return workspace.read(
-          catalog -> VersionLists.image(workspace.rights(), catalog, name, marks));
-    });
+    return workspaces.call(workspace -> VersionLists.read(workspace, lists -> lists.image(name)));
   }
 
   @Override
   public List<VersionSummary> removed(@Nullable String name) throws IOException {
-    return workspaces.call(workspace -> {
-      DamageMarks marks = KnownDamage.of(workspace);
-      return workspace.read(
-          catalog -> VersionLists.removed(workspace.rights(), catalog, name, marks));
-    });
+    return workspaces.call(workspace -> VersionLists.read(workspace, lists -> lists.removed(name)));
   }
 
   @Override
@@ -434,28 +423,18 @@ final class LocalLibrary
 
   @Override
   public Comparison compare(ImageReference a, ImageReference b) throws IOException {
-    return workspaces.call(workspace ->
+    FoundDifferences found = new FoundDifferences();
+    workspaces.run(workspace ->
         CompareVersions.compare(
-            workspace.objects(), manifest(workspace, a), manifest(workspace, b)));
+            workspace.objects(), manifest(workspace, a), manifest(workspace, b), found));
+    return found.result();
   }
 
   @Override
   public Comparison compare(PathReference a, PathReference b) throws IOException {
-    return workspaces.call(workspace -> {
-      TreePath left = followed(workspace, a);
-      TreePath right = followed(workspace, b);
-      return CompareVersions.compare(
-          workspace.objects(), left.entry(), right.entry(), b.partition(), right.path());
-    });
-  }
-
-  private static TreePath followed(Workspace workspace, PathReference path) throws IOException {
-    VersionTree tree = new VersionTree(workspace, find(workspace, path.image()));
-    MountedPath found = tree.require(path, true);
-    // the position in another file system would mean nothing without its partition
-    return found.fileSystem().equals(tree.fileSystems().require(path.partition()))
-        ? found.path()
-        : new TreePath(found.shown(), found.entry());
+    FoundDifferences found = new FoundDifferences();
+    workspaces.run(workspace -> CompareVersions.compare(workspace, a, b, found));
+    return found.result();
   }
 
   @Override
@@ -471,18 +450,15 @@ final class LocalLibrary
   @Override
   public void patch(PathReference a, PathReference b, PatchVisitor visitor) throws IOException {
     workspaces.run(workspace -> {
-      TreePath left = followed(workspace, a);
-      TreePath right = followed(workspace, b);
       PatchVersions patch = new PatchVersions();
-      CompareVersions.compare(
-          workspace.objects(), left.entry(), right.entry(), b.partition(), right.path(), patch);
+      CompareVersions.compare(workspace, a, b, patch);
       patch.visit(workspace.store().reader(), visitor);
     });
   }
 
   private static Fingerprint manifest(Workspace workspace, ImageReference reference)
       throws IOException {
-    return Fingerprint.read(find(workspace, reference).version().manifest(), 0);
+    return find(workspace, reference).manifest();
   }
 
   @Override
@@ -519,11 +495,11 @@ final class LocalLibrary
 
   @Override
   public TextIndexed indexText(long maxBytes, Progress progress) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.call(workspace -> {
-      workspace.requireWritable();
-      return new IndexText(workspace, progress).run(maxBytes);
-    });
+    return asAdministrator()
+        .call(workspace -> {
+          workspace.requireWritable();
+          return new IndexText(workspace, progress).run(maxBytes);
+        });
   }
 
   @Override
@@ -561,11 +537,7 @@ final class LocalLibrary
 
   @Override
   public List<VersionSummary> derived(String name) throws IOException {
-    return workspaces.call(workspace -> {
-      DamageMarks marks = KnownDamage.of(workspace);
-      return workspace.read(
-          catalog -> VersionLists.derived(workspace.rights(), catalog, name, marks));
-    });
+    return workspaces.call(workspace -> VersionLists.read(workspace, lists -> lists.derived(name)));
   }
 
   @Override
@@ -697,27 +669,26 @@ final class LocalLibrary
 
   @Override
   public LibraryStats stats() throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.call(workspace -> CountStats.of(workspace));
+    return asAdministrator().call(workspace -> CountStats.of(workspace));
   }
 
   @Override
   public GcResult gc(boolean dryRun, Progress progress) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      requireWritableUnless(workspace, dryRun);
-      return new CollectGarbage(workspace, progress).run(dryRun);
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          requireWritableUnless(workspace, dryRun);
+          return new CollectGarbage(workspace, progress).run(dryRun);
+        });
   }
 
   @Override
   public OptimizeResult optimize(List<ImageReference> versions, boolean dryRun, Progress progress)
       throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      requireWritableUnless(workspace, dryRun);
-      return new OptimizeLayout(workspace, progress).run(versions, dryRun);
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          requireWritableUnless(workspace, dryRun);
+          return new OptimizeLayout(workspace, progress).run(versions, dryRun);
+        });
   }
 
   private static void requireWritableUnless(Workspace workspace, boolean dryRun)
@@ -740,18 +711,17 @@ final class LocalLibrary
 
   @Override
   public StoreSettings settings() throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.call(workspace -> workspace.store().settings());
+    return asAdministrator().call(workspace -> workspace.store().settings());
   }
 
   @Override
   public StoreSettings changeSettings(UnaryOperator<StoreSettings> change) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      StoreSettings changed = workspace.store().change(change);
-      workspace.reopenStore();
-      return changed;
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          StoreSettings changed = workspace.store().change(change);
+          workspace.reopenStore();
+          return changed;
+        });
   }
 
   @Override
@@ -782,84 +752,81 @@ final class LocalLibrary
   @Override
   public RepairResult repair(List<Path> from, KeySource fromKeys, Progress progress)
       throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      workspace.requireWritable();
-      workspace.close();
-      return new Repair(workspace, from, fromKeys, progress).run();
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          workspace.requireWritable();
+          workspace.close();
+          return new Repair(workspace, from, fromKeys, progress).run();
+        });
   }
 
   @Override
   public HealResult heal(Progress progress) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      workspace.requireWritable();
-      workspace.close();
-      return Heal.run(workspace.location(), progress);
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          workspace.requireWritable();
+          workspace.close();
+          return Heal.run(workspace.location(), progress);
+        });
   }
 
   @Override
   public void rebuildIndex(Progress progress) throws IOException {
-    workspaces.rights().requireAdministrator();
-    workspaces.runAlone(workspace -> {
-      workspace.requireWritable();
-      workspace.close();
-      try (Position position = new Position(progress, "rebuilding the index")) {
-        RebuildIndex.run(workspace.location(), workspace.keys(), position);
-      }
-      // A missing pack has now left the index, so no read would report it.
-      KnownDamage.assess(workspace);
-    });
+    asAdministrator()
+        .runAlone(workspace -> {
+          workspace.requireWritable();
+          workspace.close();
+          try (Position position = new Position(progress, "rebuilding the index")) {
+            RebuildIndex.run(workspace.location(), workspace.keys(), position);
+          }
+          // A missing pack has now left the index, so no read would report it.
+          KnownDamage.assess(workspace);
+        });
   }
 
   @Override
   public void rebuildCatalog() throws IOException {
-    workspaces.rights().requireAdministrator();
-    workspaces.runAlone(workspace -> {
-      workspace.requireWritable();
-      new CatalogRebuild(workspace).run();
-    });
+    asAdministrator()
+        .runAlone(workspace -> {
+          workspace.requireWritable();
+          new CatalogRebuild(workspace).run();
+        });
   }
 
   @Override
   public List<KeyInfo> keys() throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.call(workspace -> workspace.listKeys());
+    return asAdministrator().call(workspace -> workspace.listKeys());
   }
 
   @Override
   public int addKey(Secret secret) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> workspace.changeKeys(keys -> keys.add(secret)));
+    return asAdministrator().callAlone(workspace -> workspace.changeKeys(keys -> keys.add(secret)));
   }
 
   @Override
   public void removeKey(int id) throws IOException {
-    workspaces.rights().requireAdministrator();
-    workspaces.runAlone(workspace -> {
-      workspace.changeKeys(keys -> {
-        keys.remove(id);
-        return id;
-      });
-    });
+    asAdministrator()
+        .runAlone(workspace -> {
+          workspace.changeKeys(keys -> {
+            keys.remove(id);
+            return id;
+          });
+        });
   }
 
   @Override
   public int rotateKey() throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> workspace.rotateKey());
+    return asAdministrator().callAlone(workspace -> workspace.rotateKey());
   }
 
   @Override
   public ReencryptResult reencrypt(Progress progress) throws IOException {
-    workspaces.rights().requireAdministrator();
-    return workspaces.callAlone(workspace -> {
-      try (Position position = new Position(progress, "re-encrypting")) {
-        return workspace.changeKeys(keys -> keys.reencrypt(position));
-      }
-    });
+    return asAdministrator()
+        .callAlone(workspace -> {
+          try (Position position = new Position(progress, "re-encrypting")) {
+            return workspace.changeKeys(keys -> keys.reencrypt(position));
+          }
+        });
   }
 
   private static VersionFinder.Found find(Workspace workspace, ImageReference reference)

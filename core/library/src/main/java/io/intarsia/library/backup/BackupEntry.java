@@ -7,7 +7,6 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +29,6 @@ record BackupEntry(
     boolean failed,
     @Nullable BackupError error,
     List<Made> made) {
-
   /** If the newest backup is removed or damaged, an earlier one becomes the last good backup. */
   static final int MAX_MADE = 8;
 
@@ -62,10 +60,9 @@ record BackupEntry(
     boolean failed = body.u8() != 0;
     String text = Texts.readOptional(body);
     BackupError error = text == null ? null : new BackupError(time(body), text);
-    List<Made> made = new ArrayList<>();
-    for (int left = body.count(MAX_MADE, 3); left > 0; left--) {
-      made.add(new Made(new VersionId(body.varint(), body.varint()), time(body)));
-    }
+    List<Made> made =
+        body.list(
+            MAX_MADE, 3, () -> new Made(new VersionId(body.varint(), body.varint()), time(body)));
     return new BackupEntry(uuid, vm, host, image, imageId, reporter, tried, failed, error, made);
   }
 

@@ -133,8 +133,7 @@ public final class Boots {
       throws IOException, InterruptedException {
     try (DiskSession.Use use = workspaces.call(disks::enter)) {
       Fingerprint manifest =
-          workspaces.call(workspace ->
-              Fingerprint.read(VersionFinder.version(workspace, version).version().manifest(), 0));
+          workspaces.call(workspace -> VersionFinder.version(workspace, version).manifest());
       use.reads(manifest);
       StoredImage image = StoredImage.of(use.reader()::readObject, manifest);
       try (ImageView disk =

@@ -1,10 +1,7 @@
 package io.intarsia.library.cache;
 
 import io.intarsia.bytes.RecentlyUsed;
-import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
-import io.intarsia.catalog.VersionId;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.manifest.DiskManifest;
 import io.intarsia.library.manifest.ImageManifest;
@@ -22,7 +19,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -45,22 +41,10 @@ final class DefaultVersions {
       new RecentlyUsed<>(KEPT_BYTES, DefaultVersions::heapBytes);
 
   DefaultVersions(Workspace workspace, Progress progress) throws IOException {
-    this.versions = workspace.read(catalog -> find(workspace, catalog));
+    this.versions =
+        workspace.read(catalog -> VersionFinder.readable(workspace.rights(), catalog, true));
     this.reader = workspace.store().reader();
     this.progress = progress;
-  }
-
-  private static List<VersionFinder.Found> find(Workspace workspace, Catalog catalog)
-      throws IOException {
-    List<VersionFinder.Found> found = new ArrayList<>();
-    for (Image image : catalog.images()) {
-      Long number = image.defaultVersion();
-      if (number != null && image.versionCount() > 0 && workspace.rights().mayRead(image)) {
-        Version version = catalog.version(new VersionId(image.id(), number));
-        found.add(new VersionFinder.Found(image, Objects.requireNonNull(version)));
-      }
-    }
-    return found;
   }
 
   private static long heapBytes(StoredObject object) {
@@ -74,7 +58,7 @@ final class DefaultVersions {
 
   /** The id of a version, by its number in {@link #versions}. */
   Fingerprint id(int version) {
-    return Fingerprint.read(versions.get(version).version().manifest(), 0);
+    return versions.get(version).manifest();
   }
 
   Place locate(Fingerprint chunk) throws IOException {

@@ -6,16 +6,13 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 
 /** A stored version whose disks back the output images, matched by disk number. */
 record BackingVersion(Workspace workspace, String name, StoredImage image) implements VersionDisks {
-
   static BackingVersion find(Workspace workspace, ImageReference reference) throws IOException {
     VersionFinder.Found found = VersionFinder.version(workspace, reference);
-    StoredImage image =
-        StoredImage.of(workspace.objects(), Fingerprint.read(found.version().manifest(), 0));
+    StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
     return new BackingVersion(workspace, found.name(), image);
   }
 

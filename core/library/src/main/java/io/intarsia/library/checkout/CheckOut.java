@@ -55,7 +55,7 @@ public final class CheckOut {
     VersionFinder.Found found = VersionFinder.version(workspace, request.image());
     requireFormat(request);
     try {
-      Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
+      Fingerprint manifest = found.manifest();
       session = new ReadingSession(workspace, manifest, renewal);
       StoredImage image = StoredImage.of(reader()::readObject, manifest);
       CheckOutResult result = run(found.name(), image, out);

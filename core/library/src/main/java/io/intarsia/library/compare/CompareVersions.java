@@ -2,8 +2,14 @@ package io.intarsia.library.compare;
 
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.ObjectSource;
+import io.intarsia.library.reference.PathReference;
+import io.intarsia.library.view.MountedPath;
 import io.intarsia.library.view.StoredFileSystems;
 import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.view.TreePath;
+import io.intarsia.library.view.VersionTree;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,14 +27,6 @@ public final class CompareVersions {
 
   private CompareVersions() {}
 
-  /** Compares two images, given the fingerprints of their manifests. */
-  public static Comparison compare(ObjectSource objects, Fingerprint a, Fingerprint b)
-      throws IOException {
-    FoundDifferences found = new FoundDifferences();
-    compare(objects, a, b, found);
-    return found.result();
-  }
-
   /** Visits the differing entries; if {@code a} is null, everything is new. */
   public static void compare(
       ObjectSource objects, @Nullable Fingerprint a, Fingerprint b, EntryVisitor visitor)
@@ -44,33 +42,28 @@ public final class CompareVersions {
     }
   }
 
-  /** Compares two subtrees; partition (null for the root file system) and path are the second's. */
-  public static Comparison compare(
-      ObjectSource objects,
-      DirectoryEntry a,
-      DirectoryEntry b,
-      @Nullable String partition,
-      byte[] path)
-      throws IOException {
-    FoundDifferences found = new FoundDifferences();
-    compare(objects, a, b, partition, path, found);
-    return found.result();
-  }
-
-  /** Visits the differing entries of two subtrees. */
+  /** Visits the differing entries of two subtrees, under the paths of the second. */
   public static void compare(
-      ObjectSource objects,
-      DirectoryEntry a,
-      DirectoryEntry b,
-      @Nullable String partition,
-      byte[] path,
-      EntryVisitor visitor)
+      Workspace workspace, PathReference a, PathReference b, EntryVisitor visitor)
       throws IOException {
+    TreePath left = followed(workspace, a);
+    TreePath right = followed(workspace, b);
+    String partition = b.partition();
+    byte[] path = right.path();
     byte[] prefix = (partition == null ? "" : partition + ":").getBytes(StandardCharsets.UTF_8);
     int length = partition != null && path.length == 1 ? 0 : path.length;
     byte[] named = Arrays.copyOf(prefix, prefix.length + length);
     System.arraycopy(path, 0, named, prefix.length, length);
-    new TreeComparison(objects, visitor).compare(named, a, b);
+    new TreeComparison(workspace.objects(), visitor).compare(named, left.entry(), right.entry());
+  }
+
+  private static TreePath followed(Workspace workspace, PathReference path) throws IOException {
+    VersionTree tree = new VersionTree(workspace, VersionFinder.version(workspace, path.image()));
+    MountedPath found = tree.require(path, true);
+    // the position in another file system would mean nothing without its partition
+    return found.fileSystem().equals(tree.fileSystems().require(path.partition()))
+        ? found.path()
+        : new TreePath(found.shown(), found.entry());
   }
 
   private static void compare(

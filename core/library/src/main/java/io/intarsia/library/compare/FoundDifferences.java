@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-final class FoundDifferences implements EntryVisitor {
+public final class FoundDifferences implements EntryVisitor {
   private final List<byte[]> added = new ArrayList<>();
   private final List<byte[]> removed = new ArrayList<>();
   private final List<Comparison.Modified> modified = new ArrayList<>();
@@ -25,7 +25,7 @@ final class FoundDifferences implements EntryVisitor {
     }
   }
 
-  Comparison result() {
+  public Comparison result() {
     added.sort(Arrays::compareUnsigned);
     removed.sort(Arrays::compareUnsigned);
     modified.sort((x, y) -> Arrays.compareUnsigned(x.path(), y.path()));

@@ -218,7 +218,14 @@ public final class Deploy {
   }
 
   private void note() throws IOException {
-    DeployedNote.ofDisk(file, origin.name(), origin.manifest(), origin.disk().number()).write(file);
+    DeployedNote.of(
+            DeployedNote.Kind.DISK,
+            file,
+            origin.name(),
+            origin.manifest(),
+            origin.disk().number(),
+            null)
+        .write(file);
   }
 
   private DeployResult result(

@@ -55,20 +55,8 @@ public record DeployedNote(
     }
   }
 
-  /** The note for a complete raw disk. */
-  static DeployedNote ofDisk(Path file, String version, Fingerprint manifest, int disk)
-      throws IOException {
-    return of(Kind.DISK, file, version, manifest, disk, null);
-  }
-
-  /** The note for a complete layer. The lowest layer may be a raw disk. */
-  public static DeployedNote ofLayer(
-      Kind kind, Path file, String version, Fingerprint manifest, @Nullable Fingerprint below)
-      throws IOException {
-    return of(kind, file, version, manifest, 0, below);
-  }
-
-  private static DeployedNote of(
+  /** Describes a file as it is now; {@code below} is the version that a layer is backed by. */
+  public static DeployedNote of(
       Kind kind,
       Path file,
       String version,

@@ -35,7 +35,7 @@ final class StoreOrigin implements Origin {
       throws IOException {
     this.workspace = workspace;
     this.found = found;
-    Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
+    Fingerprint manifest = found.manifest();
     this.session = new ReadingSession(workspace, manifest, ReadingSession.MINUTE);
     StoredImage image = StoredImage.of(session.reader()::readObject, manifest);
     this.disk =
@@ -54,7 +54,7 @@ final class StoreOrigin implements Origin {
 
   @Override
   public Fingerprint manifest() {
-    return Fingerprint.read(found.version().manifest(), 0);
+    return found.manifest();
   }
 
   @Override

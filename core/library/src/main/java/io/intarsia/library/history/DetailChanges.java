@@ -2,14 +2,12 @@ package io.intarsia.library.history;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.ImageRights;
-import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.util.List;
@@ -154,12 +152,8 @@ public final class DetailChanges {
   }
 
   private void commit(String name, AccessRight needed, Change change) throws IOException {
-    HistoryChanges.commit(workspace, catalog -> change.of(find(catalog, name, needed)));
-  }
-
-  private Image find(Catalog catalog, String name, AccessRight needed) throws IOException {
-    Image image = VersionFinder.image(rights, catalog, name);
-    rights.require(needed, image);
-    return image;
+    HistoryChanges.commit(
+        workspace,
+        catalog -> change.of(new HistoryChanges(workspace).toChange(catalog, name, needed)));
   }
 }

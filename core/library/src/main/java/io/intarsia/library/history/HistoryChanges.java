@@ -73,7 +73,7 @@ public final class HistoryChanges {
               + "' has several versions: specify one as NAME@VERSION, or use --keep-last N or --all");
     }
     rights.requireRemoval(found.image());
-    int number = (int) found.version().id().number();
+    int number = found.number();
     if (!dryRun) {
       removeOne(new ImageReference(name, number));
     }
@@ -123,7 +123,7 @@ public final class HistoryChanges {
   }
 
   /** An image whose name or default version is going to change. */
-  private Image toChange(Catalog catalog, String name, AccessRight needed) throws IOException {
+  Image toChange(Catalog catalog, String name, AccessRight needed) throws IOException {
     Image image = VersionFinder.image(rights, catalog, name);
     rights.require(needed, image);
     return image;

@@ -6,6 +6,7 @@ import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.damage.DamageMarks;
+import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.workspace.VersionFinder;
@@ -21,15 +22,24 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-public final class VersionLists {
-  private VersionLists() {}
+public record VersionLists(
+    ImageRights rights, Catalog catalog, DamageMarks marks, ImagesById known) {
+  @FunctionalInterface
+  public interface Query<T> {
+    T of(VersionLists lists) throws IOException;
+  }
+
+  public static <T> T read(Workspace workspace, Query<T> query) throws IOException {
+    DamageMarks marks = KnownDamage.of(workspace);
+    return workspace.read(catalog ->
+        query.of(new VersionLists(workspace.rights(), catalog, marks, new ImagesById(catalog))));
+  }
 
   /** Images that have a version, by name. */
-  public static List<ImageSummary> images(ImageRights rights, Catalog catalog, DamageMarks marks)
-      throws IOException {
+  public List<ImageSummary> images() throws IOException {
     List<ImageSummary> summaries = new ArrayList<>();
     for (VersionFinder.Found found : VersionFinder.readable(rights, catalog, true)) {
-      summaries.add(summary(catalog, found.image(), found.version(), marks));
+      summaries.add(imageSummary(found.image(), found.version()));
     }
     return summaries;
   }
@@ -46,15 +56,13 @@ public final class VersionLists {
     return images;
   }
 
-  public static ImageSummary image(
-      ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
+  public ImageSummary image(String name) throws IOException {
     Image image = VersionFinder.image(rights, catalog, name);
     VersionId id = new VersionId(image.id(), Objects.requireNonNull(image.defaultVersion()));
-    return summary(catalog, image, Objects.requireNonNull(catalog.version(id)), marks);
+    return imageSummary(image, Objects.requireNonNull(catalog.version(id)));
   }
 
-  private static ImageSummary summary(
-      Catalog catalog, Image image, Version version, DamageMarks marks) throws IOException {
+  private ImageSummary imageSummary(Image image, Version version) throws IOException {
     return new ImageSummary(
         image.name(),
         image.owner(),
@@ -63,24 +71,21 @@ public final class VersionLists {
         version.sizes().virtualBytes(),
         time(version.created()),
         image.locked(),
-        damaged(catalog, image, marks),
+        damaged(image),
         image.details(),
         image.id());
   }
 
   /** The removed versions of one image, or all if the name is null, by image and number. */
-  public static List<VersionSummary> removed(
-      ImageRights rights, Catalog catalog, @Nullable String name, DamageMarks marks)
-      throws IOException {
+  public List<VersionSummary> removed(@Nullable String name) throws IOException {
     List<Image> images =
         name == null ? catalog.images() : List.of(VersionFinder.known(rights, catalog, name));
-    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Image image : images) {
       if (rights.mayRead(image)) {
         for (Version version : catalog.versions(image.id(), true)) {
           if (!version.present()) {
-            summaries.add(summary(rights, catalog, known, image, version, marks));
+            summaries.add(summary(image, version));
           }
         }
       }
@@ -88,8 +93,7 @@ public final class VersionLists {
     return summaries;
   }
 
-  private static List<Integer> damaged(Catalog catalog, Image image, DamageMarks marks)
-      throws IOException {
+  private List<Integer> damaged(Image image) throws IOException {
     List<Integer> numbers = new ArrayList<>();
     for (VersionId id : marks.versions().keySet()) {
       Version version = id.imageId() == image.id() ? catalog.version(id) : null;
@@ -102,13 +106,11 @@ public final class VersionLists {
   }
 
   /** Versions of an image that are not removed, ascending. */
-  public static List<VersionSummary> versions(
-      ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
+  public List<VersionSummary> versions(String name) throws IOException {
     Image image = VersionFinder.image(rights, catalog, name);
-    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Version version : catalog.versions(image.id(), false)) {
-      summaries.add(summary(rights, catalog, known, image, version, marks));
+      summaries.add(summary(image, version));
     }
     return summaries;
   }
@@ -124,36 +126,21 @@ public final class VersionLists {
   }
 
   /** Versions that were made from some version of an image and belong to others. */
-  public static List<VersionSummary> derived(
-      ImageRights rights, Catalog catalog, String name, DamageMarks marks) throws IOException {
+  public List<VersionSummary> derived(String name) throws IOException {
     Image base = VersionFinder.image(rights, catalog, name);
-    ImagesById known = new ImagesById(catalog);
     List<VersionSummary> summaries = new ArrayList<>();
     for (Version version : catalog.versions(base.id(), true)) {
       for (Version child : catalog.children(version.id())) {
         Image image = child.id().imageId() == base.id() ? null : known.get(child.id().imageId());
         if (image != null && child.present() && rights.mayRead(image)) {
-          summaries.add(summary(rights, catalog, known, image, child, marks));
+          summaries.add(summary(image, child));
         }
       }
     }
     return summaries;
   }
 
-  public static VersionSummary summary(
-      ImageRights rights, Catalog catalog, Image image, Version version, DamageMarks marks)
-      throws IOException {
-    return summary(rights, catalog, new ImagesById(catalog), image, version, marks);
-  }
-
-  private static VersionSummary summary(
-      ImageRights rights,
-      Catalog catalog,
-      ImagesById known,
-      Image image,
-      Version version,
-      DamageMarks marks)
-      throws IOException {
+  public VersionSummary summary(Image image, Version version) throws IOException {
     return new VersionSummary(
         image.name(),
         (int) version.id().number(),
@@ -167,15 +154,14 @@ public final class VersionLists {
         version.sizes().storedBytes(),
         Objects.equals(image.defaultVersion(), version.id().number()),
         marks.lost(version.id()),
-        author(catalog, image, version),
+        author(image, version),
         version.removedAt() == null ? null : time(version.removedAt()));
   }
 
   /**
    * Older releases recorded only the creator of the image, who is the author of its first version.
    */
-  private static @Nullable String author(Catalog catalog, Image image, Version version)
-      throws IOException {
+  private @Nullable String author(Image image, Version version) throws IOException {
     RecordAuthor author = catalog.author(version.recordNumber());
     if (author != null) {
       return author.name();

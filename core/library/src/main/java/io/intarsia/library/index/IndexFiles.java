@@ -51,8 +51,7 @@ public final class IndexFiles {
   public static FileIndex of(Workspace workspace, List<VersionFinder.Found> versions)
       throws IOException {
     int count = workspace.read(Catalog::roots).size();
-    List<Fingerprint> manifests =
-        versions.stream().map(each -> Fingerprint.read(each.version().manifest(), 0)).toList();
+    List<Fingerprint> manifests = versions.stream().map(VersionFinder.Found::manifest).toList();
     return new IndexFiles(workspace.store(), workspace.isWritable()).with(manifests, count);
   }
 

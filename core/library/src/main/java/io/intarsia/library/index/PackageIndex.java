@@ -51,7 +51,7 @@ public final class PackageIndex {
     BlobStore blobs = workspace.store().parts().blobs();
     PackageIndex index = read(blobs);
     List<VersionFinder.Found> missing =
-        versions.stream().filter(each -> !index.versions.containsKey(manifest(each))).toList();
+        versions.stream().filter(each -> !index.versions.containsKey(each.manifest())).toList();
     if (missing.isEmpty()) {
       return index;
     }
@@ -63,17 +63,13 @@ public final class PackageIndex {
     return grown;
   }
 
-  private static Fingerprint manifest(VersionFinder.Found version) {
-    return Fingerprint.read(version.version().manifest(), 0);
-  }
-
   public List<InstalledPackage> packages() {
     return packages;
   }
 
   /** The numbers of the packages that a version has. */
   public int[] of(VersionFinder.Found version) {
-    return versions.getOrDefault(manifest(version), new int[0]);
+    return versions.getOrDefault(version.manifest(), new int[0]);
   }
 
   /** Drops the removed versions if there are many of them. */
@@ -100,7 +96,7 @@ public final class PackageIndex {
   private void add(VersionSoftware software, List<VersionFinder.Found> missing) throws IOException {
     Numbering numbering = new Numbering();
     software.each(
-        missing, (version, all) -> versions.put(manifest(version), numbering.of(all.packages())));
+        missing, (version, all) -> versions.put(version.manifest(), numbering.of(all.packages())));
   }
 
   private final class Numbering {

@@ -136,7 +136,7 @@ public final class ReadLayers {
     Fingerprint idBelow = below == null ? null : below.id;
     String version = known.version.toString();
     try {
-      DeployedNote.ofLayer(layer.kind(), layer.file(), version, known.id, idBelow)
+      DeployedNote.of(layer.kind(), layer.file(), version, known.id, 0, idBelow)
           .write(layer.file());
     } catch (IOException e) {
       // The directory belongs to somebody else; the file is read again next time.

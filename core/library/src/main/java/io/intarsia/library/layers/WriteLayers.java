@@ -108,7 +108,7 @@ public record WriteLayers(
                 ImageReference.parse(layer.name), layer.file, "qcow2", null, true, options),
             OutputStream.nullOutputStream(),
             progress);
-    DeployedNote.ofLayer(DeployedNote.Kind.LAYER, layer.file, layer.name, layer.id, idBelow)
+    DeployedNote.of(DeployedNote.Kind.LAYER, layer.file, layer.name, layer.id, 0, idBelow)
         .write(layer.file);
     return new Layer(layer.file, layer.name, false, virtualBytes, result.writtenBytes());
   }

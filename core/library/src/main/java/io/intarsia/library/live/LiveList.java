@@ -4,32 +4,29 @@ import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.LiveBase;
 import io.intarsia.catalog.LiveEntry;
+import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the catalog's live images, as seen by one user. */
 final class LiveList {
-  /** After this many single-image queries, one query for all images is faster. */
-  private static final int MAX_SINGLE_IMAGES = 50;
-
   private final ImageRights rights;
   private final Catalog catalog;
   private final LiveHomes homes;
 
   /** The user-visible names of the images read so far, by id. */
-  private final Map<Long, String> images = new HashMap<>();
+  private final ImagesById images;
 
   LiveList(Workspace workspace, Catalog catalog) {
     this.rights = workspace.rights();
     this.catalog = catalog;
+    this.images = new ImagesById(catalog);
     this.homes = new LiveHomes(workspace, catalog);
   }
 
@@ -65,18 +62,7 @@ final class LiveList {
   }
 
   private String image(long id) throws IOException {
-    if (images.size() == MAX_SINGLE_IMAGES && !images.containsKey(id)) {
-      catalog.images().forEach(image -> images.put(image.id(), shown(image)));
-    }
-    String name = images.get(id);
-    if (name == null) {
-      name = shown(catalog.image(id));
-      images.put(id, name);
-    }
-    return name;
-  }
-
-  private String shown(@Nullable Image image) {
+    Image image = images.get(id);
     return image == null || !rights.mayRead(image) ? "?" : image.name();
   }
 }

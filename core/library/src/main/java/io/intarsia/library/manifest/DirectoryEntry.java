@@ -8,7 +8,6 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -158,11 +157,7 @@ public record DirectoryEntry(
   }
 
   private static List<Xattr> readXattrs(BodyReader body) throws InvalidObjectException {
-    int count = body.count(MAX_XATTRS, 2);
-    List<Xattr> xattrs = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      xattrs.add(new Xattr(body.bytes(MAX_NAME_BYTES), body.bytes(MAX_XATTR_BYTES)));
-    }
-    return xattrs;
+    return body.list(
+        MAX_XATTRS, 2, () -> new Xattr(body.bytes(MAX_NAME_BYTES), body.bytes(MAX_XATTR_BYTES)));
   }
 }

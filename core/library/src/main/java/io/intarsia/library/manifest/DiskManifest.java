@@ -8,7 +8,6 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +65,7 @@ public record DiskManifest(
       Texts.writeOptional(body, entry.problem());
       References.writeOptional(body, references, entry.fileSystem());
     }
-    body.varint(nodes.size());
-    for (Fingerprint node : nodes) {
-      References.writeOptional(body, references, node);
-    }
+    References.writeNodes(body, references, nodes);
     if (sectorBytes != 0) {
       body.varint(sectorBytes);
     }
@@ -82,19 +78,9 @@ public record DiskManifest(
     long size = body.varint(BlockMap.MAX_DISK_BYTES);
     String scheme = Texts.read(body);
     List<String> problems = Texts.readList(body);
-    int partitionCount = body.count(MAX_PARTITIONS, 8);
-    List<PartitionEntry> partitions = new ArrayList<>(partitionCount);
-    for (int i = 0; i < partitionCount; i++) {
-      partitions.add(readPartition(body, object));
-    }
-    int nodeCount = body.count(Integer.MAX_VALUE, 1);
-    if (nodeCount != BlockMap.nodeCount(size)) {
-      throw new InvalidObjectException("wrong block map node count for disk size " + size);
-    }
-    List<@Nullable Fingerprint> nodes = new ArrayList<>(nodeCount);
-    for (int i = 0; i < nodeCount; i++) {
-      nodes.add(References.optionalObject(body, object));
-    }
+    List<PartitionEntry> partitions =
+        body.list(MAX_PARTITIONS, 8, () -> readPartition(body, object));
+    List<@Nullable Fingerprint> nodes = References.nodes(body, object, "disk", size);
     int sectorBytes = body.remaining() == 0 ? 0 : body.varintInt(MAX_SECTOR_BYTES);
     return new DiskManifest(size, scheme, problems, partitions, nodes, sectorBytes);
   }

@@ -1,7 +1,6 @@
 package io.intarsia.library.manifest;
 
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
@@ -42,10 +41,7 @@ public record FileRecipe(
     ReferenceTable references = new ReferenceTable();
     Texts.write(body, format);
     body.varint(size).raw(sha256.toBytes(), 0, Fingerprint.LENGTH);
-    body.varint(rest.size());
-    for (Fingerprint node : rest) {
-      References.writeOptional(body, references, node);
-    }
+    References.writeNodes(body, references, rest);
     body.varint(parts.size());
     long before = 0;
     for (Part part : parts) {
@@ -61,14 +57,7 @@ public record FileRecipe(
     String format = Texts.read(body);
     long size = body.varint(BlockMap.MAX_DISK_BYTES);
     Fingerprint sha256 = Fingerprint.read(body.raw(Fingerprint.LENGTH), 0);
-    int nodeCount = body.count(Integer.MAX_VALUE, 1);
-    if (nodeCount != BlockMap.nodeCount(size)) {
-      throw new InvalidObjectException("wrong block map node count for file size " + size);
-    }
-    List<@Nullable Fingerprint> rest = new ArrayList<>(nodeCount);
-    for (int i = 0; i < nodeCount; i++) {
-      rest.add(References.optionalObject(body, object));
-    }
+    List<@Nullable Fingerprint> rest = References.nodes(body, object, "file", size);
     int partCount = body.count(MAX_PARTS, 2);
     List<Part> parts = new ArrayList<>(partCount);
     long start = 0;

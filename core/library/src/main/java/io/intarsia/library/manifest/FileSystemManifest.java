@@ -8,7 +8,6 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -96,11 +95,8 @@ public record FileSystemManifest(
     long files = body.varint(Long.MAX_VALUE);
     long directories = body.varint(Long.MAX_VALUE);
     List<String> notes = Texts.readList(body);
-    int pieces = body.count(StoredObject.MAX_REFERENCES, 1);
-    List<Fingerprint> hardLinks = new ArrayList<>(pieces);
-    for (int i = 0; i < pieces; i++) {
-      hardLinks.add(References.object(body, object));
-    }
+    List<Fingerprint> hardLinks =
+        body.list(StoredObject.MAX_REFERENCES, 1, () -> References.object(body, object));
     byte[] defaultRoot = body.remaining() > 0 ? body.bytes(MAX_PATH_BYTES) : null;
     return new FileSystemManifest(
         type,

@@ -52,11 +52,7 @@ public final class HardLinks {
     for (Fingerprint piece : pieces) {
       BodyReader body = References.open(objects.get(piece), Kinds.HARD_LINKS);
       while (body.remaining() > 0) {
-        int count = body.count(Integer.MAX_VALUE, 1);
-        List<byte[]> paths = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-          paths.add(body.bytes(MAX_PATH_BYTES));
-        }
+        List<byte[]> paths = body.list(Integer.MAX_VALUE, 1, () -> body.bytes(MAX_PATH_BYTES));
         visitor.group(paths);
       }
     }

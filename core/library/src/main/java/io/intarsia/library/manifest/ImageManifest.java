@@ -6,7 +6,6 @@ import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,21 +66,11 @@ public record ImageManifest(
       throws IOException {
     StoredObject object = objects.get(fingerprint);
     BodyReader body = References.open(object, Kinds.IMAGE);
-    int count = body.count(MAX_DISKS, 1);
-    List<Fingerprint> disks = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      disks.add(References.object(body, object));
-    }
-    int volumeCount = body.count(MAX_PLACES, 9);
-    List<PlaceEntry.Volume> volumes = new ArrayList<>(volumeCount);
-    for (int i = 0; i < volumeCount; i++) {
-      volumes.add(PlaceEntry.Volume.read(body, object));
-    }
-    int inFileCount = body.count(MAX_PLACES, 7);
-    List<PlaceEntry.InFile> inFiles = new ArrayList<>(inFileCount);
-    for (int i = 0; i < inFileCount; i++) {
-      inFiles.add(PlaceEntry.InFile.read(body, object));
-    }
+    List<Fingerprint> disks = body.list(MAX_DISKS, 1, () -> References.object(body, object));
+    List<PlaceEntry.Volume> volumes =
+        body.list(MAX_PLACES, 9, () -> PlaceEntry.Volume.read(body, object));
+    List<PlaceEntry.InFile> inFiles =
+        body.list(MAX_PLACES, 7, () -> PlaceEntry.InFile.read(body, object));
     Fingerprint attachments = References.optionalObject(body, object);
     Fingerprint file = body.remaining() == 0 ? null : References.object(body, object);
     return new ImageManifest(disks, volumes, inFiles, attachments, file);

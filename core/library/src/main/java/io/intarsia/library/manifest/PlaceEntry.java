@@ -6,7 +6,6 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -72,26 +71,21 @@ public sealed interface PlaceEntry {
           Texts.read(body),
           Texts.read(body),
           body.varint(Long.MAX_VALUE),
-          readSegments(body),
+          body.list(MAX_SEGMENTS, 3, () -> readSegment(body)),
           Texts.readOptional(body),
           Texts.readOptional(body),
           References.optionalObject(body, object));
     }
 
-    private static List<Segment> readSegments(BodyReader body) throws InvalidObjectException {
-      int count = body.count(MAX_SEGMENTS, 3);
-      List<Segment> segments = new ArrayList<>(count);
-      for (int i = 0; i < count; i++) {
-        long length = body.varint(Long.MAX_VALUE);
-        long stripeBytes = body.varint(Long.MAX_VALUE);
-        int areaCount = body.count(MAX_AREAS, 2);
-        List<Area> areas = new ArrayList<>(areaCount);
-        for (int j = 0; j < areaCount; j++) {
-          areas.add(new Area(body.varintInt(Integer.MAX_VALUE), body.varint(Long.MAX_VALUE)));
-        }
-        segments.add(new Segment(length, stripeBytes, areas));
-      }
-      return segments;
+    private static Segment readSegment(BodyReader body) throws InvalidObjectException {
+      long length = body.varint(Long.MAX_VALUE);
+      long stripeBytes = body.varint(Long.MAX_VALUE);
+      List<Area> areas =
+          body.list(
+              MAX_AREAS,
+              2,
+              () -> new Area(body.varintInt(Integer.MAX_VALUE), body.varint(Long.MAX_VALUE)));
+      return new Segment(length, stripeBytes, areas);
     }
   }
 
@@ -128,7 +122,6 @@ public sealed interface PlaceEntry {
       @Nullable String problem,
       @Nullable Fingerprint fileSystem)
       implements PlaceEntry {
-
     void write(BodyWriter body, ReferenceTable references) {
       Texts.write(body, around);
       body.varint(disk).bytes(path).varint(length);

@@ -6,6 +6,8 @@ import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import io.intarsia.store.object.ReferenceTable;
 import io.intarsia.store.object.StoredObject;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Reads reference numbers with bounds checks, and checks an object's kind. */
@@ -30,6 +32,26 @@ final class References {
       throws InvalidObjectException {
     int number = body.varintInt(object.objectRefs().size());
     return number == 0 ? null : object.objectRefs().get(number - 1);
+  }
+
+  static void writeNodes(
+      BodyWriter body, ReferenceTable references, List<@Nullable Fingerprint> nodes) {
+    body.varint(nodes.size());
+    nodes.forEach(node -> writeOptional(body, references, node));
+  }
+
+  /** Reads the block map nodes of a disk or a file ({@code what}) of this size. */
+  static List<@Nullable Fingerprint> nodes(
+      BodyReader body, StoredObject object, String what, long size) throws InvalidObjectException {
+    int count = body.count(Integer.MAX_VALUE, 1);
+    if (count != BlockMap.nodeCount(size)) {
+      throw new InvalidObjectException("wrong block map node count for " + what + " size " + size);
+    }
+    List<@Nullable Fingerprint> nodes = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      nodes.add(optionalObject(body, object));
+    }
+    return nodes;
   }
 
   static BodyReader open(StoredObject object, char kind) throws InvalidObjectException {

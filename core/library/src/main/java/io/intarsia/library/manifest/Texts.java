@@ -4,7 +4,6 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +51,6 @@ public final class Texts {
   }
 
   public static List<String> readList(BodyReader body) throws InvalidObjectException {
-    int count = body.count(MAX_COUNT, 1);
-    List<String> texts = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      texts.add(read(body));
-    }
-    return texts;
+    return body.list(MAX_COUNT, 1, () -> read(body));
   }
 }

@@ -2,18 +2,14 @@ package io.intarsia.library.record;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
-import io.intarsia.catalog.CatalogChange.AccessChanged;
-import io.intarsia.catalog.CatalogChange.ImageDescribed;
 import io.intarsia.catalog.CatalogChange.ImageLabeled;
 import io.intarsia.catalog.CatalogChange.ImageLocked;
-import io.intarsia.catalog.CatalogChange.OwnerChanged;
 import io.intarsia.catalog.ImageLabel;
 import io.intarsia.catalog.ImageLock;
 import io.intarsia.library.manifest.Texts;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,30 +18,6 @@ final class DetailChangeCodec {
   private static final int MAX_ENTRIES = 1 << 16;
 
   private DetailChangeCodec() {}
-
-  static void write(BodyWriter body, AccessChanged changed) {
-    writeGrants(body.varint(changed.imageId()), changed.grants());
-  }
-
-  static AccessChanged readAccess(BodyReader body) throws InvalidObjectException {
-    return new AccessChanged(body.varint(Long.MAX_VALUE), readGrants(body));
-  }
-
-  static void write(BodyWriter body, OwnerChanged changed) {
-    Texts.write(body.varint(changed.imageId()), changed.owner());
-  }
-
-  static OwnerChanged readOwner(BodyReader body) throws InvalidObjectException {
-    return new OwnerChanged(body.varint(Long.MAX_VALUE), Texts.read(body));
-  }
-
-  static void write(BodyWriter body, ImageDescribed described) {
-    Texts.writeOptional(body.varint(described.imageId()), described.description());
-  }
-
-  static ImageDescribed readDescribed(BodyReader body) throws InvalidObjectException {
-    return new ImageDescribed(body.varint(Long.MAX_VALUE), Texts.readOptional(body));
-  }
 
   static void write(BodyWriter body, ImageLabeled labeled) {
     body.varint(labeled.imageId()).varint(labeled.labels().size());
@@ -57,11 +29,8 @@ final class DetailChangeCodec {
 
   static ImageLabeled readLabeled(BodyReader body) throws InvalidObjectException {
     long image = body.varint(Long.MAX_VALUE);
-    int count = body.count(MAX_ENTRIES, 2);
-    List<ImageLabel> labels = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      labels.add(new ImageLabel(Texts.read(body), Texts.readOptional(body)));
-    }
+    List<ImageLabel> labels =
+        body.list(MAX_ENTRIES, 2, () -> new ImageLabel(Texts.read(body), Texts.readOptional(body)));
     return new ImageLabeled(image, labels);
   }
 
@@ -97,12 +66,7 @@ final class DetailChangeCodec {
   }
 
   static List<AccessGrant> readGrants(BodyReader body) throws InvalidObjectException {
-    int count = body.count(MAX_ENTRIES, 2);
-    List<AccessGrant> grants = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      grants.add(new AccessGrant(Texts.read(body), right(body.u8())));
-    }
-    return grants;
+    return body.list(MAX_ENTRIES, 2, () -> new AccessGrant(Texts.read(body), right(body.u8())));
   }
 
   private static @Nullable AccessRight right(int code) throws InvalidObjectException {

@@ -1,7 +1,6 @@
 package io.intarsia.library.record;
 
 import io.intarsia.catalog.CatalogChange.LiveCreated;
-import io.intarsia.catalog.CatalogChange.LiveDiscarded;
 import io.intarsia.catalog.CatalogChange.LiveRebased;
 import io.intarsia.catalog.CatalogChange.LiveTakenOver;
 import io.intarsia.catalog.LiveBase;
@@ -30,34 +29,19 @@ final class LiveChangeCodec {
       write(body, base);
     }
     writeKey(body, created.key());
+    if (created.host() != null) {
+      write(body, created.host());
+    }
   }
 
-  static LiveCreated readCreated(BodyReader body) throws InvalidObjectException {
+  static LiveCreated readCreated(BodyReader body, boolean hasHost) throws InvalidObjectException {
     String name = Texts.read(body);
     String owner = Texts.read(body);
     var time = VersionRecordCodec.readTime(body);
     long size = body.varint(Long.MAX_VALUE);
     @Nullable LiveBase base = body.u8() == 0 ? null : readBase(body);
     byte[] key = readKey(body);
-    return new LiveCreated(name, owner, time, size, key, base);
-  }
-
-  /** Writes a live image of a shared store. */
-  static void write(BodyWriter body, LiveCreated created, LiveHost host) {
-    write(body, created);
-    write(body, host);
-  }
-
-  static LiveCreated readCreatedOnHost(BodyReader body) throws InvalidObjectException {
-    LiveCreated created = readCreated(body);
-    return new LiveCreated(
-        created.name(),
-        created.owner(),
-        created.created(),
-        created.virtualBytes(),
-        created.key(),
-        created.base(),
-        readHost(body));
+    return new LiveCreated(name, owner, time, size, key, base, hasHost ? readHost(body) : null);
   }
 
   static void write(BodyWriter body, LiveTakenOver taken) {
@@ -96,10 +80,6 @@ final class LiveChangeCodec {
   static LiveRebased readRebased(BodyReader body) throws InvalidObjectException {
     return new LiveRebased(
         body.varint(Long.MAX_VALUE), readBase(body), body.varint(Integer.MAX_VALUE));
-  }
-
-  static LiveDiscarded readDiscarded(BodyReader body) throws InvalidObjectException {
-    return new LiveDiscarded(body.varint(Long.MAX_VALUE));
   }
 
   private static void write(BodyWriter body, LiveBase base) {

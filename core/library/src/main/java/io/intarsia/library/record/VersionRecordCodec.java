@@ -2,7 +2,6 @@ package io.intarsia.library.record;
 
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.catalog.ImageLock;
-import io.intarsia.catalog.LiveHost;
 import io.intarsia.catalog.RecordAuthor;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.catalog.VersionId;
@@ -14,7 +13,6 @@ import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -108,25 +106,22 @@ public final class VersionRecordCodec {
           DetailChangeCodec.write(body.u8(LOCKED_BY), locked.imageId(), lock);
         }
       }
-      case CatalogChange.LiveCreated created -> {
-        LiveHost host = created.host();
-        if (host == null) {
-          LiveChangeCodec.write(body.u8(LIVE_CREATED), created);
-        } else {
-          LiveChangeCodec.write(body.u8(LIVE_CREATED_ON_HOST), created, host);
-        }
-      }
+      case CatalogChange.LiveCreated created ->
+          LiveChangeCodec.write(
+              body.u8(created.host() == null ? LIVE_CREATED : LIVE_CREATED_ON_HOST), created);
       case CatalogChange.LiveTakenOver taken ->
           LiveChangeCodec.write(body.u8(LIVE_TAKEN_OVER), taken);
       case CatalogChange.LiveRebased rebased ->
           LiveChangeCodec.write(body.u8(LIVE_REBASED), rebased);
       case CatalogChange.LiveDiscarded discarded -> body.u8(LIVE_DISCARDED).varint(discarded.id());
       case CatalogChange.AccessChanged changed ->
-          DetailChangeCodec.write(body.u8(ACCESS_CHANGED), changed);
+          DetailChangeCodec.writeGrants(
+              body.u8(ACCESS_CHANGED).varint(changed.imageId()), changed.grants());
       case CatalogChange.OwnerChanged changed ->
-          DetailChangeCodec.write(body.u8(OWNER_CHANGED), changed);
+          Texts.write(body.u8(OWNER_CHANGED).varint(changed.imageId()), changed.owner());
       case CatalogChange.ImageDescribed described ->
-          DetailChangeCodec.write(body.u8(DESCRIBED), described);
+          Texts.writeOptional(
+              body.u8(DESCRIBED).varint(described.imageId()), described.description());
       case CatalogChange.ImageLabeled labeled -> DetailChangeCodec.write(body.u8(LABELED), labeled);
     }
     Texts.writeList(body, entry.leftOut());
@@ -190,14 +185,19 @@ public final class VersionRecordCodec {
             }
             case LOCKED ->
                 new CatalogChange.ImageLocked(body.varint(Long.MAX_VALUE), body.u8() != 0);
-            case LIVE_CREATED -> LiveChangeCodec.readCreated(body);
-            case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreatedOnHost(body);
+            case LIVE_CREATED -> LiveChangeCodec.readCreated(body, false);
+            case LIVE_CREATED_ON_HOST -> LiveChangeCodec.readCreated(body, true);
             case LIVE_TAKEN_OVER -> LiveChangeCodec.readTakenOver(body);
             case LIVE_REBASED -> LiveChangeCodec.readRebased(body);
-            case LIVE_DISCARDED -> LiveChangeCodec.readDiscarded(body);
-            case ACCESS_CHANGED -> DetailChangeCodec.readAccess(body);
-            case OWNER_CHANGED -> DetailChangeCodec.readOwner(body);
-            case DESCRIBED -> DetailChangeCodec.readDescribed(body);
+            case LIVE_DISCARDED -> new CatalogChange.LiveDiscarded(body.varint(Long.MAX_VALUE));
+            case ACCESS_CHANGED ->
+                new CatalogChange.AccessChanged(
+                    body.varint(Long.MAX_VALUE), DetailChangeCodec.readGrants(body));
+            case OWNER_CHANGED ->
+                new CatalogChange.OwnerChanged(body.varint(Long.MAX_VALUE), Texts.read(body));
+            case DESCRIBED ->
+                new CatalogChange.ImageDescribed(
+                    body.varint(Long.MAX_VALUE), Texts.readOptional(body));
             case LABELED -> DetailChangeCodec.readLabeled(body);
             case LOCKED_BY -> DetailChangeCodec.readHeldLock(body);
             default -> throw new InvalidObjectException("unknown record type " + kind);
@@ -229,12 +229,10 @@ public final class VersionRecordCodec {
   }
 
   private static List<Dropped> readDropped(BodyReader body) throws InvalidObjectException {
-    int count = body.count(MAX_DROPPED, 3);
-    List<Dropped> dropped = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      dropped.add(new Dropped(Texts.read(body), Texts.read(body), body.varint(Long.MAX_VALUE)));
-    }
-    return dropped;
+    return body.list(
+        MAX_DROPPED,
+        3,
+        () -> new Dropped(Texts.read(body), Texts.read(body), body.varint(Long.MAX_VALUE)));
   }
 
   private static void writeAdded(BodyWriter body, CatalogChange.VersionAdded added) {
@@ -314,17 +312,15 @@ public final class VersionRecordCodec {
 
   private static List<VersionFileSystem> readFileSystems(BodyReader body)
       throws InvalidObjectException {
-    int count = body.count(MAX_FILE_SYSTEMS, 5);
-    List<VersionFileSystem> fileSystems = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      fileSystems.add(
-          new VersionFileSystem(
-              body.varintInt(Integer.MAX_VALUE),
-              Texts.read(body),
-              Texts.read(body),
-              Texts.readOptional(body),
-              body.varint(Long.MAX_VALUE)));
-    }
-    return fileSystems;
+    return body.list(
+        MAX_FILE_SYSTEMS,
+        5,
+        () ->
+            new VersionFileSystem(
+                body.varintInt(Integer.MAX_VALUE),
+                Texts.read(body),
+                Texts.read(body),
+                Texts.readOptional(body),
+                body.varint(Long.MAX_VALUE)));
   }
 }

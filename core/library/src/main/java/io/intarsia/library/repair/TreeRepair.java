@@ -87,7 +87,7 @@ record TreeRepair(Workspace workspace, RepairSources sources, LossWalk walk, Pro
       throws IOException {
     try {
       return new Reindex(workspace, found, progress).rebuildFrom(disks, walk.lostObjects())
-          && !isTouched(Fingerprint.read(found.version().manifest(), 0));
+          && !isTouched(found.manifest());
     } catch (StoreException e) {
       return false;
     }

@@ -75,14 +75,12 @@ public final class ScanContents {
     }
     FileIndex index = IndexFiles.of(workspace, found);
     for (VersionFinder.Found each : found) {
-      IndexedVersion version = index.version(Fingerprint.read(each.version().manifest(), 0));
+      IndexedVersion version = index.version(each.manifest());
       if (version == null || version.roots().isEmpty()) {
-        notes.add(name(each.image().name(), each.version().id().number()) + " has no file system");
+        notes.add(each.name() + " has no file system");
       }
     }
-    BitSet files =
-        index.entries(
-            found.stream().map(each -> Fingerprint.read(each.version().manifest(), 0)).toList());
+    BitSet files = index.entries(found.stream().map(VersionFinder.Found::manifest).toList());
     FingerprintSet contents = new FingerprintSet();
     List<DirectoryEntry> unknown = new ArrayList<>();
     int unreadable = 0;
@@ -125,13 +123,9 @@ public final class ScanContents {
       return;
     }
     String path = new String(file.file().path(), StandardCharsets.UTF_8);
-    notes.add(
-        name(file.image(), file.version()) + ":" + file.partition() + ":" + path + ": " + failure);
+    String version = file.image() + "@" + file.version();
+    notes.add(version + ":" + file.partition() + ":" + path + ": " + failure);
     visitor.failed(file, failure);
-  }
-
-  private static String name(String image, long version) {
-    return image + "@" + version;
   }
 
   private static String digest(String text) {

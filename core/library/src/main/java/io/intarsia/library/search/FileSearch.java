@@ -102,7 +102,7 @@ public final class FileSearch {
     Owners owners = new Owners(workspace, index, query.conditions().owner());
     Map<Long, Matches> byOwner = new HashMap<>();
     for (VersionFinder.Found found : versions) {
-      IndexedVersion version = index.version(Fingerprint.read(found.version().manifest(), 0));
+      IndexedVersion version = index.version(found.manifest());
       Long owner = version == null ? null : owners.in(version);
       if (version != null && owner != null) {
         Matches matches =
@@ -129,8 +129,8 @@ public final class FileSearch {
       Workspace workspace, List<VersionFinder.Found> versions) throws IOException {
     Set<Fingerprint> read = TextIndex.installed().versions(workspace.store()).whole();
     return versions.stream()
-        .filter(each -> !read.contains(Fingerprint.read(each.version().manifest(), 0)))
-        .map(each -> new ImageReference(each.image().name(), (int) each.version().id().number()))
+        .filter(each -> !read.contains(each.manifest()))
+        .map(VersionFinder.Found::reference)
         .toList();
   }
 
@@ -198,7 +198,7 @@ public final class FileSearch {
 
     private void hit(byte[] path, int entry) throws IOException {
       if (glob == null || !glob.isOfPaths() || glob.matches(path)) {
-        int number = (int) version.version().id().number();
+        int number = version.number();
         DirectoryEntry file = index.entry(entry);
         if (query.sha256() == null || query.sha256().equals(sha256(file))) {
           visitor.hit(

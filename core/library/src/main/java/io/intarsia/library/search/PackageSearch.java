@@ -1,7 +1,6 @@
 package io.intarsia.library.search;
 
 import io.intarsia.library.index.PackageIndex;
-import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.packages.InstalledPackage;
@@ -34,10 +33,9 @@ public record PackageSearch(Workspace workspace, PackageQuery query) {
         BitSet found = new BitSet();
         wanted.forEach(found::or);
         found.and(installed);
-        ImageReference name =
-            new ImageReference(version.image().name(), (int) version.version().id().number());
+
         for (int i = found.nextSetBit(0); i >= 0; i = found.nextSetBit(i + 1)) {
-          visitor.found(name, packages.get(i));
+          visitor.found(version.reference(), packages.get(i));
         }
       }
     }

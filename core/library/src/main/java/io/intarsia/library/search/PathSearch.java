@@ -8,7 +8,6 @@ import io.intarsia.library.view.ContentDigests;
 import io.intarsia.library.view.FileLister;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,7 +76,7 @@ public final class PathSearch {
     JointWalk walk = new JointWalk(index, matches, glob);
     for (int i = 0; i < versions.size(); i++) {
       VersionFinder.Found found = versions.get(i);
-      IndexedVersion version = index.version(Fingerprint.read(found.version().manifest(), 0));
+      IndexedVersion version = index.version(found.manifest());
       if (version != null) {
         for (IndexedVersion.Root root : version.roots()) {
           walk.addRoot(i, roots.size(), root.directory());
@@ -108,7 +107,7 @@ public final class PathSearch {
       SearchHit hit =
           new SearchHit(
               root.version.image().name(),
-              (int) root.version.version().id().number(),
+              root.version.number(),
               root.partition,
               lister.describe(each.path, index.entry(each.entry)));
       found.add(new RankedPaths.Found(hit, each.versions));

@@ -1,16 +1,12 @@
 package io.intarsia.library.similarity;
 
 import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.Image;
-import io.intarsia.catalog.Version;
-import io.intarsia.catalog.VersionId;
 import io.intarsia.library.index.IndexFiles;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.software.VersionSoftware;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.packages.OperatingSystem;
-import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -44,9 +40,8 @@ public record CompareContents(Workspace workspace) {
         byName.put(name, group);
         groups.add(group);
       }
-      int number = (int) version.version().id().number();
-      group.versions.add(new ImageReference(version.image().name(), number));
-      contents.add(Fingerprint.read(version.version().manifest(), 0), group.contents);
+      group.versions.add(version.reference());
+      contents.add(version.manifest(), group.contents);
     }
     boolean isOne = named.size() == 1 && !bySystem;
     return shared(contents, groups, isOne ? 1 : groups.size());
@@ -62,23 +57,13 @@ public record CompareContents(Workspace workspace) {
       }
     }
     if (named.size() <= 1) {
-      for (Image image : catalog.images()) {
-        Long number = image.defaultVersion();
-        if (number != null
-            && workspace.rights().mayRead(image)
-            && versions.stream().limit(named.size()).noneMatch(each -> isOf(each, image))) {
-          Version version = catalog.version(new VersionId(image.id(), number));
-          if (version != null) {
-            versions.add(new VersionFinder.Found(image, version));
-          }
+      for (VersionFinder.Found other : VersionFinder.readable(workspace.rights(), catalog, true)) {
+        if (named.isEmpty() || versions.getFirst().image().id() != other.image().id()) {
+          versions.add(other);
         }
       }
     }
     return versions;
-  }
-
-  private static boolean isOf(VersionFinder.Found version, Image image) {
-    return version.image().id() == image.id();
   }
 
   private String system(VersionFinder.Found version) throws IOException {

@@ -42,7 +42,7 @@ public final class VersionSoftware {
   }
 
   private InstalledSoftware read(VersionFinder.Found found) throws IOException {
-    Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
+    Fingerprint manifest = found.manifest();
     byte[] known = facts.find(manifest, KIND);
     if (known != null) {
       return SoftwareCodec.decode(known);

@@ -55,7 +55,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
             "an encrypted store must be writable to send versions, because it records their IDs"
                 + " in other stores");
       }
-      Fingerprint id = names.open(Fingerprint.read(found.version().manifest(), 0));
+      Fingerprint id = names.open(found.manifest());
       return Offering.of(workspace, names, found, id);
     });
   }

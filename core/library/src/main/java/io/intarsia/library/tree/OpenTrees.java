@@ -41,7 +41,7 @@ public final class OpenTrees implements AutoCloseable {
         library.call(workspace -> VersionFinder.version(workspace, path.image()));
     DirectoryEntry file =
         library.call(workspace -> new VersionTree(workspace, found).requireFile(path));
-    DiskSession.Use kept = keep(Fingerprint.read(found.version().manifest(), 0));
+    DiskSession.Use kept = keep(found.manifest());
     try {
       return new StoredFile(found.name(), kept, cache, file.content(), file.size());
     } catch (IOException | RuntimeException | Error e) {

@@ -32,7 +32,7 @@ public final class StoredVersion {
 
   StoredVersion(VersionFinder.Found found, OpenTrees trees) throws IOException {
     this.name = found.name();
-    this.manifest = Fingerprint.read(found.version().manifest(), 0);
+    this.manifest = found.manifest();
     this.trees = trees;
     ChunkReader reader = trees.reader();
     try {

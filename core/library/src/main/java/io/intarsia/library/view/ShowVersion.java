@@ -1,8 +1,6 @@
 package io.intarsia.library.view;
 
 import io.intarsia.formats.filesystem.FileType;
-import io.intarsia.library.damage.DamageMarks;
-import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.FileSystemManifest;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the details of a version without reading its data. */
 public record ShowVersion(Workspace workspace) {
   public VersionDetails show(VersionFinder.Found found) throws IOException {
-    Fingerprint manifest = Fingerprint.read(found.version().manifest(), 0);
+    Fingerprint manifest = found.manifest();
     StoredImage image = StoredImage.of(workspace.objects(), manifest);
     StoredFileSystems fileSystems = new StoredFileSystems(workspace.store().reader(), image);
     StoredFileSystems.Root root = fileSystems.systemRoot();
@@ -35,13 +33,10 @@ public record ShowVersion(Workspace workspace) {
       String target = targets.isEmpty() ? null : targets.get(disk.number());
       details.add(describe(image, disk, target, sha256, root));
     }
-    DamageMarks marks = KnownDamage.of(workspace);
     List<String> readers =
         fileSystems.all().stream().map(named -> named.fileSystem().reader()).distinct().toList();
     return new VersionDetails(
-        workspace.read(catalog ->
-            VersionLists.summary(
-                workspace.rights(), catalog, found.image(), found.version(), marks)),
+        VersionLists.read(workspace, lists -> lists.summary(found.image(), found.version())),
         found.version().sourceFormat(),
         entry.leftOut(),
         entry.notes(),

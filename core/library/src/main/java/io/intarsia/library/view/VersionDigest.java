@@ -6,7 +6,6 @@ import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
-import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.MissingChunkException;
 import java.io.IOException;
@@ -20,8 +19,7 @@ public record VersionDigest(Workspace workspace) {
   public String digest(VersionFinder.Found found, int number, Progress progress)
       throws IOException {
     try {
-      StoredImage image =
-          StoredImage.of(workspace.objects(), Fingerprint.read(found.version().manifest(), 0));
+      StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
       return HexFormat.of().formatHex(digest(image.disk(found.name(), number), progress));
     } catch (DamagedException | MissingChunkException e) {
       throw new DamagedVersionException(found.name(), e);

@@ -9,7 +9,6 @@ import io.intarsia.library.reference.PathReference;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.ChunkReader;
-import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -25,10 +24,7 @@ public final class VersionTree {
   private volatile @Nullable MountedSystem system;
 
   public VersionTree(Workspace workspace, VersionFinder.Found found) throws IOException {
-    this(
-        workspace.store().reader(),
-        found,
-        StoredImage.of(workspace.objects(), Fingerprint.read(found.version().manifest(), 0)));
+    this(workspace.store().reader(), found, StoredImage.of(workspace.objects(), found.manifest()));
   }
 
   /** For a version whose manifests have been read. */

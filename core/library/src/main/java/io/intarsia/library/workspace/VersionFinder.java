@@ -29,6 +29,18 @@ public final class VersionFinder {
     public String name() {
       return image.name() + "@" + version.id().number();
     }
+
+    public int number() {
+      return (int) version.id().number();
+    }
+
+    public ImageReference reference() {
+      return new ImageReference(image.name(), number());
+    }
+
+    public Fingerprint manifest() {
+      return Fingerprint.read(version.manifest(), 0);
+    }
   }
 
   /** Throws {@link NoSuchVersionException} unless the image exists and has a version. */
@@ -184,7 +196,7 @@ public final class VersionFinder {
   public static List<ImageReference> withSha256(Workspace workspace, String sha256)
       throws IOException {
     return workspace.read(catalog -> VersionIds.find(workspace, catalog, sha256)).stream()
-        .map(each -> new ImageReference(each.image().name(), (int) each.version().id().number()))
+        .map(VersionFinder.Found::reference)
         .toList();
   }
 

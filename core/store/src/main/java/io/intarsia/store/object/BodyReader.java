@@ -2,7 +2,9 @@ package io.intarsia.store.object;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.error.InvalidObjectException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -94,6 +96,21 @@ public final class BodyReader {
       throw new InvalidObjectException(count + " items do not fit into " + remaining() + " bytes");
     }
     return count;
+  }
+
+  @FunctionalInterface
+  public interface Item<T> {
+    T read() throws InvalidObjectException;
+  }
+
+  /** Reads a {@link #count}, and then that many items. */
+  public <T> List<T> list(int max, int minItemLength, Item<T> item) throws InvalidObjectException {
+    int count = count(max, minItemLength);
+    List<T> items = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      items.add(item.read());
+    }
+    return items;
   }
 
   /** A signed number, zigzag. */
