@@ -2,6 +2,7 @@ package io.intarsia.server.glance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -53,7 +54,7 @@ class MirroredServiceTest {
     checkIn(from, "web");
     GlanceImage image = GlanceImage.create(ID, "shop").with("os_distro", "debian").storedAs(1, 1);
     Libraries.serviceFiles(from).change(SavedImages.FOLDER + ID, _ -> image.toJson());
-    new PushAll(from.transfer(), to.transfer(), Progress.none()).run(_ -> {});
+    new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE).run(_ -> {});
     MirroredImages.bring(from, to);
     GlanceImage there = Objects.requireNonNull(new SavedImages(to).get(ID));
     assertThat(there.properties()).isEqualTo(image.properties());

@@ -44,17 +44,14 @@ final class DetailRows {
         imageId == null
             ? database.query(SELECT + ORDER)
             : database.query(SELECT + "WHERE image_id = ? " + ORDER, imageId)) {
-      Parts parts = new Parts(rows);
+      Map<Long, Parts> images = new HashMap<>();
       while (rows.next()) {
         Row row = read(rows);
-        if (row.imageId() != parts.imageId) {
-          parts.finish(details);
-          parts = new Parts(rows);
-          parts.imageId = row.imageId();
-        }
-        parts.add(row);
+        images.computeIfAbsent(row.imageId(), _ -> new Parts(rows)).add(row);
       }
-      parts.finish(details);
+      for (Map.Entry<Long, Parts> image : images.entrySet()) {
+        details.put(image.getKey(), image.getValue().details());
+      }
     }
     return details;
   }
@@ -65,7 +62,6 @@ final class DetailRows {
     private final Map<String, String> labels = new HashMap<>();
     private final Map<String, String> lock = new HashMap<>();
     private @Nullable String description;
-    private long imageId;
 
     Parts(Rows rows) {
       this.rows = rows;
@@ -103,10 +99,8 @@ final class DetailRows {
       }
     }
 
-    void finish(Map<Long, ImageDetails> details) throws CatalogException {
-      if (imageId != 0) {
-        details.put(imageId, new ImageDetails(access, description, labels, lock()));
-      }
+    ImageDetails details() throws CatalogException {
+      return new ImageDetails(access, description, labels, lock());
     }
   }
 

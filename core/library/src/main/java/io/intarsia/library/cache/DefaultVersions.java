@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the block maps of the default versions that a user may read. A walk caches recent segments
@@ -103,19 +104,16 @@ final class DefaultVersions {
       Summary<T> summary,
       Visitor<T> visitor)
       throws IOException {
-    long[] next = {map.nextStored(0)};
-    while (next[0] < map.diskSize()) {
-      map.visitSegments(
-          next[0],
-          next[0] + 256 * BlockMap.SEGMENT_BYTES,
-          segment -> {
-            long start = next[0];
-            next[0] += BlockMap.SEGMENT_BYTES;
-            if (segment != null) {
-              visitor.visit(version, known.get(segment, () -> summary.of(pieces(map, start))));
-            }
-          });
-      next[0] = map.nextStored(next[0]);
+    long step = BlockMap.NODE_BYTES;
+    for (long from = map.nextStored(0); from < map.diskSize(); from = map.nextStored(from + step)) {
+      @Nullable Fingerprint[] segments = map.segments((int) (from / step));
+      for (int i = 0; i < segments.length; i++) {
+        Fingerprint segment = segments[i];
+        long start = from + i * BlockMap.SEGMENT_BYTES;
+        if (segment != null) {
+          visitor.visit(version, known.get(segment, () -> summary.of(pieces(map, start))));
+        }
+      }
     }
   }
 

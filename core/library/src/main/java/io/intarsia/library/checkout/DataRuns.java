@@ -4,19 +4,19 @@ import io.intarsia.bytes.Zeros;
 import java.io.IOException;
 
 /** The parts of a disk range that remain after skipping all-zero 4 KiB blocks. */
-final class DataRuns {
+public final class DataRuns {
   private static final int BLOCK = GatheredBlocks.BLOCK;
 
   private DataRuns() {}
 
   /** Takes a run; {@code from} counts from the piece's first byte. */
   @FunctionalInterface
-  interface Visitor {
+  public interface Visitor {
     void run(int from, int length) throws IOException;
   }
 
   /** Visits the maximal runs in order; partial blocks at both ends count as blocks. */
-  static void visit(long diskOffset, byte[] bytes, int offset, int length, Visitor visitor)
+  public static void visit(long diskOffset, byte[] bytes, int offset, int length, Visitor visitor)
       throws IOException {
     int run = 0;
     int at = 0;

@@ -54,7 +54,11 @@ final class DiskFiles {
         disk.stream(out);
         written += disk.size();
       } else {
-        written += writeNamed(disk, file, sectors.bytes(), backing, begin);
+        try {
+          written += write(disk, file, sectors.bytes(), backing, begin);
+        } catch (IOException e) {
+          throw UnwritableException.ofWriting(file.toString(), e);
+        }
       }
       size += disk.size();
       warnings.addAll(warnings(disk.size(), sectors, file));
@@ -123,21 +127,6 @@ final class DiskFiles {
     return request.disk() != null || backing.count() == 1
         ? named
         : new Qcow2StreamWriter.Backing(named.name() + "." + number, named.format());
-  }
-
-  /** Writes a file, adding its name to errors that lack it. */
-  private long writeNamed(
-      OutgoingDisk disk,
-      Path file,
-      int sectorBytes,
-      @Nullable VersionDisks backing,
-      LongConsumer begin)
-      throws IOException {
-    try {
-      return write(disk, file, sectorBytes, backing, begin);
-    } catch (IOException e) {
-      throw UnwritableException.ofWriting(file.toString(), e);
-    }
   }
 
   private long write(

@@ -6,6 +6,7 @@ import io.intarsia.library.manifest.ContentId;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.progress.Progress;
 import java.io.IOException;
+import java.util.function.Supplier;
 
 /** Writes one entry of a stored directory into the current host directory. */
 final class EntryWriter {
@@ -150,7 +151,7 @@ final class EntryWriter {
     if (sized < 0) {
       throw where.failure(entry.name(), sized);
     }
-    Notes.PathBytes path = () -> where.path(entry.name());
+    Supplier<byte[]> path = () -> where.path(entry.name());
     contents.visitContent(
         entry, new SparseWriter(posix, where, entry.name(), descriptor, progress));
     metadata.apply(new HostNode.Opened(posix, descriptor), entry, path);

@@ -4,6 +4,7 @@ import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Xattr;
 import io.intarsia.library.manifest.DirectoryEntry;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /**
  * Applies a file's stored attributes as far as the host allows. The order matters: changing the
@@ -19,7 +20,7 @@ record Metadata(Posix posix, Notes notes) {
   /**
    * Applies all attributes. Called after a file's content or a directory's entries are complete.
    */
-  void apply(HostNode node, DirectoryEntry entry, Notes.PathBytes path) {
+  void apply(HostNode node, DirectoryEntry entry, Supplier<byte[]> path) {
     boolean ownerKept = owner(node, entry, path);
     attributes(node, entry, false, path);
     if (entry.type() != FileType.SYMLINK) {
@@ -32,7 +33,7 @@ record Metadata(Posix posix, Notes notes) {
   }
 
   /** An id of all ones means "unchanged" to the kernel, so such an owner cannot be preserved. */
-  private boolean owner(HostNode node, DirectoryEntry entry, Notes.PathBytes path) {
+  private boolean owner(HostNode node, DirectoryEntry entry, Supplier<byte[]> path) {
     boolean kept =
         entry.uid() != NO_ID
             && entry.gid() != NO_ID
@@ -44,7 +45,7 @@ record Metadata(Posix posix, Notes notes) {
   }
 
   /** A setuid program must not end up running as the user who extracts it. */
-  private void mode(HostNode node, DirectoryEntry entry, boolean ownerKept, Notes.PathBytes path) {
+  private void mode(HostNode node, DirectoryEntry entry, boolean ownerKept, Supplier<byte[]> path) {
     int mode = entry.mode();
     if (!ownerKept && entry.type() != FileType.DIRECTORY && (mode & SET_ID_BITS) != 0) {
       mode &= ~SET_ID_BITS;
@@ -56,7 +57,7 @@ record Metadata(Posix posix, Notes notes) {
   }
 
   private void attributes(
-      HostNode node, DirectoryEntry entry, boolean accessLists, Notes.PathBytes path) {
+      HostNode node, DirectoryEntry entry, boolean accessLists, Supplier<byte[]> path) {
     for (Xattr xattr : entry.xattrs()) {
       String name = new String(xattr.name(), StandardCharsets.ISO_8859_1);
       boolean isAcl = PosixAcl.isAcl(name);
@@ -68,7 +69,7 @@ record Metadata(Posix posix, Notes notes) {
   }
 
   private void attribute(
-      HostNode node, byte[] bytes, String name, byte[] value, Notes.PathBytes path) {
+      HostNode node, byte[] bytes, String name, byte[] value, Supplier<byte[]> path) {
     if (name.isEmpty() || name.length() > MAX_ATTRIBUTE_NAME || name.indexOf(0) >= 0) {
       notes.add(
           "extended attributes were not preserved because their names are invalid on this host",

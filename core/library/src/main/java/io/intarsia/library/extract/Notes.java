@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Collects what could not be preserved, grouped by kind, and the names of damaged files. */
 final class Notes {
@@ -25,27 +26,24 @@ final class Notes {
     }
   }
 
-  /** Makes the path of a file inside the image; asked for the first of a kind only. */
-  @FunctionalInterface
-  interface PathBytes {
-    byte[] path();
-  }
-
-  /** Counts a file under {@code what}, the start of a sentence from a small fixed set. */
-  void add(String what, PathBytes path) {
-    kinds.computeIfAbsent(what, _ -> new Kind(path.path())).count++;
+  /**
+   * Counts a file under {@code what}, the start of a sentence from a small fixed set. The path
+   * inside the image is requested only for the first file of a kind.
+   */
+  void add(String what, Supplier<byte[]> path) {
+    kinds.computeIfAbsent(what, _ -> new Kind(path.get())).count++;
   }
 
   /** Counts a file or directory that should be there and is not. */
-  void addMissing(String what, PathBytes path) {
+  void addMissing(String what, Supplier<byte[]> path) {
     missing++;
     add(what, path);
   }
 
   /** Records a file or directory with lost data. */
-  void addDamaged(PathBytes path) {
+  void addDamaged(Supplier<byte[]> path) {
     if (damaged.size() < MAX_DAMAGED) {
-      damaged.add(path.path());
+      damaged.add(path.get());
     } else {
       damagedLeftOut++;
     }

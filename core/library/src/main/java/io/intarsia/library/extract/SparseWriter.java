@@ -1,14 +1,12 @@
 package io.intarsia.library.extract;
 
-import io.intarsia.bytes.Zeros;
+import io.intarsia.library.checkout.DataRuns;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.view.ContentBytes;
 import java.io.IOException;
 
 /** Writes a content into a file that already has its final size, leaving zero blocks as holes. */
 final class SparseWriter implements ContentBytes.Visitor {
-  private static final int BLOCK_BYTES = 4096;
-
   private final Posix posix;
   private final OpenDirectories where;
   private final byte[] name;
@@ -26,22 +24,9 @@ final class SparseWriter implements ContentBytes.Visitor {
 
   @Override
   public void bytes(byte[] bytes) throws IOException {
-    int at = 0;
-    while (at < bytes.length) {
-      int end = at;
-      while (end < bytes.length && !isZero(bytes, end)) {
-        end = Math.min(bytes.length, end + BLOCK_BYTES);
-      }
-      write(bytes, at, end);
-      at = Math.min(bytes.length, end + BLOCK_BYTES);
-    }
+    DataRuns.visit(0, bytes, 0, bytes.length, (from, length) -> write(bytes, from, from + length));
     pos += bytes.length;
     progress.advance(bytes.length);
-  }
-
-  private static boolean isZero(byte[] bytes, int at) {
-    int length = Math.min(BLOCK_BYTES, bytes.length - at);
-    return bytes[at] == 0 && Zeros.isZero(bytes, at, length);
   }
 
   private void write(byte[] bytes, int from, int to) throws IOException {

@@ -103,7 +103,7 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     }
     Data data = new Data(TarHeader.of(name, entry, NONE));
     try {
-      ContentBytes.visit(reader, entry.content(), data);
+      ContentBytes.copy(reader, entry.content(), data);
     } catch (DamagedException | MissingChunkException | InvalidObjectException e) {
       if (data.begun) {
         throw e;
@@ -116,9 +116,7 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
   }
 
   /** Writes a file's data, preceded by its header. */
-  private final class Data implements ContentBytes.Visitor {
-    private static final int ZEROS = 1 << 16;
-
+  private final class Data extends OutputStream {
     private final byte[] header;
     private boolean begun;
     private long written;
@@ -128,20 +126,14 @@ record TarExtraction(ChunkReader reader, OutputStream out, Notes notes, Progress
     }
 
     @Override
-    public void bytes(byte[] bytes) throws IOException {
-      begin();
-      out.write(bytes);
-      written += bytes.length;
-      progress.advance(bytes.length);
+    public void write(int value) throws IOException {
+      write(new byte[] {(byte) value});
     }
 
     @Override
-    public void zeros(long length) throws IOException {
+    public void write(byte[] bytes, int offset, int length) throws IOException {
       begin();
-      byte[] zeros = new byte[(int) Math.min(ZEROS, length)];
-      for (long left = length; left > 0; left -= zeros.length) {
-        out.write(zeros, 0, (int) Math.min(zeros.length, left));
-      }
+      out.write(bytes, offset, length);
       written += length;
       progress.advance(length);
     }

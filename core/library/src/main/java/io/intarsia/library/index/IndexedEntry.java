@@ -7,6 +7,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.object.BodyWriter;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The encoding of an entry in the index, which omits extended attributes. */
@@ -63,10 +64,9 @@ final class IndexedEntry {
   }
 
   /** Reads a whole entry. */
-  static DirectoryEntry read(IndexReader reader, DirectoryIds directories) {
+  static DirectoryEntry read(IndexReader reader, IntFunction<Fingerprint> directories) {
     FileType type = TYPES[reader.u8()];
-    Fingerprint directory =
-        type == FileType.DIRECTORY ? directories.directory(reader.number()) : null;
+    Fingerprint directory = type == FileType.DIRECTORY ? directories.apply(reader.number()) : null;
     byte[] name = reader.bytes();
     int mode = reader.number();
     long uid = reader.varint();
@@ -104,10 +104,5 @@ final class IndexedEntry {
   static byte[] name(IndexReader reader) {
     child(reader);
     return reader.bytes();
-  }
-
-  /** Knows the objects of numbered directories. */
-  interface DirectoryIds {
-    Fingerprint directory(int number);
   }
 }

@@ -78,7 +78,8 @@ final class DamageReport {
       }
     }
     if (loss != null) {
-      addMissing(loss, reported);
+      addMissing(loss.walk().lostObjects(), true, loss.touches(), reported);
+      addMissing(loss.walk().lostChunks(), false, loss.touches(), reported);
     }
     if (catalogProblem != null && !isReported(catalogProblem.file())) {
       Kind kind = kind(catalogProblem.file());
@@ -129,16 +130,11 @@ final class DamageReport {
     return any;
   }
 
-  /** Adds the needed data that is in no pack, not even a damaged one. */
-  private void addMissing(TouchedVersions.Loss found, Set<Fingerprint> reported) {
-    addMissing(found.walk().lostObjects(), true, found.touches(), reported);
-    addMissing(found.walk().lostChunks(), false, found.touches(), reported);
-  }
-
   private boolean isReported(String file) {
     return checked.damaged().stream().anyMatch(known -> known.file().equals(file));
   }
 
+  /** Adds the needed data that is in no pack, not even a damaged one. */
   private void addMissing(
       Set<Fingerprint> missing,
       boolean objects,

@@ -16,7 +16,7 @@ public final class BlockMap {
   public static final long SEGMENT_BYTES = 4L << 20;
 
   static final int SEGMENTS_PER_NODE = 1024;
-  static final long NODE_BYTES = SEGMENT_BYTES * SEGMENTS_PER_NODE;
+  public static final long NODE_BYTES = SEGMENT_BYTES * SEGMENTS_PER_NODE;
 
   /** Larger disks cannot be stored. */
   public static final long MAX_DISK_BYTES = 1L << 50;
@@ -80,7 +80,7 @@ public final class BlockMap {
   }
 
   /** The segment objects of a node (from 0), null where all zeros; none past the disk's end. */
-  @Nullable Fingerprint[] segments(int number) throws IOException {
+  public @Nullable Fingerprint[] segments(int number) throws IOException {
     long bytes = Math.clamp(diskSize - number * NODE_BYTES, 0, NODE_BYTES);
     @Nullable Fingerprint[] segments =
         new @Nullable Fingerprint[(int) Math.ceilDiv(bytes, SEGMENT_BYTES)];

@@ -7,12 +7,9 @@ import io.intarsia.formats.image.DiskImages;
 import io.intarsia.formats.image.compressed.Compression;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.workspace.Threads;
-import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** An image file, of any format that can be checked in without unpacking it first. */
 record FileRepairSource(String name, FileSource file, DiskImage image) implements RepairSource {
@@ -29,16 +26,6 @@ record FileRepairSource(String name, FileSource file, DiskImage image) implement
       file.close();
       throw e;
     }
-  }
-
-  @Override
-  public @Nullable StoredObject object(Fingerprint fingerprint) {
-    return null;
-  }
-
-  @Override
-  public byte @Nullable [] chunk(Fingerprint fingerprint) {
-    return null;
   }
 
   @Override

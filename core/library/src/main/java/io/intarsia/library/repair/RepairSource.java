@@ -13,10 +13,14 @@ interface RepairSource extends AutoCloseable {
   String name();
 
   /** An object of that fingerprint, verified; null if it is not there or damaged there. */
-  @Nullable StoredObject object(Fingerprint fingerprint) throws IOException;
+  default @Nullable StoredObject object(Fingerprint fingerprint) throws IOException {
+    return null;
+  }
 
   /** The bytes of a chunk, verified; null if it is not there or damaged there. */
-  byte @Nullable [] chunk(Fingerprint fingerprint) throws IOException;
+  default byte @Nullable [] chunk(Fingerprint fingerprint) throws IOException {
+    return null;
+  }
 
   /** Takes the disks of an image; false to see no more. */
   interface DisksVisitor {

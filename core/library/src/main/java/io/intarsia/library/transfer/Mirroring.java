@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Copies image details from one store to another. */
 record Mirroring(Workspace workspace, MirrorNotes notes) {
-
   /** All images with a version that the user may read, by name. */
   static List<MirroredImage> images(Workspace workspace) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
@@ -132,15 +132,10 @@ record Mirroring(Workspace workspace, MirrorNotes notes) {
     return subjects.stream().map(each -> new AccessGrant(each, wanted.get(each))).toList();
   }
 
-  @FunctionalInterface
-  private interface Change {
-    CatalogChange of(Image image);
-  }
-
-  private void commit(String name, Change change) throws IOException {
+  private void commit(String name, Function<Image, CatalogChange> change) throws IOException {
     workspace.commit(
         null,
         catalog ->
-            VersionRecord.of(change.of(VersionFinder.image(workspace.rights(), catalog, name))));
+            VersionRecord.of(change.apply(VersionFinder.image(workspace.rights(), catalog, name))));
   }
 }

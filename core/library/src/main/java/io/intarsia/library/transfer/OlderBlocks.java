@@ -7,7 +7,6 @@ import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.ObjectSource;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds an older version's data at the changed blocks of a disk, and adds it to {@code parts}. */
 record OlderBlocks(ObjectSource objects, OlderParts parts) {
-  /** Bytes of disks that are compared at a time, so that the list of segments is short. */
-  private static final long STEP = 1024 * BlockMap.SEGMENT_BYTES;
-
   void compare(Fingerprint before, Fingerprint now) throws IOException {
     List<Fingerprint> oldDisks = ImageManifest.get(objects, before).disks();
     List<Fingerprint> disks = ImageManifest.get(objects, now).disks();
@@ -47,23 +43,17 @@ record OlderBlocks(ObjectSource objects, OlderParts parts) {
 
   private void compare(BlockMap before, BlockMap now) throws IOException {
     long size = Math.min(before.diskSize(), now.diskSize());
-    for (long from = now.nextStored(0); from < size; from = now.nextStored(from + STEP)) {
-      from -= from % STEP;
-      List<@Nullable Fingerprint> old = segments(before, from);
-      List<@Nullable Fingerprint> segments = segments(now, from);
-      for (int i = 0; i < Math.min(old.size(), segments.size()); i++) {
-        if (!Objects.equals(old.get(i), segments.get(i))) {
-          put(segments.get(i), old.get(i));
+    long step = BlockMap.NODE_BYTES;
+    for (long from = now.nextStored(0); from < size; from = now.nextStored(from + step)) {
+      @Nullable Fingerprint[] old = before.segments((int) (from / step));
+      @Nullable Fingerprint[] segments = now.segments((int) (from / step));
+      for (int i = 0; i < Math.min(old.length, segments.length); i++) {
+        if (!Objects.equals(old[i], segments[i])) {
+          put(segments[i], old[i]);
           compareSegments(before, now, from + i * BlockMap.SEGMENT_BYTES);
         }
       }
     }
-  }
-
-  private static List<@Nullable Fingerprint> segments(BlockMap map, long from) throws IOException {
-    List<@Nullable Fingerprint> segments = new ArrayList<>();
-    map.visitSegments(from, from + STEP, segments::add);
-    return segments;
   }
 
   private void compareSegments(BlockMap before, BlockMap now, long at) throws IOException {

@@ -27,10 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record PushAll(
     Transfer from, Transfer to, Progress progress, @Nullable Runnable refused, RateLimit limit) {
-  public PushAll(Transfer from, Transfer to, Progress progress) {
-    this(from, to, progress, null, RateLimit.NONE);
-  }
-
   /** Told of each version that went over. */
   @FunctionalInterface
   public interface Listener {

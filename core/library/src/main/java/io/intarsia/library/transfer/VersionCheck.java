@@ -23,7 +23,6 @@ import io.intarsia.store.index.IndexView;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,13 +141,11 @@ final class VersionCheck {
   }
 
   private void checkMap(BlockMap map) throws IOException {
-    long step = 1024 * BlockMap.SEGMENT_BYTES;
+    long step = BlockMap.NODE_BYTES;
     for (long from = map.nextStored(0); from < map.diskSize(); from = map.nextStored(from + step)) {
-      from -= from % step;
-      List<@Nullable Fingerprint> segments = new ArrayList<>();
-      map.visitSegments(from, from + step, segments::add);
-      for (int i = 0; i < segments.size(); i++) {
-        Fingerprint segment = segments.get(i);
+      @Nullable Fingerprint[] segments = map.segments((int) (from / step));
+      for (int i = 0; i < segments.length; i++) {
+        Fingerprint segment = segments[i];
         if (segment != null && isNew(segment)) {
           checkSegment(map, from + i * BlockMap.SEGMENT_BYTES);
         }

@@ -5,6 +5,7 @@ import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.view.StoredFileSystems.Named;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,12 @@ public record MountedPath(
 
   /** Whether names in its file system are compared without regard to case. */
   public boolean ignoresCase() {
-    return NameRule.of(fileSystem.fileSystem().type()) == NameRule.WITHOUT_CASE;
+    return ignoresCase(fileSystem.fileSystem());
+  }
+
+  /** Whether a file system type is one of those of Windows, whose names are case-insensitive. */
+  static boolean ignoresCase(FileSystemManifest fileSystem) {
+    return Set.of("ntfs", "exfat", "vfat").contains(fileSystem.type());
   }
 
   /** An entry of this directory, or what is mounted on that entry. */

@@ -7,6 +7,7 @@ import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.manifest.DirectoryObject;
 import io.intarsia.library.manifest.ObjectSource;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,17 +89,25 @@ record PathWalk(ObjectSource objects, MountedPath start, MountedPath root) {
 
   /** The entry of that name in a directory, or else of one that the rule takes for the same. */
   private @Nullable DirectoryEntry child(MountedPath directory, byte[] name) throws IOException {
-    NameRule names = NameRule.of(directory.fileSystem().fileSystem().type());
+    // Comparing by code unit matches the Windows tables for nearly all letters.
+    String otherCase = directory.ignoresCase() ? text(name) : null;
     DirectoryEntry[] found = new DirectoryEntry[1];
     DirectoryObject.read(
         objects,
         directory.entry().requireDirectory(),
         entry -> {
           boolean isExact = Arrays.equals(entry.name(), name);
-          if (isExact || (found[0] == null && names.isSame(entry.name(), name))) {
+          if (isExact
+              || (found[0] == null
+                  && otherCase != null
+                  && otherCase.equalsIgnoreCase(text(entry.name())))) {
             found[0] = entry;
           }
         });
     return found[0];
+  }
+
+  private static String text(byte[] name) {
+    return new String(name, StandardCharsets.UTF_8);
   }
 }

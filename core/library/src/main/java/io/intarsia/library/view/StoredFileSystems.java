@@ -142,7 +142,7 @@ public final class StoredFileSystems {
   }
 
   private static boolean isOfWindows(Named candidate) {
-    return NameRule.of(candidate.fileSystem().type()) == NameRule.WITHOUT_CASE;
+    return MountedPath.ignoresCase(candidate.fileSystem());
   }
 
   /** The first of those with the most of Windows. */

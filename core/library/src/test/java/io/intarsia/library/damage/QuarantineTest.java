@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedDisk;
@@ -403,7 +404,7 @@ class QuarantineTest {
   void aPushRepairsTheReceiver(boolean hasNewVersion) throws IOException {
     byte[] first = disk.clone();
     try (Library sender = create("sender")) {
-      PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE);
+      PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE, null, RateLimit.NONE);
       checkIn(sender, "vm", false);
       push.run(_ -> {});
       damage();
@@ -425,7 +426,7 @@ class QuarantineTest {
   @Test
   void aPushStartsOverWhenItFindsDamage() throws IOException {
     try (Library sender = create("sender")) {
-      PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE);
+      PushAll push = new PushAll(sender.transfer(), library.transfer(), NONE, null, RateLimit.NONE);
       checkIn(sender, "vm", false);
       push.run(_ -> {});
       for (Path pack : packs()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RateLimit;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
@@ -97,8 +98,9 @@ class PushTest {
         .hasMessageContaining("--as NAME");
     new PushVersion(from.transfer(), to.transfer(), Progress.none()).run(BASE, "other");
     Stores.assertHas(to, "other", directory.resolve("v1"));
-    assertThatThrownBy(
-            () -> new PushAll(from.transfer(), to.transfer(), Progress.none()).run(sent -> {}))
+    assertThatThrownBy(() ->
+            new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE)
+                .run(sent -> {}))
         .isInstanceOf(LibraryException.class)
         .hasMessageContaining("'base' at the destination is a different image");
   }
@@ -115,7 +117,8 @@ class PushTest {
     from.setOwner("base", "anna");
     from.lock("base", "for a reason", true);
     List<PushResult> sent = new ArrayList<>();
-    PushAll mirror = new PushAll(from.transfer(), to.transfer(), Progress.none());
+    PushAll mirror =
+        new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE);
     mirror.run(sent::add);
     assertThat(sent).hasSize(3);
     assertMirrored();
@@ -135,7 +138,8 @@ class PushTest {
     Stores.push(from, "base", to);
     to.setOwner("base", "anna");
     to.changeAccess("base", List.of(new AccessGrant("@team", AccessRight.WRITE)));
-    PushAll mirror = new PushAll(from.transfer(), to.transfer(), Progress.none());
+    PushAll mirror =
+        new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE);
     assertThat(mirror.run(sent -> {})).containsExactly("base");
     assertThat(to.image("base").owner()).isEqualTo("anna");
     assertThat(to.image("base").details().access()).containsOnlyKeys("@team");
@@ -154,7 +158,8 @@ class PushTest {
     assertThat(Stores.push(from, "base@1", to).received().version()).isEqualTo(3);
     from.lock("base", null, true);
     from.setDefault("base", 1);
-    PushAll mirror = new PushAll(from.transfer(), to.transfer(), Progress.none());
+    PushAll mirror =
+        new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE);
     mirror.run(sent -> {});
     Stores.checkIn(from, directory.resolve("v2"), "base", null, "third");
     mirror.run(sent -> {});

@@ -79,7 +79,11 @@ public final class MavenOrder {
       }
       String token = text.substring(at, end);
       boolean beforeNumber = end < text.length() && Digits.isDigit(text.charAt(end));
-      add(tokens, new Token(hyphen, isNumber ? token : word(token, beforeNumber)));
+      if (hyphen) {
+        // A null token counts only if something follows it before the next hyphen.
+        trim(tokens);
+      }
+      tokens.add(new Token(hyphen, isNumber ? token : word(token, beforeNumber)));
       boolean isSeparated = end < text.length() && !isWord(text.charAt(end)) && !beforeNumber;
       hyphen = !isSeparated || text.charAt(end) == '-';
       at = isSeparated ? end + 1 : end < text.length() ? end : text.length() + 1;
@@ -102,14 +106,6 @@ public final class MavenOrder {
       case "final", "ga", "release" -> WORDS.get(FINAL);
       default -> token;
     };
-  }
-
-  /** A null token counts only if something follows it before the next hyphen. */
-  private static void add(List<Token> tokens, Token token) {
-    if (token.hyphen) {
-      trim(tokens);
-    }
-    tokens.add(token);
   }
 
   private static void trim(List<Token> tokens) {

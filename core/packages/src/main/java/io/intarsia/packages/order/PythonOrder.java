@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class PythonOrder {
   private static final Pattern VERSION =
       Pattern.compile(
-"""
-v?(?:(?<epoch>\\d*)!)?(?<release>\\d++(?:\\.\\d++)*+)
-(?:[-_.]?(?<stage>alpha|a|beta|b|rc|c|preview|pre)(?:[-_.]?(?<number>\\d+))?)?+
-(?<post>-\\d+|[-_.]?(?:post|rev|r)(?:[-_.]?\\d+)?)?+
-(?<dev>[-_.]?dev(?:[-_.]?\\d+)?)?+
-(?:\\+(?<local>.*))?
-""",
+          """
+          v?(?:(?<epoch>\\d*)!)?(?<release>\\d++(?:\\.\\d++)*+)
+          (?:[-_.]?(?<stage>alpha|a|beta|b|rc|c|preview|pre)(?:[-_.]?(?<number>\\d+))?)?+
+          (?<post>-\\d+|[-_.]?(?:post|rev|r)(?:[-_.]?\\d+)?)?+
+          (?<dev>[-_.]?dev(?:[-_.]?\\d+)?)?+
+          (?:\\+(?<local>.*))?
+          """,
           Pattern.COMMENTS | Pattern.DOTALL);
   private static final Pattern NOT_DIGITS = Pattern.compile("\\D+");
   private static final Comparator<Version> ORDER =

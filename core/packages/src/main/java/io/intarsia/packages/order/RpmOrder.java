@@ -33,21 +33,16 @@ public final class RpmOrder {
       j = skipSeparators(b, j);
       char signA = i < a.length() ? a.charAt(i) : 0;
       char signB = j < b.length() ? b.charAt(j) : 0;
-      if (signA == '~' || signB == '~') {
-        if (signA != signB) {
-          return signA == '~' ? -1 : 1;
-        }
+      if (signA == signB && (signA == '~' || signA == '^')) {
         i++;
         j++;
         continue;
       }
+      if (signA == '~' || signB == '~') {
+        return signA == '~' ? -1 : 1;
+      }
       if (signA == '^' || signB == '^') {
-        if (signA != signB) {
-          return caret(signA, signB);
-        }
-        i++;
-        j++;
-        continue;
+        return caret(signA, signB);
       }
       if (signA == 0 || signB == 0) {
         return Boolean.compare(signA != 0, signB != 0);
