@@ -33,8 +33,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code publish} makes readable without a login, and for how long. */
 class PublishTest {
@@ -51,6 +55,10 @@ class PublishTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final Random random = new Random(1);
+
+  /** By version, the registry's routes by digest that were readable at some time. */
+  private final Map<Integer, Set<String>> digestRoutes = new HashMap<>();
+
   private Library library;
   private LibraryServer server;
 
@@ -121,7 +129,12 @@ class PublishTest {
     for (int version = 1; version <= 5; version++) {
       if (get("/files/%s/%d/SHA256SUMS".formatted(name, version)).statusCode() == 200) {
         found.add(version);
+        rememberDigests(name, version);
         continue;
+      }
+      assertNotInRegistry(name, "manifests/" + version);
+      for (String route : digestRoutes.getOrDefault(version, Set.of())) {
+        assertNotInRegistry(name, route);
       }
       for (String route : List.of("/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw")) {
         var missing = get(route.formatted("missing", version));
@@ -130,7 +143,32 @@ class PublishTest {
         assertThat(answer.body()).isEqualTo(missing.body());
       }
     }
+    if (found.isEmpty()) {
+      assertNotInRegistry(name, "tags/list");
+      assertNotInRegistry(name, "manifests/latest");
+    }
     return found;
+  }
+
+  private HttpResponse<byte[]> pull(String name, String route) throws Exception {
+    return get("/v2/" + name + "/" + route, "Authorization", "Bearer anonymous");
+  }
+
+  private void rememberDigests(String name, int version) throws Exception {
+    var manifest = pull(name, "manifests/" + version);
+    assertThat(manifest.statusCode()).isEqualTo(200);
+    Set<String> routes = digestRoutes.computeIfAbsent(version, _ -> new HashSet<>());
+    routes.add("manifests/sha256:" + sha256(manifest.body()));
+    for (JsonNode digest : JsonMapper.shared().readTree(manifest.body()).findValues("digest")) {
+      routes.add("blobs/" + digest.asString());
+    }
+  }
+
+  private void assertNotInRegistry(String name, String route) throws Exception {
+    var missing = pull("missing", route);
+    var answer = pull(name, route);
+    assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
+    assertThat(answer.body()).isEqualTo(missing.body());
   }
 
   private String link(String words) {

@@ -169,6 +169,9 @@ class AddressRightsTest {
     HttpResponse<String> job =
         send("owner.test", "GET", "/api/images/secret/1/digest", "", "Prefer", "respond-async");
     values.put("job", end(job.headers().firstValue("Location").orElseThrow()));
+    HttpResponse<String> manifest = send("owner.test", "GET", "/v2/secret/manifests/1", "");
+    values.put("manifest", manifest.headers().firstValue("Docker-Content-Digest").orElseThrow());
+    values.put("layer", manifest.body().replaceAll(".*(sha256:\\w+).*", "$1"));
     HttpResponse<String> upload =
         send("owner.test", "POST", "/api/uploads", "", "Upload-Length", "5");
     values.put("upload", end(upload.headers().firstValue("Location").orElseThrow()));
@@ -241,6 +244,10 @@ class AddressRightsTest {
       addresses.add("GET /files/{image}/{version}/" + file);
     }
     addresses.add("GET /files/{image}/default/SHA256SUMS");
+    for (String route :
+        List.of("tags/list", "manifests/{version}", "manifests/{manifest}", "blobs/{layer}")) {
+      addresses.add("GET /v2/{image}/" + route);
+    }
     addAll(addresses, "/api/", all("io.intarsia.server.api.Routes"));
     addAll(addresses, "/", all("io.intarsia.server.Pages"));
     Method glance =
