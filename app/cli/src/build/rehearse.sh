@@ -8,6 +8,7 @@ app=$1 java=$2
 PATH=$PATH:/usr/sbin:/sbin
 stage=$(mktemp -d "$app/rehearsal.XXXXXX")
 trap 'wait; rm -rf "$stage" "$stage.cluster"' EXIT
+training=$(cd -- "$(dirname -- "$0")/training" && pwd -P)
 disk_bytes=$((96 << 20))
 mebibyte=$((1 << 20))
 library_mebibytes=40
@@ -101,10 +102,15 @@ mkdir "$stage/extracted"
 
 # rehearse DIRECTORY CACHE: runs the script of that directory.
 rehearse() {
+  # What training/virsh needs. The build directory's path may be too long for a socket.
+  config=$(mktemp -d)
+  mkdir -p "$config/libvirt/qemu/lib/domain-1-trained"
   # Methods compiled here are compiled early in every command (see compiler.options). Only G1 can archive heap objects as well as classes.
-  (jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" \
-    -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
-    io.intarsia.cli.TrainingRun "$1/script")
+  (export XDG_CONFIG_HOME="$config" XDG_DATA_HOME="$config" LIBVIRT_DEFAULT_URI=qemu:///session PATH="$training:$PATH"
+    jvm -XX:+UseG1GC "-XX:AOTCacheOutput=$app/$2" \
+      -XX:Tier4InvocationThreshold=100000 -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4CompileThreshold=300000 -XX:Tier4BackEdgeThreshold=800000 \
+      io.intarsia.cli.TrainingRun "$1/script") || { rm -r "$config" && exit 1; }
+  rm -r "$config"
   [ -s "$app/$2" ]
 }
 

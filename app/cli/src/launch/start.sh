@@ -24,6 +24,13 @@ start() {
   *".toml "*) aot=cluster.aot ;;
   *) aot=intarsia.aot ;;
   esac
-  jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" \
+  # A backup waits for libvirt and QEMU, so a core is free to compile sooner than compiler.options says.
+  # Its peak memory is 17 MB lower if full collections leave no garbage in place.
+  case " $* " in
+  *" backup "*) tuning="-XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100
+    -XX:Tier3CompileThreshold=2000 -XX:Tier3BackEdgeThreshold=20000 -XX:MarkSweepDeadRatio=0" ;;
+  *) tuning= ;;
+  esac
+  jvm -XX:+UseSerialGC "-XX:AOTCache=$app/$aot" $tuning \
     "-Dintarsia.demo=$app/demo.sh" "-Dintarsia.launcher=$launcher" io.intarsia.cli.Main "$@"
 }

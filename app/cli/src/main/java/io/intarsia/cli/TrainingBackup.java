@@ -1,10 +1,9 @@
 package io.intarsia.cli;
 
-import io.intarsia.backup.libvirt.Json;
-import io.intarsia.backup.libvirt.Xml;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.RangeList;
+import io.intarsia.command.terminal.Streams;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.ChangedRanges;
@@ -22,12 +21,13 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the AOT training run that stands in for {@code backup}, which would need libvirt: a
- * full and an incremental check-in of a disk that is served over NBD.
+ * The part of the AOT training run that stands in for QEMU. It serves a disk over NBD for a full
+ * and an incremental check-in, and for {@code backup} with the build's imitation of virsh.
  */
 final class TrainingBackup implements Exports {
   private static final int PAGE_BYTES = 4096;
@@ -44,22 +44,19 @@ final class TrainingBackup implements Exports {
   }
 
   /** Backs up a raw image into a new store. */
-  static void run(Path store, Path image) throws IOException {
-    String _ = Xml.parse("<domain><name>vm</name></domain>").toString();
-    Json _ = Json.parse("{\"return\":[1]}");
+  static void run(Path store, Path image, Streams streams) throws IOException {
     TrainingBackup vm = new TrainingBackup(Files.readAllBytes(image));
-    // The build directory's path may be too long for a socket.
-    Path directory = Files.createTempDirectory("intarsia-training");
-    Path socket = directory.resolve("socket");
+    Path socket = Path.of(Objects.requireNonNull(System.getenv("XDG_CONFIG_HOME")), "socket");
     try (ServerSocketChannel listener = ListenAddress.ofSocket(socket).bind();
         NbdServer _ = NbdServer.start(listener, vm, null, _ -> {});
         Library library = Libraries.create(store, 64 << 10)) {
       NbdAddress address = new NbdAddress(null, 0, socket, "vda", false, null);
       String base = checkIn(library, address, null, null);
       checkIn(library, address, base, vm.change());
-    } finally {
-      Files.deleteIfExists(socket);
-      Files.delete(directory);
+      // Only the second one finds an earlier backup.
+      for (int i = 0; i < 2; i++) {
+        Main.run(new String[] {"--store=" + store, "backup", "trained"}, streams);
+      }
     }
   }
 

@@ -27,14 +27,15 @@ public final class TrainingRun {
             own.in(), OutputStream.nullOutputStream(), own.err(), false, false, own.environment());
     for (String line : Files.readAllLines(Path.of(args[0]))) {
       String[] words = line.split("\t", -1);
-      String status = words[0].equals(BACKUP) ? backUp(words) : "" + Main.run(words, streams);
+      String status =
+          words[0].equals(BACKUP) ? backUp(words, streams) : "" + Main.run(words, streams);
       own.err().println(status + " " + line);
     }
   }
 
-  private static String backUp(String[] words) {
+  private static String backUp(String[] words, Streams streams) {
     try {
-      TrainingBackup.run(Path.of(words[1]), Path.of(words[2]));
+      TrainingBackup.run(Path.of(words[1]), Path.of(words[2]), streams);
       return "0";
     } catch (IOException e) {
       return e.toString();
