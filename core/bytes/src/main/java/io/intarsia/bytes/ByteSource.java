@@ -25,6 +25,11 @@ public interface ByteSource extends AutoCloseable {
    */
   void read(long offset, byte[] target, int targetOffset, int length) throws IOException;
 
+  /** Whether each read is a round trip, so that small reads are best made many at a time. */
+  default boolean isRemote() {
+    return false;
+  }
+
   /**
    * The first offset at or after {@code offset} that may hold anything but zeros, or {@link
    * #size()} when there is none. Everything between the two reads as zeros. A source that knows no

@@ -61,14 +61,14 @@ public final class PageCache {
     return page;
   }
 
-  /** Keeps a page; the array must not change any more. */
+  /** Keeps or replaces a page; the array must not change any more. */
   public void put(long number, byte[] bytes) {
     int now = clock.incrementAndGet();
     int victim = firstOf(number);
     int longest = -1;
     for (int i = firstOf(number), end = i + WAYS; i < end; i++) {
       Page page = pages.get(i);
-      int age = page == null ? Integer.MAX_VALUE : now - page.lastUse;
+      int age = page == null || page.number == number ? Integer.MAX_VALUE : now - page.lastUse;
       if (age > longest) {
         longest = age;
         victim = i;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page cache for readers of many small structures. The first read in a page loads only one block,
- * so an isolated structure does not pull in its surroundings. Reads of a page or more bypass the
- * cache. Owns the source.
+ * A page cache for readers of many small structures. The first reads in a page load only one block
+ * each, so scattered structures do not pull in their surroundings. Reads of a page or more bypass
+ * the cache. Owns the source.
  */
 public final class PagedSource extends ForwardingSource {
   private static final int PAGE_BITS = 16;
@@ -18,12 +18,14 @@ public final class PagedSource extends ForwardingSource {
   /** Blocks take an eighth of what pages take. */
   private static final int BLOCKS_PER_PAGE_BITS = 1;
 
-  /** Says that a block of a page was read. */
-  private static final byte[] MARK = {};
+  /** A page is loaded when more of its blocks than this are needed. */
+  private static final int MAX_SINGLE_BLOCKS = 3;
 
   private final ByteSource source;
   private final PageCache cache;
   private final PageCache blocks;
+
+  /** For each page, one byte that counts the blocks loaded from it. */
   private final PageCache begun;
 
   /** Pages take up to {@code maxBytes} (at least 256 KiB), and blocks another eighth of that. */
@@ -65,10 +67,12 @@ public final class PagedSource extends ForwardingSource {
       return null;
     }
     byte[] block = blocks.get(number);
-    if (block == null && begun.get(page) == null) {
+    byte[] loads = block == null ? begun.get(page) : null;
+    int count = loads == null ? 0 : loads[0];
+    if (block == null && count < MAX_SINGLE_BLOCKS) {
       block = load(number, BLOCK_BITS);
       blocks.put(number, block);
-      begun.put(page, MARK);
+      begun.put(page, new byte[] {(byte) (count + 1)});
     }
     return block;
   }

@@ -20,13 +20,13 @@ class PagedSourceTest extends ByteSourceContract {
   }
 
   @Test
-  void readsABlockThenThePageForManySmallReads() throws IOException {
+  void readsThreeBlocksThenThePageForManySmallReads() throws IOException {
     CountingSource counting = new CountingSource(new byte[10 * PAGE]);
     try (PagedSource paged = new PagedSource(counting, 8 * PAGE)) {
-      for (int i = 0; i < 4 * PAGE; i += 100) {
-        paged.read(i, 100);
+      for (int i = 0; i < 4 * PAGE; i += 128) {
+        paged.read(i, 128);
       }
-      assertThat(counting.reads.get()).isEqualTo(4 * 2 + 1);
+      assertThat(counting.reads.get()).isEqualTo(4 * (3 + 1));
     }
   }
 

@@ -258,15 +258,15 @@ final class LocalLibrary
       throws IOException {
     return workspaces.call(workspace -> {
       workspace.requireWritable();
-      return stored(
-          workspace, new CheckIn(workspace, request, progress).run(machine), machine.hasChanges());
+      // Few backups are ever searched for packages, so the first query reads them.
+      return stored(workspace, new CheckIn(workspace, request, progress).run(machine), true);
     });
   }
 
   private static CheckInResult stored(
-      Workspace workspace, CheckInResult result, boolean isIncremental) {
+      Workspace workspace, CheckInResult result, boolean skipsPackages) {
     Fingerprint manifest = Fingerprint.parse(result.id());
-    if (!isIncremental) {
+    if (!skipsPackages) {
       // This walks all files, which would cost more than storing a small change.
       VersionSoftware.prepare(workspace, manifest);
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
 
 /**
  * Fetches only the pages that are asked for, straight into the caller's buffer. It keeps the first
@@ -17,20 +18,26 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DirectDisk extends ForwardingSource {
   private static final int MIN_PAGE_BYTES = 4096;
 
+  /** QEMU allocates a buffer for each request, and larger ones cost it page faults every time. */
+  private static final int MAX_REQUEST_BYTES = 512 << 10;
+
   private final PackedRanges.Reader server;
   private final int pageBytes;
   private final int maxRequestBytes;
-  private final int maxPages;
+  private final IntSupplier cacheBytes;
   private final Map<Long, byte[]> pages = new ConcurrentHashMap<>();
 
   /** Takes the size and the holes from {@code disk}, and the data from {@code server}. */
   DirectDisk(
-      ByteSource disk, PackedRanges.Reader server, ClientHandshake.Agreed limits, int cacheBytes) {
+      ByteSource disk,
+      PackedRanges.Reader server,
+      ClientHandshake.Agreed limits,
+      IntSupplier cacheBytes) {
     super(disk);
     this.server = server;
-    this.maxRequestBytes = Integer.highestOneBit(limits.largest());
+    this.maxRequestBytes = Integer.highestOneBit(Math.min(MAX_REQUEST_BYTES, limits.largest()));
     this.pageBytes = Math.min(maxRequestBytes, Math.max(MIN_PAGE_BYTES, limits.smallest()));
-    this.maxPages = cacheBytes / pageBytes;
+    this.cacheBytes = cacheBytes;
   }
 
   @Override
@@ -73,10 +80,16 @@ final class DirectDisk extends ForwardingSource {
 
   private void fetch(long offset, byte[] target, int at, int length) throws IOException {
     server.read(offset, target, at, length);
+    int maxPages = cacheBytes.getAsInt() / pageBytes;
     for (int done = 0; done < length && pages.size() < maxPages; done += pageBytes) {
       int end = at + Math.min(length, done + pageBytes);
       pages.put(offset + done, Arrays.copyOfRange(target, at + done, end));
     }
+  }
+
+  @Override
+  public boolean isRemote() {
+    return true;
   }
 
   /** The connection stays open. */

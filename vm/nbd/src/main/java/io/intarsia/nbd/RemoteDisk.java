@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** An NBD client disk that pipelines sequential reads and skips holes. Thread-safe. */
@@ -161,7 +162,7 @@ public final class RemoteDisk implements ByteSource, NearDisk {
   }
 
   @Override
-  public ByteSource direct(int cacheBytes) {
+  public ByteSource direct(IntSupplier cacheBytes) {
     return new DirectDisk(this, this::receive, server.agreed(), cacheBytes);
   }
 

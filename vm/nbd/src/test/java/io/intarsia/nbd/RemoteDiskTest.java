@@ -104,7 +104,7 @@ class RemoteDiskTest {
         NbdServer _ = serve(listener);
         RemoteDisk disk =
             RemoteDisk.openSnapshot(NbdAddress.parse(address("disk", directory)), null)) {
-      ByteSource direct = disk.direct(1 << 20);
+      ByteSource direct = disk.direct(() -> 1 << 20);
       for (int i = 0; i < 40; i++) {
         int from = random.nextInt(SIZE - 10_000);
         int to = from + random.nextInt(10_000);

@@ -50,6 +50,9 @@ public interface FileSystem {
   /** Visits all entries but {@code .} and {@code ..} in disk order; damage can cause duplicates. */
   void list(Inode directory, EntryVisitor visitor) throws IOException;
 
+  /** May load the start of a directory into a cache. Failures are left for {@link #list}. */
+  default void prefetch(Inode directory) {}
+
   /** Visits a regular file's extents; throws {@link AbsentDataException} if its data is absent. */
   void extents(Inode file, ExtentVisitor visitor) throws IOException;
 

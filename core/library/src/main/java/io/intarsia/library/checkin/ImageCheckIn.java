@@ -261,9 +261,12 @@ final class ImageCheckIn {
 
   /** Threads that keep several requests in flight; null if the disks read ahead themselves. */
   private @Nullable ExecutorService readers() {
-    return image instanceof MachineImage machine && machine.isDirect()
-        ? Threads.start("read", Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors()))
-        : null;
+    if (!(image instanceof MachineImage machine && machine.isDirect())) {
+      return null;
+    }
+    machine.planned();
+    DiskSession.endTask(); // the plan is done with the stored metadata
+    return Threads.start("read", Math.max(MIN_READERS, Runtime.getRuntime().availableProcessors()));
   }
 
   /** Commits disks that are already stored, but with a different image file or none. */

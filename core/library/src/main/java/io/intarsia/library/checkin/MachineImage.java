@@ -31,6 +31,7 @@ final class MachineImage implements DiskImage {
   private final GivenMachine machine;
   private boolean isDirect;
   private boolean rereads;
+  private volatile boolean isPlanned;
   private final List<ByteSource> disks = new ArrayList<>();
   private final List<ByteSource> opened = new ArrayList<>();
 
@@ -103,7 +104,7 @@ final class MachineImage implements DiskImage {
 
   private ByteSource direct(NearDisk disk) {
     isDirect = true;
-    return disk.direct(CACHE_BYTES / machine.disks().size());
+    return disk.direct(() -> isPlanned ? 0 : CACHE_BYTES / machine.disks().size());
   }
 
   private static boolean areScattered(ChangedRanges changes, long diskBytes) throws IOException {
@@ -117,6 +118,11 @@ final class MachineImage implements DiskImage {
   /** Whether a disk leaves reading ahead to its callers; see {@link NearDisk#direct}. */
   boolean isDirect() {
     return isDirect;
+  }
+
+  /** Stops filling the caches: what follows the plan is file data, which is read only once. */
+  void planned() {
+    isPlanned = true;
   }
 
   /** The version from which unchanged data is taken; null where all disks are read whole. */

@@ -1,6 +1,7 @@
 package io.intarsia.library.checkin;
 
 import io.intarsia.bytes.ByteSource;
+import java.util.function.IntSupplier;
 
 /** A disk of a {@link GivenMachine} that is cheaper to read than the store, at any offset. */
 public interface NearDisk {
@@ -8,7 +9,7 @@ public interface NearDisk {
    * The whole disk, including its unchanged ranges. It does not read ahead, so the caller should
    * read from several threads. It needs no closing.
    *
-   * @param cacheBytes how much it may keep for repeated reads
+   * @param cacheBytes the size up to which its cache for repeated reads may grow at the moment
    */
-  ByteSource direct(int cacheBytes);
+  ByteSource direct(IntSupplier cacheBytes);
 }

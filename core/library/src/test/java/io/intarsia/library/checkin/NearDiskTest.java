@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,12 @@ class NearDiskTest {
     }
 
     @Override
-    public ByteSource direct(int cacheBytes) {
+    public boolean isRemote() {
+      return true;
+    }
+
+    @Override
+    public ByteSource direct(IntSupplier cacheBytes) {
       wasDirect = true;
       return this;
     }

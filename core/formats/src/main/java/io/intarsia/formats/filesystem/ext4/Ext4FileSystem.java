@@ -3,6 +3,7 @@ package io.intarsia.formats.filesystem.ext4;
 import static io.intarsia.formats.filesystem.ext4.Ext4Layout.*;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.RangeGathering;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.formats.MalformedException;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class Ext4FileSystem extends AbstractFileSystem {
   public static final FileSystemReader READER =
       new FileSystemReader("ext4/4", Superblock::recognises, Ext4FileSystem::open);
+
+  private static final int MAX_PREFETCHED_BLOCKS = 8;
 
   private final Volume volume;
   private final JournalReplay replay;
@@ -119,6 +122,26 @@ public final class Ext4FileSystem extends AbstractFileSystem {
       encryptedNames = true;
     }
     new DirectoryReader(volume, inode, visitor).list();
+  }
+
+  @Override
+  public void prefetch(Inode directory) {
+    int[] left = {MAX_PREFETCHED_BLOCKS};
+    InodeBlocks.Visitor load =
+        (first, count, _) -> {
+          for (int i = 0; i < count && left[0]-- > 0; i++) {
+            volume.block(first + i, "directory block");
+          }
+        };
+    try {
+      RawInode inode = raw(directory, FileType.DIRECTORY);
+      // A deeper tree is rare, and a malicious one could keep this busy for long.
+      if (LittleEndian.u16(inode.bytes(), I_BLOCK + EH_DEPTH) == 0) {
+        new InodeBlocks(volume).visit(inode.bytes(), 0, load);
+      }
+    } catch (IOException | RuntimeException e) {
+      // The listing reports it.
+    }
   }
 
   @Override

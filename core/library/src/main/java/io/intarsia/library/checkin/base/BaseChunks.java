@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the unchanged chunks of partly changed files without reading the disk. A chunk qualifies if
  * none of its bytes changed and it is a single chunk on the stored disk. If its range contains
- * holes, the stored chunk is read to confirm that it has zeros there.
+ * holes, the stored chunk is read to confirm that it has zeros there, unless the source is cheaper
+ * to read; see {@link BaseDisk#rereads}.
  */
 record BaseChunks(
     Contents contents,
@@ -26,7 +27,8 @@ record BaseChunks(
     BasePieces pieces,
     ChunkReader reader,
     BaseDisk.Known known,
-    int chunkSize) {
+    int chunkSize,
+    boolean rereads) {
   /** Chunks that are looked up at once. */
   private static final int CHUNKS_AHEAD = 256;
 
@@ -123,7 +125,7 @@ record BaseChunks(
       int index = (int) ((cell - from) / chunkSize);
       if (parts.stream().mapToInt(part -> part.to - part.from).sum() == length) {
         chunks.set(index, found);
-      } else {
+      } else if (!rereads) {
         unsure.add(new Holes(index, found, length, parts));
       }
     }

@@ -50,7 +50,8 @@ public final class BaseDisk {
     this.ranges = ranges;
     this.pieces = new BasePieces(maps, reader::readObject);
     this.contents = new BaseContents(plan.contents(), ranges, pieces, reader, files);
-    this.chunks = new BaseChunks(plan.contents(), ranges, pieces, reader, known, chunkSize);
+    this.chunks =
+        new BaseChunks(plan.contents(), ranges, pieces, reader, known, chunkSize, rereads);
     this.known = known;
     this.rereads = rereads;
   }

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,6 +125,11 @@ final class FileSystemWalk {
     List<ReadInode> read = new ArrayList<>(entries.size());
     for (ReadInode.Entry entry : entries) {
       read.add(ReadInode.read(fs, entry));
+    }
+    if (state.isRemote()) {
+      try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        read.forEach(each -> each.prefetch(fs, threads));
+      }
     }
     return read;
   }

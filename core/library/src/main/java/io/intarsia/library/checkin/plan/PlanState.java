@@ -1,4 +1,4 @@
 package io.intarsia.library.checkin.plan;
 
-/** The state that all file systems of an image contribute to. */
-record PlanState(Contents contents, Claims claims, PlanTotals totals) {}
+/** The state that all file systems of an image contribute to, and whether a disk is remote. */
+record PlanState(Contents contents, Claims claims, PlanTotals totals, boolean isRemote) {}

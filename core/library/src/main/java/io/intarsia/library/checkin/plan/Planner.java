@@ -50,7 +50,9 @@ public final class Planner {
     this.shown = options.drops() ? new HidingSource(space, hidden) : space;
     this.contents = new Contents(shown, claims);
     this.totals = new PlanTotals(space.size());
-    this.reader = new PlaceReader(new PlanState(contents, claims, totals), options.dropJunk());
+    boolean isRemote = disks.stream().anyMatch(ByteSource::isRemote);
+    this.reader =
+        new PlaceReader(new PlanState(contents, claims, totals, isRemote), options.dropJunk());
   }
 
   /** Plans an image's disks; throws only if a disk cannot be read. */

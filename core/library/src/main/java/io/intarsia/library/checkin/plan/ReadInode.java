@@ -7,6 +7,7 @@ import io.intarsia.formats.filesystem.Inode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The data of an inode, read by a different thread than the one that makes the claims. */
@@ -44,6 +45,14 @@ final class ReadInode {
       read.problem = e;
     }
     return read;
+  }
+
+  /** Starts to load a directory, which will soon be listed. */
+  void prefetch(FileSystem fs, Executor threads) {
+    Inode known = inode;
+    if (known != null && known.type() == FileType.DIRECTORY) {
+      threads.execute(() -> fs.prefetch(known));
+    }
   }
 
   private void add(Extent extent) throws EnoughException {
