@@ -95,7 +95,8 @@ class PublishTest {
 
   private byte[] checkIn(String words) throws IOException {
     byte[] bytes = disk(1 << 16);
-    run("checkin " + Files.write(home.resolve("disk"), bytes) + " " + words);
+    byte[] file = words.contains("--keep-file") ? bytes : TestBox.around(bytes);
+    run("checkin " + Files.write(home.resolve("disk"), file) + " " + words);
     return bytes;
   }
 
@@ -136,7 +137,9 @@ class PublishTest {
       for (String route : digestRoutes.getOrDefault(version, Set.of())) {
         assertNotInRegistry(name, route);
       }
-      for (String route : List.of("/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw")) {
+      for (String route :
+          List.of(
+              "/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw", "/vagrant/team/%s/%d.box")) {
         var missing = get(route.formatted("missing", version));
         var answer = get(route.formatted(name, version));
         assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
@@ -146,6 +149,7 @@ class PublishTest {
     if (found.isEmpty()) {
       assertNotInRegistry(name, "tags/list");
       assertNotInRegistry(name, "manifests/latest");
+      assertThat(get("/vagrant/team/" + name).body()).isEqualTo(get("/vagrant/a/missing").body());
     }
     return found;
   }

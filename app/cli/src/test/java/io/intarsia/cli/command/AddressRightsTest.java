@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.cli.TestBox;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -95,7 +96,7 @@ class AddressRightsTest {
   @BeforeAll
   void start() throws Exception {
     library = Libraries.create(home.resolve("store"), 1 << 16);
-    Path disk = Files.write(home.resolve("disk"), new byte[1 << 16]);
+    Path disk = Files.write(home.resolve("disk"), TestBox.around(new byte[1 << 16]));
     try (Library owner = Libraries.forUser(library, new Principal("owner.test", Set.of(), false));
         LiveImages live = new LiveImages(owner)) {
       owner.checkIn(CheckInRequest.of(disk, "secret"), Progress.none());
@@ -248,6 +249,8 @@ class AddressRightsTest {
         List.of("tags/list", "manifests/{version}", "manifests/{manifest}", "blobs/{layer}")) {
       addresses.add("GET /v2/{image}/" + route);
     }
+    addresses.add("GET /vagrant/team/{image}");
+    addresses.add("GET /vagrant/team/{image}/{version}.box");
     addAll(addresses, "/api/", all("io.intarsia.server.api.Routes"));
     addAll(addresses, "/", all("io.intarsia.server.Pages"));
     Method glance =
