@@ -5,15 +5,23 @@ import io.intarsia.remote.user.Secrets;
 import java.util.HexFormat;
 
 /** The OCI documents around a layer. Users pin their digests, so no byte of them may change. */
-record ContainerDisk(StableFiles.Digest layer) {
+record ContainerDisk(String versionId, StableFiles.Digest layer) {
   static final String MANIFEST_TYPE = "application/vnd.oci.image.manifest.v1+json";
 
-  static String digest(String document) {
+  private static String digest(String document) {
     return "sha256:" + HexFormat.of().formatHex(Secrets.hash(document));
   }
 
   String layerDigest() {
     return "sha256:" + layer.sha256();
+  }
+
+  String configDigest() {
+    return digest(config());
+  }
+
+  String manifestDigest() {
+    return digest(manifest());
   }
 
   String config() {
@@ -29,7 +37,6 @@ record ContainerDisk(StableFiles.Digest layer) {
     "config":{"mediaType":"application/vnd.oci.image.config.v1+json","digest":"%s","size":%s},\
     "layers":[{"mediaType":"application/vnd.oci.image.layer.v1.tar","digest":"%s","size":%s}]}\
     """
-        .formatted(
-            MANIFEST_TYPE, digest(config()), config().length(), layerDigest(), layer.bytes());
+        .formatted(MANIFEST_TYPE, configDigest(), config().length(), layerDigest(), layer.bytes());
   }
 }

@@ -2,6 +2,7 @@ package io.intarsia.server.publish;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.intarsia.library.stable.StableFiles;
 import io.intarsia.remote.account.UnknownUserException;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.RepositoryName;
@@ -14,11 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
-import tools.jackson.core.io.JsonStringEncoder;
 
 /** The pull side of the OCI distribution specification: see docs/internals/formats/registry.md. */
 final class RegistrySite implements Site {
-  private static final Pattern ROUTE = Pattern.compile("(.+)/(?:tags/list|(manifests|blobs)/(.+))");
+  private static final Pattern ROUTE =
+      Pattern.compile("(?<name>.+)/(tags/list|(?<kind>manifests|blobs)/(?<reference>.+))");
   private static final String API = "Docker-Distribution-API-Version";
 
   @Override
@@ -29,21 +30,26 @@ final class RegistrySite implements Site {
     if (path.equals("token")) {
       String token = login == null || download.isAnonymous() ? "anonymous" : token(login);
       download.response().getHeaders().put("Cache-Control", "no-store");
-      download.send("{\"token\":\"" + token + "\"}", "application/json");
+      download.send(JsonBody.of(json -> json.put("token", token)), JsonBody.TYPE);
     } else if (login == null) { // even if published: clients log in only after a challenge
       throw new UnknownUserException("authentication required; /v2/token issues anonymous tokens");
     } else if (path.isEmpty()) {
-      download.send("{}", "application/json");
+      download.send("{}", JsonBody.TYPE);
     } else {
-      Matcher route = ROUTE.matcher(path);
-      var image = route.matches() ? download.find(RepositoryName.image(route.group(1))) : null;
-      if (image == null) {
-        throw Download.missing();
-      } else if (route.group(2) == null) {
-        new Repository(download, image).listTags(route.group(1));
-      } else {
-        new Repository(download, image).send(route.group(3), route.group(2).equals("manifests"));
-      }
+      route(download, ROUTE.matcher(path));
+    }
+  }
+
+  private static void route(Download download, Matcher route) throws IOException {
+    var image = route.matches() ? download.find(RepositoryName.image(route.group("name"))) : null;
+    if (image == null) {
+      throw Download.missing();
+    }
+    Repository repository = new Repository(download, image, StableFiles.of(download.library()));
+    switch (route.group("kind")) {
+      case "manifests" -> repository.sendManifest(route.group("reference"));
+      case "blobs" -> repository.sendBlob(route.group("reference"));
+      case null, default -> repository.sendTags(route.group("name"));
     }
   }
 
@@ -62,8 +68,7 @@ final class RegistrySite implements Site {
   public void fail(Response response, Failure failure) throws IOException {
     boolean isWrite = !RequestMethod.of(response.getRequest()).equals("GET");
     response.setStatus(isWrite ? 405 : failure.kind().status());
-    var headers = response.getHeaders().put("Content-Type", "application/json");
-    headers.put(API, "registry/2.0");
+    var headers = response.getHeaders().put("Content-Type", JsonBody.TYPE).put(API, "registry/2.0");
     String realm = "realm=\"" + OwnAddress.of(response.getRequest(), "/v2/token") + '"';
     switch (response.getStatus()) {
       case 401 -> headers.put("WWW-Authenticate", "Bearer " + realm + ",service=\"intarsia\"");
@@ -71,18 +76,19 @@ final class RegistrySite implements Site {
       case 429, 503 -> headers.put("Retry-After", 1);
       default -> {}
     }
-    var body =
-        new StringBuilder("{\"errors\":[{\"code\":\"" + code(response) + "\",\"message\":\"");
-    String message =
-        isWrite ? "this registry is read-only; use 'intarsia checkin'" : failure.message();
-    JsonStringEncoder.getInstance().quoteAsString(message, body);
-    Content.Sink.write(response, true, UTF_8.encode(body + "\"}]}"));
+    String message = isWrite ? "this registry is read-only" : failure.message();
+    String body =
+        JsonBody.of(json -> {
+          json.array("errors").object().put("code", code(response)).put("message", message);
+          json.endObject().endArray();
+        });
+    Content.Sink.write(response, true, UTF_8.encode(body));
   }
 
   /** Depends on the route alone, and so does not reveal whether an image exists. */
   private static String code(Response response) {
     Matcher route = ROUTE.matcher(response.getRequest().getHttpURI().getPath());
-    String kind = route.matches() ? route.group(2) : null;
+    String kind = route.matches() ? route.group("kind") : null;
     return switch (response.getStatus()) {
       case 400, 405 -> "UNSUPPORTED";
       case 401 -> "UNAUTHORIZED";

@@ -183,14 +183,16 @@ class RegistryTest {
     publish("web@3");
     assertThat(digest(get("web/manifests/latest", ANONYMOUS))).isEqualTo(PINNED);
     var first = get("web/tags/list?n=2", ANONYMOUS);
-    assertThat(first.body()).isEqualTo("{\"name\":\"web\",\"tags\":[\"1\",\"3\"]}");
+    assertThat(json(first)).hasToString("{\"name\":\"web\",\"tags\":[\"1\",\"3\"]}");
     assertThat(first.headers().firstValue("Link"))
         .hasValue("</v2/web/tags/list?n=2&last=3>; rel=\"next\"");
     var last = get("web/tags/list?n=2&last=3", ANONYMOUS);
     assertThat(json(last).get("tags")).hasToString("[\"latest\"]");
     assertThat(last.headers().firstValue("Link")).isEmpty();
     assertThat(json(get("web/tags/list?n=0", ANONYMOUS)).get("tags")).isEmpty();
-    assertThat(error(get("web/tags/list?n=-1", ANONYMOUS))).isEqualTo("400 UNSUPPORTED");
+    for (String query : List.of("n=-1", "n=x")) {
+      assertThat(error(get("web/tags/list?" + query, ANONYMOUS))).isEqualTo("400 UNSUPPORTED");
+    }
   }
 
   @Test
