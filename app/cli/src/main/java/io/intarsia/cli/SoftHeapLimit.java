@@ -19,22 +19,24 @@ final class SoftHeapLimit {
   /** Only check-ins are limited: servers keep a larger cache, and pauses would stall their VMs. */
   static void startFor(String[] args) {
     if (!Collections.disjoint(List.of(args), List.of("checkin", "commit", "backup"))) {
-      Thread.ofPlatform().daemon().name("soft heap limit").start(SoftHeapLimit::watch);
+      // A backup also keeps the metadata of the VM's file systems.
+      long limit = LIMIT_BYTES + (List.of(args).contains("backup") ? MIN_GARBAGE_BYTES : 0);
+      Thread.ofPlatform().daemon().name("soft heap limit").start(() -> watch(limit));
     }
   }
 
   /** Gives up when there is much live data, because full collections are then too costly. */
-  private static void watch() {
+  private static void watch(long limitBytes) {
     ReferenceQueue<Object> collected = new ReferenceQueue<>();
     try {
-      for (long live = 0; live < LIMIT_BYTES + MIN_GARBAGE_BYTES; ) {
+      for (long live = 0; live < limitBytes + MIN_GARBAGE_BYTES; ) {
         Reference<Object> canary = new WeakReference<>(new Object(), collected);
         try {
           collected.remove(); // waits for the next young collection
         } finally {
           Reference.reachabilityFence(canary);
         }
-        if (used() > Math.max(LIMIT_BYTES, live + MIN_GARBAGE_BYTES)) {
+        if (used() > Math.max(limitBytes, live + MIN_GARBAGE_BYTES)) {
           System.gc();
           live = used();
         }
