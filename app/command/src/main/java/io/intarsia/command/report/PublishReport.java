@@ -9,7 +9,7 @@ public final class PublishReport {
       """
       # curl, QEMU
       curl -fLO %1$s
-      qemu-img convert -O qcow2 %1$s %2$s
+      qemu-img convert -O raw %1$s disk.raw
       # Proxmox VE
       pvesh create /nodes/localhost/storage/local/download-url --content import --url %1$s \
       --filename %2$s --checksum-algorithm sha256 --checksum %3$s

@@ -5,6 +5,7 @@ import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.stable.StableFiles.Kind;
+import io.intarsia.library.view.VersionDetails;
 import io.intarsia.server.api.ByteAnswer;
 import java.io.IOException;
 import java.util.List;
@@ -28,16 +29,7 @@ final class FileSite implements Site {
     int number = numbers.findAny().orElseThrow(Download::missing);
     var version = download.library().show(new ImageReference(image.name(), number));
     String stem = image.name() + "-" + number;
-    Map<String, File> files = new TreeMap<>();
-    for (int disk = 0; disk < version.disks().size(); disk++) {
-      files.put(stem + (disk == 0 ? "" : "-d" + disk) + ".qcow2", new File(Kind.QCOW2, disk));
-      files.put(stem + (disk == 0 ? "" : "-d" + disk) + ".raw", new File(Kind.RAW, disk));
-    }
-    var kept = version.file();
-    if (kept != null) {
-      files.put(
-          stem + ".original." + kept.format().replaceAll("\\W", ""), new File(Kind.ORIGINAL, 0));
-    }
+    Map<String, File> files = files(stem, version);
     String name = isDefault ? path.get(2).replace(image.name() + "-default", stem) : path.get(2);
     String id = version.summary().id();
     StableFiles stable = StableFiles.of(download.library());
@@ -48,17 +40,36 @@ final class FileSite implements Site {
       download.response().setStatus(302); // relative, which is right behind any proxy
       download.response().getHeaders().put("Location", "../" + number + "/" + name);
     } else if (file == null) {
-      StringBuilder sums = new StringBuilder();
-      for (var each : files.entrySet()) {
-        var digest = stable.digest(id, each.getValue().kind, each.getValue().disk, Progress.none());
-        sums.append(digest.sha256() + "  " + each.getKey() + "\n");
-      }
-      download.send(sums.toString(), "text/plain");
+      download.send(checksums(stable, id, files), "text/plain");
     } else {
       try (ByteSource bytes = stable.open(id, file.kind, file.disk)) {
         download.send(
             bytes, id + StableFiles.LAYOUT + file.kind + file.disk, ByteAnswer.BINARY, name);
       }
     }
+  }
+
+  private static Map<String, File> files(String stem, VersionDetails version) {
+    Map<String, File> files = new TreeMap<>();
+    for (int disk = 0; disk < version.disks().size(); disk++) {
+      String name = disk == 0 ? stem : stem + "-d" + disk;
+      files.put(name + ".qcow2", new File(Kind.QCOW2, disk));
+      files.put(name + ".raw", new File(Kind.RAW, disk));
+    }
+    if (version.file() != null) {
+      String extension = version.file().format().replaceAll("\\W", "");
+      files.put(stem + ".original." + extension, new File(Kind.ORIGINAL, 0));
+    }
+    return files;
+  }
+
+  private static String checksums(StableFiles stable, String id, Map<String, File> files)
+      throws IOException {
+    StringBuilder lines = new StringBuilder();
+    for (var each : files.entrySet()) {
+      var digest = stable.digest(id, each.getValue().kind, each.getValue().disk, Progress.none());
+      lines.append(digest.sha256() + "  " + each.getKey() + "\n");
+    }
+    return lines.toString();
   }
 }

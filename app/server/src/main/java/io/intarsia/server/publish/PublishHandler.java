@@ -63,19 +63,25 @@ public final class PublishHandler extends Handler.Abstract {
   private void answer(Site site, Request request, Response response) throws IOException {
     List<String> path = PathPattern.parts(request);
     path.removeFirst();
-    String login = request.getHeaders().get("Authorization"); // from registry clients without one:
-    boolean isEmpty = "Bearer anonymous".equals(login) || "Basic Og==".equals(login);
-    Principal user = isEmpty ? null : entrance.optionalUser(request);
+    Principal user = isWithoutLogin(request) ? null : entrance.optionalUser(request);
     if (!RequestMethod.of(request).equals("GET")) {
       throw Download.missing();
     } else if (user == null && !anonymous.tryAcquire()) {
       throw new TryLaterException("too many anonymous downloads: try again later");
     }
-    try (var _ =
-        admission.enter(user == null ? new Principal("@" + OwnAddress.ofClient(request)) : user)) {
+    Principal client = user == null ? new Principal("@" + OwnAddress.ofClient(request)) : user;
+    try (var _ = admission.enter(client)) {
       site.answer(new Download(request, response, path, user, library));
     } finally {
-      anonymous.release(user == null ? 1 : 0);
+      if (user == null) {
+        anonymous.release();
+      }
     }
+  }
+
+  /** Such registry clients send the anonymous token, or an empty name and password. */
+  private static boolean isWithoutLogin(Request request) {
+    String login = request.getHeaders().get("Authorization");
+    return "Bearer anonymous".equals(login) || "Basic Og==".equals(login);
   }
 }

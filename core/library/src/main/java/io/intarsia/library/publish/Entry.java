@@ -3,6 +3,7 @@ package io.intarsia.library.publish;
 import io.intarsia.catalog.CatalogChange;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.Texts;
+import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.object.BodyReader;
 import io.intarsia.store.object.BodyWriter;
@@ -10,20 +11,35 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A publication, as of one record. Replaying the later records brings it up to date. */
 final class Entry {
+  static final long NONE = 0;
   long image;
   long record;
-  long version; // 0: follows the default version
-  long pinned; // 0: the newest version is the default
-  long expires; // seconds since 1970; 0: never
+  long version; // NONE: follows the default version
+  long pinned; // NONE: the newest version is the default
+  long expires; // seconds since 1970; NONE: never
   boolean backups;
   String hash = ""; // of the secret; empty if public
   final TreeSet<Long> present = new TreeSet<>(); // empty once the publication has ended
   final TreeSet<Long> readable = new TreeSet<>();
+
+  static Entry of(
+      PublishService.Request request, VersionFinder.Found found, long record, List<Long> present) {
+    Entry entry = new Entry();
+    entry.image = found.image().id();
+    entry.record = record;
+    entry.version = request.image().hasVersion() ? found.number() : NONE;
+    entry.pinned = Objects.requireNonNullElse(found.image().chosenDefault(), NONE);
+    entry.backups = request.backups();
+    entry.present.addAll(present);
+    entry.readable.add((long) found.number());
+    return entry;
+  }
 
   /** Returns whether the record concerns this publication. */
   boolean apply(long number, CatalogChange change) {
@@ -39,32 +55,37 @@ final class Entry {
       case CatalogChange.VersionRemoved(var id, _) when id.imageId() == image ->
           present.remove(id.number());
       case CatalogChange.DefaultSet(long id, Long to) when id == image ->
-          pinned = to == null ? 0 : to;
+          pinned = to == null ? NONE : to;
       case CatalogChange.ImageRenamed(long id, _) when id == image -> present.clear();
       case CatalogChange.OwnerChanged(long id, _) when id == image -> present.clear();
       default -> {
         return false;
       }
     }
-    present.removeIf(each -> version != 0 && each != version);
+    present.removeIf(each -> version != NONE && each != version);
     readable.retainAll(present);
-    pinned = present.contains(pinned) ? pinned : 0;
+    pinned = present.contains(pinned) ? pinned : NONE;
     return true;
   }
 
-  /** 0 unless it follows the default version. */
+  /** {@link #NONE} unless it follows the default version. */
   long defaultVersion() {
-    return version != 0 || present.isEmpty() ? 0 : pinned == 0 ? present.last() : pinned;
+    if (version != NONE || present.isEmpty()) {
+      return NONE;
+    }
+    return pinned == NONE ? present.last() : pinned;
+  }
+
+  boolean hasEnded() {
+    return present.isEmpty() || (expires != NONE && expires <= Instant.now().getEpochSecond());
   }
 
   /** Replaces an equal publication, whose numbered links stay valid. */
   void addTo(List<Entry> all) {
     for (Entry old : List.copyOf(all)) {
-      if (old.image == image
-          && old.version == version
-          && old.hash.equals(hash)
-          && all.remove(old)) {
+      if (old.image == image && old.version == version && old.hash.equals(hash)) {
         readable.addAll(old.readable);
+        all.remove(old);
       }
     }
     all.add(this);
@@ -75,13 +96,13 @@ final class Entry {
       throws LibraryException {
     List<Entry> ended = new ArrayList<>(all);
     ended.removeIf(each -> each.image != image || (link != null && !link.equals(each.link())));
-    ended.removeIf(each -> version != 0 && !each.readable.contains(version));
+    ended.removeIf(each -> version != NONE && !each.readable.contains(version));
     if (ended.isEmpty()) {
       throw new LibraryException("there is no such publication; 'intarsia publish' lists them");
     }
     for (Entry each : ended) {
       each.readable.remove(version);
-      if (version == 0 || each.version != 0 || link != null) {
+      if (version == NONE || each.version != NONE || link != null) {
         all.remove(each);
       } else if (each.defaultVersion() == version) {
         throw new LibraryException("it is the published default: change that, or omit the version");
@@ -94,8 +115,8 @@ final class Entry {
   }
 
   PublishService.Publication describe(String name) {
-    Instant end = expires == 0 ? null : Instant.ofEpochSecond(expires);
-    return new PublishService.Publication(name, version == 0, numbers(readable), link(), end);
+    Instant end = expires == NONE ? null : Instant.ofEpochSecond(expires);
+    return new PublishService.Publication(name, version == NONE, numbers(readable), link(), end);
   }
 
   static List<Integer> numbers(Collection<Long> versions) {

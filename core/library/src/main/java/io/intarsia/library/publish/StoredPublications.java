@@ -6,11 +6,9 @@ import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.progress.Progress;
-import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
-import io.intarsia.library.service.EntryList;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.stable.StableFiles.Kind;
@@ -18,7 +16,6 @@ import io.intarsia.library.view.ShowVersion;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
-import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -26,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +30,14 @@ import org.jspecify.annotations.Nullable;
 /** The publications of a local store. */
 public record StoredPublications(Workspaces workspaces, StableFiles files)
     implements PublishService {
-  private static final String FILE = "publications";
   private static final String DISABLED = "publishing-disabled";
-  private static final EntryList<Entry> LIST =
-      new EntryList<>(FILE, Entry::write, body -> new Entry().read(body));
 
   @Override
   public List<Publication> list() throws IOException {
     return workspaces.call(workspace -> {
       ImagesById images = new ImagesById(workspace.catalog());
       List<Publication> all = new ArrayList<>();
-      for (Entry entry : read(workspace)) {
+      for (Entry entry : new PublicationFile(workspace).read()) {
         Image image = images.get(entry.image);
         if (image != null && workspace.rights().mayRead(image)) {
           all.add(entry.describe(image.name()));
@@ -64,65 +57,62 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
         found.addAll(present(workspace, image.id()));
       } else if (ServiceFiles.read(workspace, DISABLED) == null) {
         long id = image == null ? 0 : image.id();
-        for (Entry entry : read(workspace)) {
+        for (Entry entry : new PublicationFile(workspace).read()) {
           if (entry.hash.equals(hash) && (entry.image == id || !hash.isEmpty())) {
             image = workspace.catalog().image(entry.image);
             found.addAll(entry.readable);
           }
         }
       }
-      return Optional.ofNullable(found.isEmpty() ? null : image)
-          .map(i -> ReadableImage.of(i, found));
+      Image readable = found.isEmpty() ? null : image;
+      return Optional.ofNullable(readable).map(each -> ReadableImage.of(each, found));
     });
   }
 
   @Override
   public Published publish(Request request, Progress progress) throws IOException {
-    byte[] random = new byte[20];
-    new SecureRandom().nextBytes(random);
     ImageReference image = request.image();
-    String name = request.secret() ? "link-" + HexFormat.of().formatHex(random) : image.name();
+    String name = request.secret() ? newSecret() : image.name();
     return workspaces.call(workspace -> {
-      Entry entry = new Entry();
-      entry.record = workspace.soundCatalog().lastRecord();
-      var found = owned(workspace, image);
-      VersionId id = found.version().id();
+      PublicationFile file = new PublicationFile(workspace);
+      long record = workspace.soundCatalog().lastRecord();
+      VersionFinder.Found found = owned(workspace, image);
       if (ServiceFiles.read(workspace, DISABLED) != null) {
         throw new LibraryException("an administrator has disabled publishing");
-      } else if (!request.backups() && isBackup(workspace, id)) {
+      } else if (!request.backups() && file.isBackup(found.image().id(), found.number())) {
         throw new LibraryException("a VM backup may hold secrets; confirm with --allow-backups");
       }
-      entry.image = id.imageId();
-      entry.version = image.hasVersion() ? id.number() : 0;
-      entry.backups = request.backups();
+      Entry entry = Entry.of(request, found, record, present(workspace, found.image().id()));
       entry.hash = hash(name);
-      entry.readable.add(id.number());
-      entry.pinned = Objects.requireNonNullElse(found.image().chosenDefault(), 0L);
-      entry.present.addAll(present(workspace, id.imageId()));
-      var details = new ShowVersion(workspace).show(found);
-      String manifest = details.summary().id();
-      for (int disk = 0; disk < details.disks().size(); disk++) {
-        files.digest(manifest, Kind.QCOW2, disk, progress);
-        files.digest(manifest, Kind.RAW, disk, progress);
-      }
-      boolean isBox = files.box(manifest) != null;
-      files.digest(manifest, Kind.CONTAINER_DISK, 0, progress);
-      if (isBox) {
-        files.digest(manifest, Kind.BOX, 0, progress);
-      }
-      String sha256 = files.digest(manifest, Kind.QCOW2, 0, progress).sha256();
-      entry.expires = request.seconds() == 0 ? 0 : now() + request.seconds();
-      change(workspace, entry::addTo);
-      return new Published(entry.describe(image.name()), name, (int) id.number(), sha256, isBox);
+      String id = found.manifest().toHex();
+      boolean isBox = files.box(id) != null;
+      computeDigests(id, new ShowVersion(workspace).show(found).disks().size(), isBox, progress);
+      String sha256 = files.digest(id, Kind.QCOW2, 0, progress).sha256();
+      long now = Instant.now().getEpochSecond();
+      entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
+      file.change(entry::addTo);
+      return new Published(entry.describe(image.name()), name, found.number(), sha256, isBox);
     });
+  }
+
+  private void computeDigests(String id, int disks, boolean isBox, Progress progress)
+      throws IOException {
+    for (int disk = 0; disk < disks; disk++) {
+      files.digest(id, Kind.QCOW2, disk, progress);
+      files.digest(id, Kind.RAW, disk, progress);
+    }
+    files.digest(id, Kind.CONTAINER_DISK, 0, progress);
+    if (isBox) {
+      files.digest(id, Kind.BOX, 0, progress);
+    }
   }
 
   @Override
   public void unpublish(ImageReference image, @Nullable String link) throws IOException {
     workspaces.run(workspace -> {
       VersionId id = owned(workspace, image).version().id();
-      long version = image.hasVersion() ? id.number() : 0;
-      change(workspace, all -> Entry.end(all, id.imageId(), version, link));
+      long version = image.hasVersion() ? id.number() : Entry.NONE;
+      new PublicationFile(workspace).change(all -> Entry.end(all, id.imageId(), version, link));
     });
   }
 
@@ -141,69 +131,10 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
     return in.catalog().versions(image, false).stream().map(each -> each.id().number()).toList();
   }
 
-  private interface Change {
-    void apply(List<Entry> all) throws IOException;
-  }
-
-  private static void change(Workspace workspace, Change change) throws IOException {
-    ServiceFiles.change(
-        workspace,
-        FILE,
-        before -> {
-          List<Entry> all = LIST.decode(FILE, before);
-          replay(workspace, all);
-          change.apply(all);
-          return LIST.encode(all);
-        });
-  }
-
-  private static List<Entry> read(Workspace workspace) throws IOException {
-    List<Entry> all = LIST.decode(FILE, ServiceFiles.read(workspace, FILE));
-    if (replay(workspace, all)) {
-      try {
-        change(workspace, _ -> {});
-      } catch (IOException e) {
-        // on a full or read-only disk, the next reader replays the records again
-      }
-    }
-    return all;
-  }
-
-  /** Brings the entries up to date, and returns whether that is worth saving. */
-  private static boolean replay(Workspace workspace, List<Entry> all) throws IOException {
-    long last = workspace.catalog().lastRecord();
-    long first = all.stream().mapToLong(each -> each.record).min().orElse(last);
-    boolean changed = last - first > 20;
-    for (long number = first + 1; number <= last; number++) {
-      var change = VersionRecordCodec.decode(workspace.readRecord(number)).change();
-      for (Entry entry : all) {
-        if (entry.apply(number, change)) {
-          changed = true;
-          long next = entry.defaultVersion();
-          if (next != 0
-              && (entry.backups || !isBackup(workspace, new VersionId(entry.image, next)))) {
-            entry.readable.add(next);
-          }
-        }
-      }
-    }
-    all.removeIf(each -> each.present.isEmpty() || (each.expires != 0 && each.expires <= now()));
-    return changed;
-  }
-
-  private static boolean isBackup(Workspace workspace, VersionId id) throws IOException {
-    var image = Objects.requireNonNull(workspace.catalog().image(id.imageId()));
-    var found =
-        new VersionFinder.Found(image, Objects.requireNonNull(workspace.catalog().version(id)));
-    try {
-      return new ShowVersion(workspace).show(found).disks().getFirst().target() != null;
-    } catch (StoreException e) {
-      return true; // damaged or freed: better not published
-    }
-  }
-
-  private static long now() {
-    return Instant.now().getEpochSecond();
+  private static String newSecret() {
+    byte[] random = new byte[20];
+    new SecureRandom().nextBytes(random);
+    return "link-" + HexFormat.of().formatHex(random);
   }
 
   /** Empty unless the name is a secret. */

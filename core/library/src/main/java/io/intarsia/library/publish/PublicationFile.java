@@ -1,0 +1,81 @@
+package io.intarsia.library.publish;
+
+import io.intarsia.catalog.VersionId;
+import io.intarsia.library.record.VersionRecordCodec;
+import io.intarsia.library.service.EntryList;
+import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.library.view.ShowVersion;
+import io.intarsia.library.workspace.VersionFinder;
+import io.intarsia.library.workspace.Workspace;
+import io.intarsia.store.error.StoreException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/** The service file of all publications, brought up to date with the records on each access. */
+record PublicationFile(Workspace workspace) {
+  private static final String NAME = "publications";
+  private static final int MAX_UNSAVED_RECORDS = 20;
+  private static final EntryList<Entry> LIST =
+      new EntryList<>(NAME, Entry::write, body -> new Entry().read(body));
+
+  interface Change {
+    void apply(List<Entry> all) throws IOException;
+  }
+
+  void change(Change change) throws IOException {
+    ServiceFiles.Change edit =
+        before -> {
+          List<Entry> all = LIST.decode(NAME, before);
+          replay(all);
+          change.apply(all);
+          return LIST.encode(all);
+        };
+    ServiceFiles.change(workspace, NAME, edit);
+  }
+
+  List<Entry> read() throws IOException {
+    List<Entry> all = LIST.decode(NAME, ServiceFiles.read(workspace, NAME));
+    if (replay(all)) {
+      try {
+        change(_ -> {});
+      } catch (IOException e) {
+        // on a full or read-only disk, the next reader replays the records again
+      }
+    }
+    return all;
+  }
+
+  /** Brings the entries up to date, and returns whether that is worth saving. */
+  private boolean replay(List<Entry> all) throws IOException {
+    long last = workspace.catalog().lastRecord();
+    long first = all.stream().mapToLong(each -> each.record).min().orElse(last);
+    boolean changed = last - first > MAX_UNSAVED_RECORDS;
+    for (long number = first + 1; number <= last; number++) {
+      var change = VersionRecordCodec.decode(workspace.readRecord(number)).change();
+      for (Entry entry : all) {
+        if (entry.apply(number, change)) {
+          changed = true;
+          long next = entry.defaultVersion();
+          if (next != Entry.NONE && (entry.backups || !isBackup(entry.image, next))) {
+            entry.readable.add(next);
+          }
+        }
+      }
+    }
+    all.removeIf(Entry::hasEnded);
+    return changed;
+  }
+
+  boolean isBackup(long imageId, long number) throws IOException {
+    var image = Objects.requireNonNull(workspace.catalog().image(imageId));
+    var version =
+        Objects.requireNonNull(workspace.catalog().version(new VersionId(imageId, number)));
+    try {
+      var details = new ShowVersion(workspace).show(new VersionFinder.Found(image, version));
+      return details.disks().getFirst().target() != null;
+    } catch (StoreException e) {
+      return true; // damaged or freed: better not published
+    }
+  }
+}
