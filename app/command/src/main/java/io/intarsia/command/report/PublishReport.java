@@ -14,7 +14,7 @@ public final class PublishReport {
       pvesh create /nodes/localhost/storage/local/download-url --content import --url %1$s \
       --filename %2$s --checksum-algorithm sha256 --checksum %3$s
       # OpenTofu, in a libvirt_volume
-      source = "%1$s"
+      create = { content = { url = "%1$s" } }
       # Packer, with disk_image = true
       iso_url      = "%1$s"
       iso_checksum = "sha256:%3$s"
