@@ -3,25 +3,51 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.JoinedDisks;
+import io.intarsia.bytes.RangeList;
+import io.intarsia.formats.image.mapped.ZeroDisk;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.ChangedDisk;
+import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.view.VersionDetails;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Boxes made by GNU tar and QEMU go in, and come out with the same members. */
 class VagrantBoxTest {
   private static final String ONE_DISK =
       "\uFEFF{\r\n \"provider\" : \"libvirt\", \"format\": \"qcow2\", \"virtual_size\": 1\r\n}";
+
+  private static final String OVF =
+      """
+      <?xml version="1.0"?>
+      <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1"
+          xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1">
+        <References><File ovf:id="file1" ovf:href="disk.vmdk"/></References>
+        <DiskSection><Disk ovf:diskId="d1" ovf:fileRef="file1" ovf:capacity="4194304"/></DiskSection>
+      </Envelope>
+      """;
+
+  /** The information in the disks of other providers: half of each byte is random. */
+  private static final long RANDOM_BYTES = 2 << 20;
 
   @TempDir Path directory;
   private Path in;
@@ -79,6 +105,80 @@ class VagrantBoxTest {
     assertThat(StableFiles.of(library).box(checkIn("-cf"))).isNull();
     assertThat(library.show(ImageReference.parse("base")).leftOut())
         .anyMatch(phrase -> phrase.contains("firmware.fd"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"virtualbox", "vmware_desktop", "hyperv"})
+  void otherProvidersGetTheirTarBackAndTheDiskIsStoredOnce(String provider) throws IOException {
+    foreignBox(provider, "streamOptimized");
+    String id = checkIn("-czf");
+    assertThat(serve(id)).hasBinaryContent(gunzip(directory.resolve("base.box")));
+    VersionDetails version = library.show(ImageReference.parse("base"));
+    assertThat(version.summary().storedBytes()).isBetween(RANDOM_BYTES, RANDOM_BYTES * 3 / 2);
+    assertThat(version.notes()).isEmpty();
+
+    CheckInResult changed = grow(id, 8 << 20);
+    assertThat(changed.notes()).anyMatch(note -> note.contains("not a Vagrant box"));
+    assertThat(StableFiles.of(library).box(changed.id())).isNull();
+  }
+
+  @Test
+  void aSplitDiskMakesABoxOnlyWithKeepFile() throws IOException {
+    foreignBox("vmware_desktop", "twoGbMaxExtentSparse");
+    Path box = directory.resolve("base.box");
+    assertThat(StableFiles.of(library).box(checkIn("-czf"))).isNull();
+    CheckInRequest request = CheckInRequest.of(box, "base");
+    assertThat(library.checkIn(request, Progress.none()).notes())
+        .anyMatch(note -> note.contains("--keep-file"));
+    assertThat(serve(library.checkIn(request.withFileKept(), Progress.none()).id()))
+        .hasSameBinaryContentAs(box);
+  }
+
+  @Test
+  void aChangedDiskStaysABoxOfTheRightSize() throws IOException {
+    Files.writeString(in.resolve("metadata.json"), ONE_DISK);
+    disk("box.img");
+    serve(grow(checkIn("-cf"), (2L << 30) + 512).id());
+    Path out = directory.resolve("out");
+    assertThat(out.resolve("metadata.json")).hasContent(ONE_DISK.replace(": 1", ": 3"));
+    assertThat(out.resolve("Vagrantfile")).hasSameBinaryContentAs(in.resolve("Vagrantfile"));
+    assertSameDisk("box.img");
+  }
+
+  /** Stores the version with a larger disk, as a commit of a live image does. */
+  private CheckInResult grow(String id, long bytes) throws IOException {
+    try (ByteSource old = library.openDisk(id, 0)) {
+      var disk = JoinedDisks.of(List.of(old, new ZeroDisk("more", bytes - old.size())));
+      ChangedRanges none = ChangedRanges.of(new RangeList(), bytes);
+      var request = CheckInRequest.of(in, "base").withoutPaths();
+      return library.checkIn(new ChangedDisk(disk, id, 0, none), request, Progress.none());
+    }
+  }
+
+  private void foreignBox(String provider, String vmdkType) throws IOException {
+    Files.writeString(in.resolve("metadata.json"), "{\"provider\":\"" + provider + "\"}");
+    byte[] data = new byte[2 * (int) RANDOM_BYTES];
+    Random random = new Random(1);
+    for (int i = 0; i < data.length; i++) {
+      data[i] = (byte) random.nextInt(16);
+    }
+    Path raw = Files.write(directory.resolve("disk.raw"), data);
+    if (provider.equals("hyperv")) {
+      Path disks = Files.createDirectory(in.resolve("Virtual Hard Disks"));
+      Tool.run("qemu-img", "convert", "-O", "vhdx", raw, disks.resolve("disk.vhdx"));
+      return;
+    }
+    String type = "subformat=" + vmdkType;
+    Tool.run("qemu-img", "convert", "-O", "vmdk", "-o", type, raw, in.resolve("disk.vmdk"));
+    if (provider.equals("virtualbox")) {
+      Files.writeString(in.resolve("box.ovf"), OVF);
+    }
+  }
+
+  private static byte[] gunzip(Path file) throws IOException {
+    try (InputStream plain = new GZIPInputStream(Files.newInputStream(file))) {
+      return plain.readAllBytes();
+    }
   }
 
   /** Adds a qcow2 member, and returns its raw form. */

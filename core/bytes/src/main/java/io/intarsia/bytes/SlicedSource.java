@@ -3,7 +3,7 @@ package io.intarsia.bytes;
 import java.io.IOException;
 
 /** A part of another source, which stays open when this one is closed. */
-final class SlicedSource extends AbstractSource {
+public final class SlicedSource extends AbstractSource {
   private final ByteSource whole;
   private final long start;
 
@@ -12,6 +12,11 @@ final class SlicedSource extends AbstractSource {
     Ranges.check(whole, start, size);
     this.whole = whole;
     this.start = start;
+  }
+
+  /** Where {@code part} starts in {@code whole}, or -1 unless it is a slice of it. */
+  public static long startIn(ByteSource whole, ByteSource part) {
+    return part instanceof SlicedSource slice && slice.whole.equals(whole) ? slice.start : -1;
   }
 
   @Override

@@ -1,64 +1,83 @@
 package io.intarsia.server.publish;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.publish.ReadableImage;
 import io.intarsia.library.stable.StableFiles;
+import io.intarsia.library.stable.StableFiles.Digest;
 import io.intarsia.library.stable.StableFiles.Kind;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Serves a catalog at {@code /vagrant/ORG/NAME}, and its boxes below it as {@code V.box}. */
 final class VagrantSite implements Site {
-  /** The only part of a message that is ever shown. */
-  private static final Pattern BOX_VERSION =
-      Pattern.compile("\\bbox_version=(\\d+([.-]\\p{Alnum}+){0,9})");
+  /** The checksum is optional, so a listing never waits for one. */
+  private record Entry(
+      String id, String version, VagrantBox box, String url, @Nullable Digest checksum) {}
 
   @Override
   public void answer(Download download) throws IOException {
     List<String> path = download.path();
-    if (!String.join("/", path).matches("[\\w.-]+/[\\w.-]+(/\\d+\\.box)?") || path.size() < 2) {
+    if (path.size() < 2 || !String.join("/", path).matches("[\\w.-]+/[\\w.-]+(/\\d+\\.box)?")) {
       throw Download.missing();
     }
     String name = path.get(0) + "/" + path.get(1);
     ReadableImage image = download.find(name.replace('/', '-'));
     image = image != null ? image : download.find(path.get(1));
-    if (image == null) {
+    List<Entry> entries = image == null ? List.of() : entries(download, image, name);
+    if (entries.isEmpty()) {
       throw Download.missing();
+    } else if (path.size() == 2) {
+      download.send(catalog(name, entries), JsonBody.TYPE);
+    } else {
+      sendBox(download, entries, path.get(2));
     }
+  }
+
+  /** The versions that are boxes and that this client may read. */
+  private static List<Entry> entries(Download download, ReadableImage image, String name)
+      throws IOException {
     StableFiles files = StableFiles.of(download.library());
-    StringJoiner entries = new StringJoiner(",");
+    var labels = BoxVersions.of(download.library(), image.name());
+    List<Entry> entries = new ArrayList<>();
     for (VersionSummary version : download.library().versions(image.name())) {
-      String file = version.version() + ".box";
-      boolean isWanted =
-          image.versions().contains(version.version())
-              && (path.size() == 2 || path.get(2).equals(file));
-      var box = isWanted ? files.box(version.id()) : null;
-      if (box != null && path.size() > 2) {
-        try (ByteSource bytes = files.open(version.id(), Kind.BOX, 0)) {
-          download.send(bytes, version.id() + "-box", "application/x-tar", file);
-          return;
-        }
-      } else if (box != null) {
-        Matcher given = BOX_VERSION.matcher(String.valueOf(version.message()));
-        var digest = files.known(version.id(), Kind.BOX, 0); // optional, so a listing never hashes
-        entries.add(
-            "{\"version\":\"%s\",\"providers\":[{\"name\":\"%s\",\"url\":\"%s\"%s}]}"
-                .formatted(
-                    given.find() ? given.group(1) : version.version(),
-                    box.provider(),
-                    download.url("/vagrant/" + name + "/" + file).replaceAll("[\"\\\\\\s]", ""),
-                    digest == null
-                        ? ""
-                        : ",\"checksum_type\":\"sha256\",\"checksum\":\"" + digest.sha256() + '"'));
+      String id = version.id();
+      String label = labels.get(version.version());
+      VagrantBox box = image.versions().contains(version.version()) ? files.box(id) : null;
+      if (box != null && label != null) {
+        String url = download.url("/vagrant/" + name + "/" + version.version() + ".box");
+        entries.add(new Entry(id, label, box, url, files.known(id, Kind.BOX, 0)));
       }
     }
-    if (entries.length() == 0) {
-      throw Download.missing();
+    return entries;
+  }
+
+  private static void sendBox(Download download, List<Entry> all, String file) throws IOException {
+    var matching = all.stream().filter(entry -> entry.url.endsWith("/" + file));
+    String id = matching.findAny().orElseThrow(Download::missing).id;
+    try (ByteSource bytes = StableFiles.of(download.library()).open(id, Kind.BOX, 0)) {
+      download.send(bytes, id + "-box", "application/x-tar", file);
     }
-    download.send("{\"name\":\"" + name + "\",\"versions\":[" + entries + "]}", "application/json");
+  }
+
+  private static String catalog(String name, List<Entry> all) throws IOException {
+    return JsonBody.of(json -> json.put("name", name).array("versions", all, VagrantSite::write));
+  }
+
+  private static void write(JsonOutput json, Entry entry) {
+    json.object().put("version", entry.version).array("providers");
+    json.object().put("name", entry.box.provider()).put("url", entry.url);
+    if (entry.checksum != null) {
+      json.put("checksum_type", "sha256").put("checksum", entry.checksum.sha256());
+    }
+    if (entry.box.architecture()
+        != null) { // without both keys, Vagrant accepts the box on any host
+      json.put("architecture", entry.box.architecture()).put("default_architecture", true);
+    }
+    json.endObject().endArray().endObject();
   }
 }

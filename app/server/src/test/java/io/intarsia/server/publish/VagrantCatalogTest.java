@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,11 +72,33 @@ class VagrantCatalogTest {
     JsonNode provider = catalog.at("/versions/0/providers/0");
     assertThat(provider.get("name").asString()).isEqualTo("libvirt");
     assertThat(provider.get("url").asString()).isEqualTo(url("team/base/1.box"));
+    assertThat(provider.get("architecture").asString()).isEqualTo("arm64");
+    assertThat(provider.get("default_architecture").asBoolean()).isTrue();
     byte[] sha256 = MessageDigests.sha256().digest(get("team/base/1.box").body());
     assertThat(provider.get("checksum").asString()).isEqualTo(HexFormat.of().formatHex(sha256));
     assertMissing("team/base/2.box");
 
     assertThat(catalog("other/base").findValuesAsString("version")).containsExactly("1");
+  }
+
+  @Test
+  void versionsAreUniqueAndSurviveRemovals() throws Exception {
+    for (String message :
+        List.of("box_version=2.1", "patched", "box_version=2.01.0", "box_version=3.0.0")) {
+      checkIn("base", message, "Vagrantfile");
+    }
+    checkIn("base", "a patch of the old release", "Vagrantfile", ImageReference.parse("base@2"));
+    for (int version = 1; version <= 5; version++) {
+      publish("base@" + version);
+    }
+    assertThat(catalog("a/base").findValuesAsString("version"))
+        .containsExactly("2.1", "2.1.0.2", "2.01.0.3", "3.0.0", "2.1.0.5");
+
+    library.remove(ImageReference.parse("base@1"), false);
+    checkIn("base", "box_version=2.1", "Vagrantfile");
+    publish("base@6");
+    assertThat(catalog("a/base").findValuesAsString("version"))
+        .containsExactly("2.1.0.2", "2.01.0.3", "3.0.0", "2.1.0.5", "2.1.0.6");
   }
 
   @Test
@@ -90,8 +113,14 @@ class VagrantCatalogTest {
   }
 
   private void checkIn(String name, String message, String member) throws Exception {
+    checkIn(name, message, member, null);
+  }
+
+  private void checkIn(String name, String message, String member, @Nullable ImageReference parent)
+      throws Exception {
     TarFile tar = new TarFile();
-    tar.add("metadata.json", 0644, 0, text("{\"provider\": \"libvirt\"}"));
+    tar.add(
+        "metadata.json", 0644, 0, text("{\"provider\": \"libvirt\", \"architecture\": \"arm64\"}"));
     tar.add(member, 0644, 0, text(message));
     tar.add("box.img", 0644, 0, text("x".repeat(8192)));
     ByteSource box = tar.finish();
@@ -99,7 +128,7 @@ class VagrantCatalogTest {
     var request =
         new CheckInRequest(
             file, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), message);
-    library.checkIn(request, Progress.none());
+    library.checkIn(request.withDerivedFrom(parent), Progress.none());
   }
 
   private static ByteSource text(String text) {

@@ -72,7 +72,7 @@ public final class ContainerSignatures {
             .equals(RawImage.FORMAT);
   }
 
-  private static boolean isVmdkDescriptor(ByteSource file) throws IOException {
+  public static boolean isVmdkDescriptor(ByteSource file) throws IOException {
     return file.size() <= MAX_DESCRIPTOR_BYTES
         && isVmdkDescriptor(file.read(0, (int) Math.min(MAX_DESCRIPTOR_HEAD, file.size())));
   }

@@ -1,9 +1,11 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.image.ova.ApplianceImage;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An opened image file. Closing it closes the files that it was opened with. */
 public interface DiskImage extends AutoCloseable {
@@ -41,6 +43,11 @@ public interface DiskImage extends AutoCloseable {
 
   /** Visits where the first disk is stored in the image's own file, if the format tells. */
   default void visitRuns(FileRuns runs) throws IOException {}
+
+  /** The uncompressed tar of a box that must be kept whole, if a recipe can reproduce it. */
+  default @Nullable ApplianceImage wholeBox() {
+    return null;
+  }
 
   @Override
   void close() throws IOException;

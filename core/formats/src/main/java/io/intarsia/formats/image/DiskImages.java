@@ -158,13 +158,13 @@ public final class DiskImages {
   /** The disk in an archive; an appliance where that has a descriptor. */
   private DiskImage fromArchive(
       ByteSource file, List<Member> members, BackingOpener opener, int depth) throws IOException {
-    if (ApplianceImage.isAppliance(members)) {
-      return ApplianceImage.openArchive(file, members, opener, options.checksManifests());
-    }
     requireRoom(file, depth);
-    DiskImage box = ApplianceImage.openBox(file, members, opener);
+    DiskImage box = ApplianceImage.openBox(file, members, opener, options.checksManifests());
     if (box != null) {
       return box;
+    }
+    if (ApplianceImage.isAppliance(members)) {
+      return ApplianceImage.openArchive(file, members, opener, options.checksManifests());
     }
     Member disk = Archives.disk(file.description(), members);
     ArchiveFiles files = ArchiveFiles.around(file.description(), members, disk);

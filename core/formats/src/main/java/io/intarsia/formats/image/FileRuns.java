@@ -5,6 +5,9 @@ import java.io.IOException;
 /** Takes the parts of a disk that stand in its image's file, each once, in any order. */
 public interface FileRuns {
 
+  /** The image is a member of an archive, and the places that follow count from this offset. */
+  void startAt(long offset);
+
   /** An uncompressed run at offset {@code disk} of the disk and {@code place} of the file. */
   void plain(long disk, long place, long length) throws IOException;
 

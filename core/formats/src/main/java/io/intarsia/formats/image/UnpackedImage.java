@@ -1,9 +1,11 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.formats.image.ova.ApplianceImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An image from an archive or compressed file, whose other contents are {@code around}. */
 record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) implements DiskImage {
@@ -43,6 +45,11 @@ record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) im
   @Override
   public List<String> notes() {
     return image.notes();
+  }
+
+  @Override
+  public @Nullable ApplianceImage wholeBox() {
+    return image.wholeBox();
   }
 
   @Override

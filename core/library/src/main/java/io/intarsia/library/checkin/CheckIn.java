@@ -10,18 +10,24 @@ import io.intarsia.formats.image.DiskImages;
 import io.intarsia.formats.image.ImageOptions;
 import io.intarsia.formats.image.NeededAllowedBackingFiles;
 import io.intarsia.formats.image.Unpacking;
+import io.intarsia.formats.image.ova.ApplianceImage;
+import io.intarsia.formats.image.ova.VagrantBox;
+import io.intarsia.library.checkin.ImageCheckIn.Still;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.manifest.BlockMap;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record CheckIn(
     Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
+  private static final String BOX_NOT_KEPT =
+      "Only the disks of this Vagrant box were stored, so the catalog will not list it. A zip file"
+          + " or a split disk needs --keep-file, which stores it twice; no data may be dropped.";
+  private static final String BOX_NOT_DERIVED =
+      "This version is not a Vagrant box: only libvirt and qemu boxes with one disk can be changed.";
+
   public CheckIn(Workspace workspace, CheckInRequest request, Progress progress) {
     this(workspace, request, null, progress);
   }
@@ -38,8 +50,8 @@ public record CheckIn(
   /** Throws {@link LibraryException}, with nothing changed, if the source or a name is rejected. */
   public CheckInResult run() throws IOException {
     workspace.rights().requireName(request.name());
-    if (request.keepFile()
-        && (request.freeSpace() == FreeSpace.DROP || !request.drop().isEmpty())) {
+    boolean dropsData = request.freeSpace() == FreeSpace.DROP || !request.drop().isEmpty();
+    if (request.keepFile() && dropsData) {
       throw new LibraryException(
           "--keep-file preserves every byte of the image file, so it cannot be combined with"
               + " options that drop data");
@@ -50,19 +62,15 @@ public record CheckIn(
       requireStorable(image);
       try {
         ChangedBase base = backing == null ? null : backing.base(image);
-        return Quarantine.storing(
-            workspace,
-            quarantine ->
-                new ImageCheckIn(
-                        workspace,
-                        request,
-                        image,
-                        source.source(),
-                        base,
-                        source::requireUnchanged,
-                        quarantine,
-                        progress)
-                    .run());
+        ApplianceImage box = request.keepFile() || dropsData ? null : image.wholeBox();
+        if (box != null) {
+          workspace.store().leaveOut(_ -> false); // a remote check-in also verifies the recipe here
+          return store(request.withFileKept(), box, box.file(), base, source::requireUnchanged);
+        }
+        CheckInResult result =
+            store(request, image, source.source(), base, source::requireUnchanged);
+        VagrantBox other = request.keepFile() ? null : VagrantBox.of(image.attachments());
+        return other != null && other.isKeptWhole() ? result.withNote(BOX_NOT_KEPT) : result;
       } catch (OutOfRangeException e) {
         source.requireUnchanged(); // a concurrent truncation is reported as such
         throw e;
@@ -73,26 +81,44 @@ public record CheckIn(
   /** Like {@link #run()}, for a disk that the caller has opened; the request names no file. */
   public CheckInResult run(ChangedDisk changed) throws IOException {
     workspace.rights().requireName(request.name());
-    DiskImage image = new GivenDisk(changed.disk());
-    requireStorable(image);
     String id = changed.base();
     if (id != null) {
       VersionFinder.requireReadable(workspace, Fingerprint.parse(id));
     }
+    VagrantBox box = id == null ? null : boxOf(Fingerprint.parse(id));
+    boolean staysBox = box != null && box.disks().size() == 1;
+    ByteSource disk = changed.disk();
+    DiskImage image =
+        new GivenDisk(disk, box != null && staysBox ? box.filesFor(disk.size()) : List.of());
+    requireStorable(image);
     ChangedBase base =
         id == null
             ? null
             : new ChangedBase(
                 workspace,
                 Fingerprint.parse(id),
-                ChangedBase.oneDisk(changed.disk(), changed.baseDisk(), changed.changes()),
+                ChangedBase.oneDisk(disk, changed.baseDisk(), changed.changes()),
                 null);
+    CheckInResult result = store(request, image, disk, base, () -> {});
+    return box == null || staysBox ? result : result.withNote(BOX_NOT_DERIVED);
+  }
+
+  private @Nullable VagrantBox boxOf(Fingerprint version) throws IOException {
+    try {
+      return VagrantBox.of(
+          AttachmentBytes.of(workspace, StoredImage.of(workspace.objects(), version)));
+    } catch (StoreException e) {
+      return null; // damage to the base must not prevent saving the changes
+    }
+  }
+
+  private CheckInResult store(
+      CheckInRequest how, DiskImage image, ByteSource file, @Nullable ChangedBase base, Still still)
+      throws IOException {
     return Quarantine.storing(
         workspace,
-        quarantine ->
-            new ImageCheckIn(
-                    workspace, request, image, changed.disk(), base, () -> {}, quarantine, progress)
-                .run());
+        damage ->
+            new ImageCheckIn(workspace, how, image, file, base, still, damage, progress).run());
   }
 
   /** Like {@link #run()}, for the disks of a VM; the request names no file. */

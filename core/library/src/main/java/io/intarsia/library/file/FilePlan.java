@@ -22,6 +22,7 @@ final class FilePlan implements FileRuns {
   private static final int BATCH = 64;
 
   private final List<FilePiece> runs = new ArrayList<>();
+  private long start;
 
   private FilePlan() {}
 
@@ -35,23 +36,29 @@ final class FilePlan implements FileRuns {
   }
 
   @Override
+  public void startAt(long offset) {
+    start = offset;
+  }
+
+  @Override
   public void plain(long disk, long place, long length) {
     FilePiece last = runs.isEmpty() ? null : runs.getLast();
     if (last != null
         && last.packing().isNone()
-        && last.end() == place
+        && last.end() == start + place
         && last.disk() + last.length() == disk) {
       runs.removeLast();
       runs.add(FilePiece.plain(last.place(), last.disk(), last.length() + length));
     } else {
-      add(FilePiece.plain(place, disk, length));
+      add(FilePiece.plain(start + place, disk, length));
     }
   }
 
   @Override
   public void deflated(
       long disk, int length, long place, int most, int windowBits, int memoryLevel) {
-    add(new FilePiece(place, most, disk, new FilePiece.Packing(windowBits, memoryLevel), length));
+    var packing = new FilePiece.Packing(windowBits, memoryLevel);
+    add(new FilePiece(start + place, most, disk, packing, length));
   }
 
   private void add(FilePiece piece) {

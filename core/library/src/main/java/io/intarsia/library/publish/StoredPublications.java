@@ -86,25 +86,13 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       entry.hash = hash(name);
       String id = found.manifest().toHex();
       boolean isBox = files.box(id) != null;
-      computeDigests(id, new ShowVersion(workspace).show(found).disks().size(), isBox, progress);
+      files.digestAll(id, new ShowVersion(workspace).show(found).disks().size(), progress);
       String sha256 = files.digest(id, Kind.QCOW2, 0, progress).sha256();
       long now = Instant.now().getEpochSecond();
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
       file.change(entry::addTo);
       return new Published(entry.describe(image.name()), name, found.number(), sha256, isBox);
     });
-  }
-
-  private void computeDigests(String id, int disks, boolean isBox, Progress progress)
-      throws IOException {
-    for (int disk = 0; disk < disks; disk++) {
-      files.digest(id, Kind.QCOW2, disk, progress);
-      files.digest(id, Kind.RAW, disk, progress);
-    }
-    files.digest(id, Kind.CONTAINER_DISK, 0, progress);
-    if (isBox) {
-      files.digest(id, Kind.BOX, 0, progress);
-    }
   }
 
   @Override

@@ -9,18 +9,21 @@ import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.formats.image.qcow2.Qcow2File;
 import io.intarsia.library.checkin.AttachmentBytes;
 import io.intarsia.library.error.NotFoundException;
+import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.library.view.Digester;
 import io.intarsia.library.view.DiskSession;
 import io.intarsia.library.view.OpenDisk;
 import io.intarsia.library.view.StoredImage;
+import io.intarsia.library.workspace.OrderedWork;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.chunk.Fingerprint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +106,8 @@ public final class StableFiles {
       VagrantBox box = box(id);
       if (box == null) {
         throw new NotFoundException("this version is not a Vagrant box");
+      } else if (box.isKeptWhole()) {
+        return compose(id, Kind.ORIGINAL, 0, opened);
       }
       for (var file : box.files()) {
         tar.add(file.name().replace('%', '/'), 0644, 0, new MemorySource("file", file.bytes()));
@@ -123,7 +128,25 @@ public final class StableFiles {
   /** Null unless the version is a Vagrant box. */
   public @Nullable VagrantBox box(String id) throws IOException {
     var image = workspaces.call(each -> StoredImage.of(each.objects(), Fingerprint.parse(id)));
-    return VagrantBox.of(workspaces.call(each -> AttachmentBytes.of(each, image)));
+    VagrantBox box = VagrantBox.of(workspaces.call(each -> AttachmentBytes.of(each, image)));
+    var manifest =
+        workspaces.call(each -> ImageManifest.get(each.objects(), Fingerprint.parse(id)));
+    return box != null && box.isKeptWhole() && manifest.file() == null ? null : box;
+  }
+
+  /** Computes all digests of a version. A disk's passes run together and share the frame cache. */
+  public void digestAll(String id, int disks, Progress progress) throws IOException {
+    try (var passes = new OrderedWork<Digest>("checksums", 3, 3, _ -> {})) {
+      passes.submit(() -> digest(id, Kind.CONTAINER_DISK, 0, Progress.none()));
+      if (box(id) != null) {
+        passes.submit(() -> digest(id, Kind.BOX, 0, Progress.none()));
+      }
+      for (int disk : IntStream.range(0, disks).toArray()) {
+        passes.submit(() -> digest(id, Kind.QCOW2, disk, Progress.none()));
+        digest(id, Kind.RAW, disk, progress); // usually the longest pass, since it hashes holes
+      }
+      passes.drain();
+    }
   }
 
   /** Reads the whole file the first time; concurrent callers share that pass. */

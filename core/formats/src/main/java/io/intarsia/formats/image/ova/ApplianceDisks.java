@@ -1,32 +1,49 @@
 package io.intarsia.formats.image.ova;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.SlicedSource;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;
 import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
+import io.intarsia.formats.image.ContainerSignatures;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.archive.ArchiveFiles;
 import io.intarsia.formats.image.mapped.ZeroDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The disks of an appliance, opened one after the other. */
 final class ApplianceDisks implements AutoCloseable {
   private final String where;
   private final BackingOpener opener;
-  private final List<DiskImage> images = new ArrayList<>();
-  private final List<ByteSource> disks = new ArrayList<>();
-  private final List<Integer> sectorBytes = new ArrayList<>();
+  final List<DiskImage> images = new ArrayList<>(); // none for blank disks
+  final List<ByteSource> disks = new ArrayList<>();
+  final List<Integer> sectorBytes = new ArrayList<>();
+  private @Nullable ByteSource firstFile;
 
-  /**
-   * @param where description of the appliance
-   * @param opener reads the disks
-   */
-  ApplianceDisks(String where, BackingOpener opener) {
+  private ApplianceDisks(String where, BackingOpener opener) {
     this.where = where;
     this.opener = opener;
+  }
+
+  interface Opening {
+    void addTo(ApplianceDisks disks) throws IOException;
+  }
+
+  /** Opens all disks or none. */
+  static ApplianceDisks of(String where, BackingOpener opener, Opening opening) throws IOException {
+    ApplianceDisks disks = new ApplianceDisks(where, opener);
+    try {
+      opening.addTo(disks);
+      return disks;
+    } catch (IOException | RuntimeException e) {
+      try (disks) {
+        throw e;
+      }
+    }
   }
 
   /** Opens disks that lie beside their descriptor. */
@@ -80,21 +97,16 @@ final class ApplianceDisks implements AutoCloseable {
       throw new UnsupportedException(
           backing.source().description(), "nested appliances are not supported");
     }
+    if (disks.isEmpty() && !ContainerSignatures.isVmdkDescriptor(backing.source())) {
+      firstFile = backing.source();
+    }
     disks.add(image.disk());
     sectorBytes.add(image.sectorBytes().getFirst());
   }
 
-  /** The images in which the disks are; fewer than disks where some are blank. */
-  List<DiskImage> images() {
-    return images;
-  }
-
-  List<ByteSource> disks() {
-    return disks;
-  }
-
-  List<Integer> sectorBytes() {
-    return sectorBytes;
+  /** Where the first disk's file starts in an archive; -1 if it is split or compressed there. */
+  long startIn(ByteSource archive) {
+    return firstFile == null ? -1 : SlicedSource.startIn(archive, firstFile);
   }
 
   @Override

@@ -7,7 +7,9 @@ import io.intarsia.formats.image.BackingFiles;
 import io.intarsia.formats.image.BackingOpener;
 import io.intarsia.formats.image.DiskImage;
 import io.intarsia.formats.image.FileReferences;
+import io.intarsia.formats.image.FileRuns;
 import io.intarsia.formats.image.archive.ArchiveFiles;
+import io.intarsia.formats.image.archive.Archives;
 import io.intarsia.formats.image.archive.Member;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,35 +18,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An opened appliance: an OVA archive, an OVF descriptor with its files, or a Vagrant box. */
-public final class ApplianceImage implements DiskImage {
+public record ApplianceImage(
+    String format,
+    ByteSource file,
+    ApplianceDisks opened,
+    List<Attachment> attachments,
+    List<String> unusedMembers,
+    List<String> ownNotes)
+    implements DiskImage {
   public static final String OVA = "ova";
   public static final String OVF = "ovf";
   public static final String BOX = "box";
 
   /** An archive with a descriptor behind more files is of something else. */
   private static final int MAX_BEFORE_DESCRIPTOR = 64;
-
-  private final String format;
-  private final ByteSource file;
-  private final ApplianceDisks disks;
-  private final List<Attachment> attachments;
-  private final List<String> leftOut;
-  private final List<String> notes;
-
-  private ApplianceImage(
-      String format,
-      ByteSource file,
-      ApplianceDisks disks,
-      List<Attachment> attachments,
-      List<String> leftOut,
-      List<String> notes) {
-    this.format = format;
-    this.file = file;
-    this.disks = disks;
-    this.attachments = List.copyOf(attachments);
-    this.leftOut = leftOut;
-    this.notes = notes;
-  }
 
   /** Whether one of the first files of an archive is an OVF descriptor. */
   public static boolean isAppliance(List<Member> members) {
@@ -68,38 +55,39 @@ public final class ApplianceImage implements DiskImage {
     if (checksFiles) {
       notes.addAll(OvfManifest.checkAll(archive.files(), archive.manifests()));
     }
-    ApplianceDisks disks = new ApplianceDisks(file.description(), opener);
-    try {
-      notes.addAll(disks.openAll(archive.descriptor(), archive.files(), !checksFiles));
-      return new ApplianceImage(OVA, file, disks, archive.attachments(), archive.leftOut(), notes);
-    } catch (IOException | RuntimeException e) {
-      try (disks) {
-        throw e;
-      }
-    }
+    ApplianceDisks disks =
+        ApplianceDisks.of(
+            file.description(),
+            opener,
+            all -> notes.addAll(all.openAll(archive.descriptor(), archive.files(), !checksFiles)));
+    return new ApplianceImage(OVA, file, disks, archive.attachments(), archive.leftOut(), notes);
   }
 
-  /**
-   * Opens an archive like {@link #openArchive} if it is a box that can be kept whole; else null.
-   */
+  /** Opens an archive like {@link #openArchive} if it is a Vagrant box; else returns null. */
   public static @Nullable ApplianceImage openBox(
-      ByteSource file, List<Member> members, BackingOpener opener) throws IOException {
-    String where = file.description();
+      ByteSource file, List<Member> members, BackingOpener opener, boolean checksFiles)
+      throws IOException {
     VagrantBox box = VagrantBox.read(members);
     if (box == null) {
       return null;
     }
-    ApplianceDisks disks = new ApplianceDisks(where, opener);
-    try {
-      for (String name : box.disks()) {
-        disks.add(new ArchiveFiles(where, members, "", new HashSet<>()).open(name));
-      }
-      return new ApplianceImage(BOX, file, disks, box.files(), List.of(), List.of());
-    } catch (IOException | RuntimeException e) {
-      try (disks) {
-        throw e;
-      }
+    if (box.isKeptWhole() && isAppliance(members)) {
+      ApplianceImage ova = openArchive(file, members, opener, checksFiles);
+      return new ApplianceImage(BOX, file, ova.opened, box.files(), List.of(), ova.ownNotes);
     }
+    String where = file.description();
+    var names = box.isKeptWhole() ? List.of(Archives.disk(where, members).name()) : box.disks();
+    ArchiveFiles files = new ArchiveFiles(where, members, "", new HashSet<>());
+    ApplianceDisks disks =
+        ApplianceDisks.of(
+            where,
+            opener,
+            all -> {
+              for (String name : names) {
+                all.add(files.open(name));
+              }
+            });
+    return new ApplianceImage(BOX, file, disks, box.files(), List.of(), List.of());
   }
 
   /**
@@ -117,16 +105,10 @@ public final class ApplianceImage implements DiskImage {
     byte[] bytes = file.read(0, (int) file.size());
     OvfDescriptor parsed = OvfDescriptor.parse(where, bytes);
     Attachment attachment = new Attachment(where.substring(where.lastIndexOf('/') + 1), bytes);
-    ApplianceDisks disks = new ApplianceDisks(where, opener);
-    try {
-      files.expect(parsed.fileNames());
-      disks.open(parsed, name -> openReference(files, name));
-      return new ApplianceImage(OVF, file, disks, List.of(attachment), List.of(), List.of());
-    } catch (IOException | RuntimeException e) {
-      try (disks) {
-        throw e;
-      }
-    }
+    files.expect(parsed.fileNames());
+    ApplianceDisks disks =
+        ApplianceDisks.of(where, opener, all -> all.open(parsed, at -> openReference(files, at)));
+    return new ApplianceImage(OVF, file, disks, List.of(attachment), List.of(), List.of());
   }
 
   private static BackingFiles.Backing openReference(BackingFiles files, String name)
@@ -143,48 +125,52 @@ public final class ApplianceImage implements DiskImage {
   }
 
   @Override
-  public String format() {
-    return format;
-  }
-
-  @Override
   public ByteSource disk() {
-    return disks.disks().getFirst();
+    return opened.disks.getFirst();
   }
 
   @Override
   public List<ByteSource> disks() {
-    return List.copyOf(disks.disks());
+    return List.copyOf(opened.disks);
   }
 
   @Override
   public List<Integer> sectorBytes() {
-    return List.copyOf(disks.sectorBytes());
+    return List.copyOf(opened.sectorBytes);
   }
 
   @Override
-  public List<Attachment> attachments() {
-    return attachments;
+  public void visitRuns(FileRuns runs) throws IOException {
+    if (opened.startIn(file) >= 0) {
+      runs.startAt(opened.startIn(file));
+      opened.images.getFirst().visitRuns(runs);
+    }
+  }
+
+  @Override
+  public @Nullable ApplianceImage wholeBox() {
+    VagrantBox box = VagrantBox.of(attachments);
+    return box != null && box.isKeptWhole() && opened.startIn(file) >= 0 ? this : null;
   }
 
   @Override
   public List<String> leftOut() {
-    List<String> phrases = new ArrayList<>(leftOut);
-    disks.images().forEach(image -> phrases.addAll(image.leftOut()));
+    List<String> phrases = new ArrayList<>(unusedMembers);
+    opened.images.forEach(image -> phrases.addAll(image.leftOut()));
     return phrases;
   }
 
   @Override
   public List<String> notes() {
-    List<String> sentences = new ArrayList<>(notes);
-    disks.images().forEach(image -> sentences.addAll(image.notes()));
+    List<String> sentences = new ArrayList<>(ownNotes);
+    opened.images.forEach(image -> sentences.addAll(image.notes()));
     return sentences;
   }
 
   @Override
   public void close() throws IOException {
     try (file) {
-      disks.close();
+      opened.close();
     }
   }
 }
