@@ -27,6 +27,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A store whose blobs are in a bucket and whose values are in a database. */
@@ -57,7 +58,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
     this.warnings = warnings;
     this.database = Database.of(settings.database(), settings.user(), settings.password(), outages);
     this.bucket =
-        Bucket.of(
+        new Bucket(
             settings.endpoint(),
             settings.pathStyle(),
             settings.region(),
@@ -152,13 +153,11 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   @Override
   public BlobStore blobs(String session) {
-    return new ClusterBlobs(
-        values,
-        rows,
-        bucket,
-        blob -> cache.before(original(blob)),
-        directory().resolve("tmp"),
-        session);
+    return blobs(blob -> cache.before(original(blob)), session);
+  }
+
+  private BlobStore blobs(Function<BlobRows.Row, RangeCache.Source> sources, String session) {
+    return new ClusterBlobs(values, rows, bucket, sources, directory().resolve("tmp"), session);
   }
 
   private RangeCache.Source original(BlobRows.Row blob) {
@@ -178,8 +177,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
 
   @Override
   public BlobStore originals() {
-    return new ClusterBlobs(
-        values, rows, bucket, this::original, directory().resolve("tmp"), "none");
+    return blobs(this::original, "none");
   }
 
   @Override
@@ -227,12 +225,7 @@ public final class ClusterLocation implements StoreLocation, AutoCloseable {
   @Override
   public HostCache cache() {
     return new ClusterCache(
-        cache,
-        bucket,
-        settings.cacheBytes(),
-        source ->
-            new ClusterBlobs(
-                values, rows, bucket, _ -> source, directory().resolve("tmp"), "none"));
+        cache, bucket, settings.cacheBytes(), source -> blobs(_ -> source, "none"));
   }
 
   @Override

@@ -37,7 +37,7 @@ class BrokenAnswersTest {
     new Random(5).nextBytes(BYTES);
     server = new TestBucket();
     bucket =
-        Bucket.of(
+        new Bucket(
             server.address(),
             true,
             "us-east-1",

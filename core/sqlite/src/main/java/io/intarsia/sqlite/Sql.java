@@ -9,7 +9,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -105,6 +107,20 @@ public final class Sql implements Closeable {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** All rows that a query gives. */
+  public <T> List<T> list(String sql, Reading<T> reading, @Nullable Object... parameters)
+      throws IOException {
+    Reading<List<T>> all =
+        rows -> {
+          List<T> found = new ArrayList<>();
+          while (rows.next()) {
+            found.add(reading.read(rows));
+          }
+          return found;
+        };
+    return query(sql, all, parameters);
   }
 
   /** The only row that a query gives, or null. */

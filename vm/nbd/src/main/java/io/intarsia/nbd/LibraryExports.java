@@ -16,24 +16,16 @@ import java.util.List;
 /**
  * The disks of a library as exports: {@code NAME[@V]} is the first disk of a version, {@code
  * NAME[@V]/d1} or {@code NAME[@V]/vdb} another one, {@code live/NAME} a live image.
+ *
+ * @param only the exports to offer; all if empty
  */
-public final class LibraryExports implements Exports {
+public record LibraryExports(
+    Library library, LiveImages live, List<String> only, boolean areReadOnly, boolean admitOne)
+    implements Exports {
   private static final String LIVE = "live/";
 
-  private final Library library;
-  private final LiveImages live;
-  private final List<String> only;
-  private final boolean readOnly;
-  private final boolean single;
-
-  /** Exports {@code only} these (all if empty); {@code single} allows one client per live image. */
-  public LibraryExports(
-      Library library, LiveImages live, List<String> only, boolean readOnly, boolean single) {
-    this.library = library;
-    this.live = live;
-    this.only = List.copyOf(only);
-    this.readOnly = readOnly;
-    this.single = single;
+  public LibraryExports {
+    only = List.copyOf(only);
   }
 
   @Override
@@ -71,15 +63,5 @@ public final class LibraryExports implements Exports {
     return library.openDisk(
         new ImageReference(version.summary().image(), version.summary().version()),
         version.diskNumber(disk));
-  }
-
-  @Override
-  public boolean admitOne() {
-    return single;
-  }
-
-  @Override
-  public boolean areReadOnly() {
-    return readOnly;
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.nbd;
 
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
@@ -13,19 +12,18 @@ final class OptionData {
   }
 
   int number() throws OptionException {
-    try {
-      return bytes.getInt();
-    } catch (BufferUnderflowException e) {
-      throw invalid("the option is truncated");
-    }
+    return require(Integer.BYTES).getInt();
   }
 
   int shortNumber() throws OptionException {
-    try {
-      return Short.toUnsignedInt(bytes.getShort());
-    } catch (BufferUnderflowException e) {
+    return Short.toUnsignedInt(require(Short.BYTES).getShort());
+  }
+
+  private ByteBuffer require(int length) throws OptionException {
+    if (bytes.remaining() < length) {
       throw invalid("the option is truncated");
     }
+    return bytes;
   }
 
   /** A length-prefixed string. */

@@ -34,12 +34,10 @@ public final class BlobRows {
 
   /** The row of a blob, or null. */
   public @Nullable Row find(String key) throws IOException {
-    List<Row> found =
-        database.query(
-            "select object, size from intarsia_blob where key = ?",
-            row -> new Row(row.getString(1), row.getLong(2)),
-            key);
-    return found.isEmpty() ? null : found.getFirst();
+    return database.first(
+        "select object, size from intarsia_blob where key = ?",
+        row -> new Row(row.getString(1), row.getLong(2)),
+        key);
   }
 
   /** Inserts a blob's row, checking in the same transaction that the writer's leases are valid. */

@@ -27,17 +27,12 @@ public final class ClusterCoordination implements Coordination {
 
   private final Database database;
   private final Leases leases;
-  private final Cleaning cleaning;
+  private final Task cleaning;
   private final Map<Lock, ReentrantLock> inProcess = new EnumMap<>(Lock.class);
   private final ThreadLocal<Map<String, Long>> held = ThreadLocal.withInitial(HashMap::new);
 
-  @FunctionalInterface
-  public interface Cleaning {
-    void run() throws IOException;
-  }
-
   /** Runs {@code cleaning} after each sweep for dead sessions. */
-  public ClusterCoordination(Database database, Cleaning cleaning) {
+  public ClusterCoordination(Database database, Task cleaning) {
     this.database = database;
     this.cleaning = cleaning;
     this.leases = new Leases(database);

@@ -9,8 +9,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A PostgreSQL connection pool that follows the primary across failovers. Thread-safe. */
 public final class Database implements AutoCloseable {
@@ -96,20 +95,11 @@ public final class Database implements AutoCloseable {
             .results()
             .map(part -> part.group(1) + "." + Objects.requireNonNullElse(part.group(2), "ctid"))
             .toArray(String[]::new);
-    boolean complete =
-        call(connection -> {
-          try (PreparedStatement statement =
-              connection.prepareStatement(
-                  "select bool_and(exists (select from pg_attribute where attrelid ="
-                      + " to_regclass(split_part(part, '.', 1)) and attname = split_part(part, '.',"
-                      + " 2))) from unnest(?) part")) {
-            statement.setArray(1, connection.createArrayOf("text", parts));
-            try (ResultSet rows = statement.executeQuery()) {
-              return rows.next() && rows.getBoolean(1);
-            }
-          }
-        });
-    if (!complete) {
+    String check =
+        "select bool_and(exists (select from pg_attribute where attrelid ="
+            + " to_regclass(split_part(part, '.', 1)) and attname = split_part(part, '.', 2)))"
+            + " from unnest(?) part";
+    if (!query(check, row -> row.getBoolean(1), (Object) parts).getFirst()) {
       prepare();
     }
   }
@@ -164,6 +154,13 @@ public final class Database implements AutoCloseable {
   <T> List<T> query(String sql, Statements.RowReader<T> reader, Object... parameters)
       throws IOException {
     return call(connection -> Statements.query(connection, sql, reader, parameters));
+  }
+
+  /** The first row of a query, or null. */
+  <T> @Nullable T first(String sql, Statements.RowReader<T> reader, Object... parameters)
+      throws IOException {
+    List<T> found = query(sql, reader, parameters);
+    return found.isEmpty() ? null : found.getFirst();
   }
 
   private static boolean passes(SQLException e) {

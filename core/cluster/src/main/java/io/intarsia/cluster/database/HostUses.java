@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Advisory leases on what this host uses, which show other hosts that it is alive. Nobody waits for
@@ -19,7 +17,6 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class HostUses implements StoreHost {
   private static final SecureRandom RANDOM = new SecureRandom();
-  private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(8);
   private static final long TIMEOUT_MILLIS = 2000;
 
   private final Database database;
@@ -29,7 +26,7 @@ public final class HostUses implements StoreHost {
   /** Maps each path to the number of this use, since another process may have the next one. */
   private final Map<String, Long> uses = new ConcurrentHashMap<>();
 
-  private boolean renewing;
+  private final Renewal renewal = new Renewal();
 
   public HostUses(Database database, long id, String name) {
     this.database = database;
@@ -52,21 +49,16 @@ public final class HostUses implements StoreHost {
     long use = RANDOM.nextLong();
     uses.put(what, use);
     soon(() -> renew(what, use));
-    renewLater();
+    renewal.start("renew-uses", uses::isEmpty, this::renewAll);
     return () -> {
       uses.remove(what, use);
       soon(() -> end(what, use));
     };
   }
 
-  @FunctionalInterface
-  private interface Work {
-    void run() throws IOException;
-  }
-
   /** Waits only briefly, so that VMs can start and stop without the database. */
-  private static void soon(Work work) {
-    Thread thread = Thread.ofVirtual().name("host-use").start(() -> attempt(work));
+  private static void soon(Task work) {
+    Thread thread = Thread.ofVirtual().name("host-use").start(() -> Task.attempt(work));
     try {
       thread.join(TIMEOUT_MILLIS);
     } catch (InterruptedException e) {
@@ -75,32 +67,8 @@ public final class HostUses implements StoreHost {
   }
 
   /** Failures are retried at the next renewal; the row of an ended use expires. */
-  private static void attempt(Work work) {
-    try {
-      work.run();
-    } catch (IOException e) {
-      return;
-    }
-  }
-
-  private synchronized void renewLater() {
-    if (!renewing) {
-      renewing = true;
-      Thread.ofPlatform().daemon().name("renew-uses").start(this::renewUntilDone);
-    }
-  }
-
-  private void renewUntilDone() {
-    while (true) {
-      LockSupport.parkNanos(RENEW_NANOS);
-      synchronized (this) {
-        if (uses.isEmpty()) {
-          renewing = false;
-          return;
-        }
-      }
-      uses.forEach((what, use) -> attempt(() -> renew(what, use)));
-    }
+  private void renewAll() {
+    uses.forEach((what, use) -> Task.attempt(() -> renew(what, use)));
   }
 
   private void renew(String what, long use) throws IOException {

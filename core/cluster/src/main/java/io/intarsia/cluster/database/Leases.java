@@ -3,13 +3,10 @@ package io.intarsia.cluster.database;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * This process's session and lock leases, renewed while it runs. A suspended or partitioned process
@@ -22,15 +19,13 @@ final class Leases {
   /** Sessions last longer: they only delay gc, and must survive database outages. */
   static final String SESSION_IS_DEAD = "until < now() - interval '60 seconds'";
 
-  private static final long RENEW_NANOS = TimeUnit.SECONDS.toNanos(8);
-
   private final Database database;
   private final Set<Long> sessions = ConcurrentHashMap.newKeySet();
 
   /** Locks by name, with the token of this holder. */
   private final Map<String, Long> locks = new ConcurrentHashMap<>();
 
-  private boolean renewing;
+  private final Renewal renewal = new Renewal();
 
   Leases(Database database) {
     this.database = database;
@@ -54,55 +49,21 @@ final class Leases {
     locks.remove(name);
   }
 
-  private synchronized void renew() {
-    if (!renewing) {
-      renewing = true;
-      Thread.ofPlatform().daemon().name("renew-leases").start(this::renewUntilDone);
-    }
-  }
-
-  private void renewUntilDone() {
-    while (true) {
-      LockSupport.parkNanos(RENEW_NANOS);
-      synchronized (this) {
-        if (sessions.isEmpty() && locks.isEmpty()) {
-          renewing = false;
-          return;
-        }
-      }
-      renewOnce();
-    }
-  }
-
-  /** Where that fails, the next write reports it. */
-  private void renewOnce() {
-    try {
-      database.call(this::renewAll);
-    } catch (IOException e) {
-      return;
-    }
+  /** If a renewal fails, the next write reports it. */
+  private void renew() {
+    renewal.start(
+        "renew-leases",
+        () -> sessions.isEmpty() && locks.isEmpty(),
+        () -> database.call(this::renewAll));
   }
 
   private boolean renewAll(Connection connection) throws SQLException {
-    try (PreparedStatement session =
-            connection.prepareStatement(
-                "update intarsia_session set until = now() + " + VALID + " where id = ?");
-        PreparedStatement lock =
-            connection.prepareStatement(
-                "update intarsia_lock set until = now() + "
-                    + VALID
-                    + " where name = ? and token = ?")) {
-      for (long id : sessions) {
-        session.setLong(1, id);
-        session.addBatch();
-      }
-      session.executeBatch();
-      for (Map.Entry<String, Long> held : locks.entrySet()) {
-        lock.setString(1, held.getKey());
-        lock.setLong(2, held.getValue());
-        lock.addBatch();
-      }
-      lock.executeBatch();
+    String extend = " set until = now() + " + VALID;
+    long[] ids = sessions.stream().mapToLong(Long::longValue).toArray();
+    Statements.update(connection, "update intarsia_session" + extend + " where id = any(?)", ids);
+    for (Map.Entry<String, Long> held : locks.entrySet()) {
+      String update = "update intarsia_lock" + extend + " where name = ? and token = ?";
+      Statements.update(connection, update, held.getKey(), held.getValue());
     }
     return true;
   }

@@ -41,6 +41,17 @@ public record NodeRows(Database database) {
     public boolean servesNodes() {
       return kind.equals(NODE) && address.contains(":");
     }
+
+    /** Reads the first columns of a result, which are in the order of the components. */
+    public static Row read(ResultSet row) throws SQLException {
+      return new Row(
+          row.getLong(1),
+          row.getString(2),
+          row.getString(3),
+          row.getString(4),
+          row.getString(5),
+          row.getLong(6));
+    }
   }
 
   /** Makes or renews a row, whatever state it names, and forgets what went long ago. */
@@ -98,30 +109,18 @@ public record NodeRows(Database database) {
   }
 
   private List<Seen> read() throws IOException {
-    try {
-      return select();
-    } catch (NoSuchFileException e) {
-      return List.of();
-    }
-  }
-
-  private List<Seen> select() throws IOException {
-    return database.query(
+    String select =
         "select id, kind, address, case when until < now() then 'gone' when unreachable"
             + " then 'unreachable' else 'active' end, version, cache_bytes, greatest(0,"
             + " extract(epoch from now() - until + "
             + Leases.VALID
-            + "))::bigint from intarsia_node order by kind, address, id",
-        row ->
-            new Seen(
-                new Row(
-                    row.getLong(1),
-                    row.getString(2),
-                    row.getString(3),
-                    row.getString(4),
-                    row.getString(5),
-                    row.getLong(6)),
-                Duration.ofSeconds(row.getLong(7))));
+            + "))::bigint from intarsia_node order by kind, address, id";
+    try {
+      return database.query(
+          select, row -> new Seen(Row.read(row), Duration.ofSeconds(row.getLong(7))));
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
   }
 
   /** The settings that all nodes share; the secret proves read access to the database. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The small values of a store as rows. Thread-safe. */
 public final class Values {
   private static final SecureRandom RANDOM = new SecureRandom();
+  private static final Statements.RowReader<Long> NUMBER = row -> row.getLong(1);
 
   /** Records are read sequentially, so this many are prefetched. */
   private static final int AHEAD = 500;
@@ -68,9 +69,7 @@ public final class Values {
 
   /** The stamp of a value, or null if there is none. */
   public @Nullable Long stamp(String key) throws IOException {
-    return only(
-        database.query(
-            "select stamp from intarsia_value where key = ?", row -> row.getLong(1), key));
+    return database.first("select stamp from intarsia_value where key = ?", NUMBER, key);
   }
 
   /** Implements {@link BlobStore#replace}, checking the writer's leases in the same transaction. */
@@ -92,12 +91,8 @@ public final class Values {
   }
 
   private static @Nullable Long lockedStamp(Connection connection, String key) throws SQLException {
-    return only(
-        Statements.query(
-            connection,
-            "select stamp from intarsia_value where key = ? for update",
-            row -> row.getLong(1),
-            key));
+    String select = "select stamp from intarsia_value where key = ? for update";
+    return Statements.query(connection, select, NUMBER, key).stream().findFirst().orElse(null);
   }
 
   /** False if another process made the value at the same time. */
@@ -131,12 +126,6 @@ public final class Values {
 
   /** Length of a value; null if there is none. */
   public @Nullable Long size(String key) throws IOException {
-    return only(
-        database.query(
-            "select length(bytes) from intarsia_value where key = ?", row -> row.getLong(1), key));
-  }
-
-  private static @Nullable Long only(List<Long> found) {
-    return found.isEmpty() ? null : found.getFirst();
+    return database.first("select length(bytes) from intarsia_value where key = ?", NUMBER, key);
   }
 }

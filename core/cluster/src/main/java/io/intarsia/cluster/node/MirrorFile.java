@@ -6,6 +6,7 @@ import io.intarsia.cluster.database.Changes.Mark;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.database.NodeRows.Agreement;
 import io.intarsia.cluster.database.NodeRows.Filters;
+import io.intarsia.cluster.database.Task;
 import io.intarsia.sqlite.DamagedException;
 import io.intarsia.sqlite.Sql;
 import java.io.Closeable;
@@ -109,31 +110,11 @@ final class MirrorFile implements Closeable {
   }
 
   List<NodeRows.Row> nodes() throws IOException {
-    return reading.query(
-        "SELECT * FROM node",
-        rows -> {
-          List<NodeRows.Row> found = new ArrayList<>();
-          while (rows.next()) {
-            found.add(
-                new NodeRows.Row(
-                    rows.getLong(1),
-                    rows.getString(2),
-                    rows.getString(3),
-                    rows.getString(4),
-                    rows.getString(5),
-                    rows.getLong(6)));
-          }
-          return found;
-        });
-  }
-
-  @FunctionalInterface
-  interface Work {
-    void run() throws IOException;
+    return reading.list("SELECT * FROM node", NodeRows.Row::read);
   }
 
   /** Runs the work in one transaction. */
-  void change(Work work) throws IOException {
+  void change(Task work) throws IOException {
     writing.change(() -> {
       work.run();
       return null;
@@ -216,15 +197,9 @@ final class MirrorFile implements Closeable {
   }
 
   List<String> keys(String prefix) throws IOException {
-    return reading.query(
+    return reading.list(
         "SELECT key FROM value" + BEGIN + " UNION ALL SELECT key FROM blob" + BEGIN + " ORDER BY 1",
-        rows -> {
-          List<String> keys = new ArrayList<>();
-          while (rows.next()) {
-            keys.add(rows.getString(1));
-          }
-          return keys;
-        },
+        rows -> rows.getString(1),
         prefix);
   }
 

@@ -5,6 +5,7 @@ import io.intarsia.cluster.ClusterSettings;
 import io.intarsia.cluster.database.Changes;
 import io.intarsia.cluster.database.NodeRows;
 import io.intarsia.cluster.database.NodeRows.Filters;
+import io.intarsia.cluster.database.Task;
 import io.intarsia.cluster.peer.FilterShape;
 import io.intarsia.cluster.peer.ObjectRange;
 import io.intarsia.cluster.peer.Peers;
@@ -83,7 +84,9 @@ public final class Node implements AutoCloseable {
     this.fetch = new PeerFetch(peers, parts.bucket(), () -> rounds.soon("filters"));
     this.filters = new FilterExchange(peers, fetch, own, setting);
     this.ranges = new Ranges(parts.cache(), own, fetch);
-    this.location = new NodeLocation(cluster, known, reach, ranges, () -> rounds.soon("list"));
+    NodeCoordination coordination = new NodeCoordination(cluster.coordination(), reach);
+    this.location =
+        new NodeLocation(cluster, coordination, known, reach, ranges, () -> rounds.soon("list"));
     this.index = new IndexFetch(location.blobs(), known, settings.cacheBytes() / 2);
   }
 
@@ -133,13 +136,10 @@ public final class Node implements AutoCloseable {
     PeerClient asking = new PeerClient(NodeId.name(id), known.agreement().secret());
     client = asking;
     health = new Health(id, asking, peers, fetch, rows);
-    reach.read(
-        () -> {
-          beat();
-          rows.reached(id, true); // regardless of its earlier state
-          return true;
-        },
-        () -> false);
+    reach.ifUp(() -> {
+      beat();
+      rows.reached(id, true); // regardless of its earlier state
+    });
     meet();
     askFilters();
     rounds.begin("heartbeat", HEARTBEAT, this::beat);
@@ -296,34 +296,12 @@ public final class Node implements AutoCloseable {
       serving.close();
     }
     if (!address.isEmpty()) {
-      leave();
+      Task.attempt(() -> reach.ifUp(() -> rows.remove(id))); // otherwise the row expires
     }
     cluster.close();
-    release(known);
+    Task.attempt(known::close);
     if (claim != null) {
-      release(claim);
-    }
-  }
-
-  private static void release(Closeable held) {
-    try {
-      held.close();
-    } catch (IOException e) {
-      return; // it ends with the process
-    }
-  }
-
-  /** If the database is down, the row expires instead. */
-  private void leave() {
-    try {
-      reach.read(
-          () -> {
-            rows.remove(id);
-            return true;
-          },
-          () -> false);
-    } catch (IOException e) {
-      return;
+      Task.attempt(claim::close);
     }
   }
 }

@@ -33,12 +33,7 @@ final class NodeCoordination implements Coordination {
   @Override
   public Session begin() throws IOException {
     NodeSession session = new NodeSession(reach, sessions);
-    reach.read(
-        () -> {
-          session.begin(database);
-          return true;
-        },
-        () -> false);
+    reach.ifUp(() -> session.begin(database));
     return session;
   }
 

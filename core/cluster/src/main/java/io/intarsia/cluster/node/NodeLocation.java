@@ -11,30 +11,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** The store of a cluster as a node sees it: what it has read stays readable. */
-final class NodeLocation implements StoreLocation {
-  private final ClusterLocation cluster;
-  private final DatabaseMirror known;
-  private final Reachability reach;
-  private final RangeCache.Source ranges;
-  private final Runnable news;
-  private final NodeCoordination coordination;
-
-  /** Runs {@code news} when the mirror turns out to be stale. */
-  NodeLocation(
-      ClusterLocation cluster,
-      DatabaseMirror known,
-      Reachability reach,
-      RangeCache.Source ranges,
-      Runnable news) {
-    this.cluster = cluster;
-    this.known = known;
-    this.reach = reach;
-    this.ranges = ranges;
-    this.news = news;
-    this.coordination = new NodeCoordination(cluster.coordination(), reach);
-  }
-
+/**
+ * The store of a cluster as a node sees it: what it has read stays readable.
+ *
+ * @param news runs when the mirror turns out to be stale
+ */
+record NodeLocation(
+    ClusterLocation cluster,
+    NodeCoordination coordination,
+    DatabaseMirror known,
+    Reachability reach,
+    RangeCache.Source ranges,
+    Runnable news)
+    implements StoreLocation {
   @Override
   public void prepare() throws IOException {
     cluster.prepare();
@@ -43,12 +32,7 @@ final class NodeLocation implements StoreLocation {
   /** Does not block: it is called for each opened disk, even while the database is down. */
   @Override
   public void upgrade() throws IOException {
-    reach.read(
-        () -> {
-          cluster.upgrade();
-          return true;
-        },
-        () -> false);
+    reach.ifUp(cluster::upgrade);
   }
 
   @Override
@@ -74,11 +58,6 @@ final class NodeLocation implements StoreLocation {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public NodeCoordination coordination() {
-    return coordination;
   }
 
   @Override

@@ -79,12 +79,7 @@ final class NodeSession implements Session {
       now = row;
     }
     if (now != null) {
-      reach.read(
-          () -> {
-            now.saw(epoch);
-            return true;
-          },
-          () -> false);
+      reach.ifUp(() -> now.saw(epoch));
     }
   }
 
@@ -98,12 +93,7 @@ final class NodeSession implements Session {
       row = null;
     }
     if (now != null) {
-      reach.read(
-          () -> {
-            now.close();
-            return true;
-          },
-          () -> false); // the row expires
+      reach.ifUp(now::close); // otherwise the row expires
     }
   }
 }

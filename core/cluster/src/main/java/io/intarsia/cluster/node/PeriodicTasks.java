@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.cluster.database.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,16 +18,11 @@ final class PeriodicTasks implements AutoCloseable {
   private final List<Thread> threads = new ArrayList<>();
 
   @FunctionalInterface
-  interface Work {
-    void run() throws IOException;
-  }
-
-  @FunctionalInterface
   interface Each<T> {
     void run(T one) throws IOException;
   }
 
-  synchronized void begin(String name, Duration pause, Work work) {
+  synchronized void begin(String name, Duration pause, Task work) {
     Semaphore wish = wishes.computeIfAbsent(name, _ -> new Semaphore(0));
     threads.add(
         Thread.ofVirtual()
@@ -46,7 +42,7 @@ final class PeriodicTasks implements AutoCloseable {
   }
 
   /** Runs work whose failure is harmless. */
-  static void attempt(Work work) {
+  static void attempt(Task work) {
     try {
       work.run();
     } catch (IOException | RuntimeException e) {

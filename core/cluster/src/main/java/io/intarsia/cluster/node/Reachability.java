@@ -1,5 +1,6 @@
 package io.intarsia.cluster.node;
 
+import io.intarsia.cluster.database.Task;
 import io.intarsia.store.error.ClusterException;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,6 +51,16 @@ final class Reachability {
   /** Reads from the database, falling back to the mirror after a short timeout. */
   <T> T read(Ask<T> database, Ask<T> known) throws IOException {
     return read(timeout, database, known);
+  }
+
+  /** Runs a task, but gives up like {@link #read} if the database is down. */
+  void ifUp(Task task) throws IOException {
+    read(
+        () -> {
+          task.run();
+          return true;
+        },
+        () -> false);
   }
 
   /** Like {@link #read}, for startup, when no client is waiting yet. */

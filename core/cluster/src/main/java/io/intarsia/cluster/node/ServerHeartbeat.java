@@ -34,7 +34,7 @@ public final class ServerHeartbeat implements AutoCloseable {
         UUID.nameUUIDFromBytes(("server " + address).getBytes(StandardCharsets.UTF_8))
             .getMostSignificantBits();
     this.row = new NodeRows.Row(id, NodeRows.Row.SERVER, address, NodeRows.Row.ACTIVE, "", 0);
-    rounds.begin("heartbeat", HEARTBEAT, this::beat);
+    rounds.begin("heartbeat", HEARTBEAT, () -> rows.renew(row));
     rounds.soon("heartbeat");
   }
 
@@ -48,20 +48,10 @@ public final class ServerHeartbeat implements AutoCloseable {
         : Node.text(listen.getHostString(), listen.getPort());
   }
 
-  private void beat() throws IOException {
-    rows.renew(row);
-  }
-
   @Override
   public void close() {
     rounds.close();
-    PeriodicTasks.attempt(() ->
-        reach.read(
-            () -> {
-              rows.remove(row.id());
-              return true;
-            },
-            () -> false)); // the row expires
+    PeriodicTasks.attempt(() -> reach.ifUp(() -> rows.remove(row.id()))); // or the row expires
     cluster.close();
   }
 }

@@ -77,15 +77,8 @@ public final class Bucket implements AutoCloseable {
   /** Whether the service takes objects only with their MD5. */
   private volatile boolean wantsDigests;
 
-  private Bucket(Supplier<S3Client> connecting, String name, String prefix, Outages outages) {
-    this.connecting = connecting;
-    this.name = name;
-    this.prefix = prefix;
-    this.outages = outages;
-  }
-
   /** Connects lazily, never with AWS's default credentials. See {@code ClusterSettings}. */
-  public static Bucket of(
+  public Bucket(
       @Nullable URI endpoint,
       boolean pathStyle,
       String region,
@@ -95,19 +88,15 @@ public final class Bucket implements AutoCloseable {
       String secretKey,
       @Nullable String sessionToken,
       Outages outages) {
-    return new Bucket(
+    Supplier<AwsCredentials> keys =
         () ->
-            connect(
-                endpoint,
-                pathStyle,
-                region,
-                sessionToken == null
-                    ? AwsBasicCredentials.create(accessKey, secretKey)
-                    : AwsSessionCredentials.create(accessKey, secretKey, sessionToken),
-                outages.timeout()),
-        name,
-        prefix,
-        outages);
+            sessionToken == null
+                ? AwsBasicCredentials.create(accessKey, secretKey)
+                : AwsSessionCredentials.create(accessKey, secretKey, sessionToken);
+    this.connecting = () -> connect(endpoint, pathStyle, region, keys.get(), outages.timeout());
+    this.name = name;
+    this.prefix = prefix;
+    this.outages = outages;
   }
 
   private static S3Client connect(
@@ -285,16 +274,12 @@ public final class Bucket implements AutoCloseable {
     }
   }
 
-  private interface Call<T> {
-    T run();
-  }
-
-  private <T> T call(String what, Call<T> call) throws IOException {
+  private <T> T call(String what, Supplier<T> call) throws IOException {
     return call(what, Duration.ZERO, call);
   }
 
   /** The call may take as long as {@code work} even without an outage. */
-  private <T> T call(String what, Duration work, Call<T> call) throws IOException {
+  private <T> T call(String what, Duration work, Supplier<T> call) throws IOException {
     try {
       client(); // a failure to load the client is not an outage
     } catch (UncheckedIOException e) {
@@ -303,7 +288,7 @@ public final class Bucket implements AutoCloseable {
     try (Outages.Waiting waiting = outages.begin("the bucket", work)) {
       while (true) {
         try {
-          T result = call.run();
+          T result = call.get();
           waiting.answered();
           return result;
         } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.intarsia.cluster.object;
 
+import io.intarsia.cluster.cache.RangeCache.Source;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
@@ -27,11 +28,6 @@ public final class ReadAhead {
   private final Source source;
   private final List<Window> windows = new ArrayList<>();
   private final Deque<Run> runs = new ArrayDeque<>();
-
-  @FunctionalInterface
-  public interface Source {
-    byte[] read(String object, long position, int length) throws IOException;
-  }
 
   public ReadAhead(Source source) {
     this.source = source;

@@ -20,16 +20,6 @@ public final class RangeFilter {
     }
   }
 
-  /** False only if the range was never added. */
-  public boolean mayHave(ObjectRange range) {
-    for (int position : shape.positions(range)) {
-      if ((words.get(position / Long.SIZE) & 1L << position) == 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   /** For {@link PeerFilters#put}. */
   public byte[] toBytes() {
     ByteBuffer bytes =

@@ -66,6 +66,8 @@ class PeerFiltersTest {
     ObjectRange range = new ObjectRange("packs/0a/0a12.pack.77", 4096, 851_230);
     RangeFilter filter = new RangeFilter(SHAPE);
     filter.add(ObjectRange.named(range.name()));
-    assertThat(filter.mayHave(range)).isTrue();
+    PeerFilters filters = new PeerFilters(SHAPE);
+    filters.put("peer", filter.toBytes());
+    assertThat(filters.holders(range)).containsExactly("peer");
   }
 }

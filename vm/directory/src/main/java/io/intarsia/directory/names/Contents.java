@@ -2,7 +2,6 @@ package io.intarsia.directory.names;
 
 import io.intarsia.sqlite.Sql;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -124,22 +123,16 @@ public final class Contents {
 
   private List<StoredContent> contents(String which, @Nullable Object... parameters)
       throws IOException {
-    return sql.query(
+    return sql.list(
         "SELECT id, written, version, manifest, size, data_bytes FROM content " + which,
-        rows -> {
-          List<StoredContent> found = new ArrayList<>();
-          while (rows.next()) {
-            found.add(
-                new StoredContent(
-                    rows.getLong(1),
-                    rows.getLong(2),
-                    rows.getInt(3),
-                    rows.getString(4),
-                    rows.getLong(5),
-                    rows.getLong(6)));
-          }
-          return found;
-        },
+        row ->
+            new StoredContent(
+                row.getLong(1),
+                row.getLong(2),
+                row.getInt(3),
+                row.getString(4),
+                row.getLong(5),
+                row.getLong(6)),
         parameters);
   }
 
@@ -171,15 +164,6 @@ public final class Contents {
   }
 
   private List<Node> nodes(String which, @Nullable Object... parameters) throws IOException {
-    return sql.query(
-        "SELECT * FROM node WHERE " + which,
-        rows -> {
-          List<Node> found = new ArrayList<>();
-          while (rows.next()) {
-            found.add(NodeRow.read(rows, 1));
-          }
-          return found;
-        },
-        parameters);
+    return sql.list("SELECT * FROM node WHERE " + which, row -> NodeRow.read(row, 1), parameters);
   }
 }

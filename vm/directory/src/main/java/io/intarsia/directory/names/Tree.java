@@ -4,7 +4,6 @@ import io.intarsia.fuse.node.Refusal;
 import io.intarsia.sqlite.Sql;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -69,17 +68,11 @@ public final class Tree {
 
   /** Some entries behind a position, in ascending order; none at the end. */
   public List<Entry> list(long directory, long after) throws IOException {
-    return sql.query(
+    return sql.list(
         "SELECT entry.id, entry.name, node.* FROM entry JOIN node ON node.id = entry.node"
             + " WHERE directory = ? AND entry.id > ? ORDER BY entry.id LIMIT "
             + LISTING_BATCH_SIZE,
-        rows -> {
-          List<Entry> entries = new ArrayList<>();
-          while (rows.next()) {
-            entries.add(new Entry(rows.getLong(1), rows.getBytes(2), NodeRow.read(rows, 3)));
-          }
-          return entries;
-        },
+        row -> new Entry(row.getLong(1), row.getBytes(2), NodeRow.read(row, 3)),
         directory,
         after);
   }

@@ -1,0 +1,33 @@
+package io.intarsia.cluster.database;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Renews leases periodically, in a thread that ends when there are none. Thread-safe. */
+final class Renewal {
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+  private boolean isRunning;
+
+  /** Starts the thread unless it runs. Call this after adding a lease. */
+  synchronized void start(String name, BooleanSupplier isIdle, Task renew) {
+    if (!isRunning) {
+      isRunning = true;
+      Thread.ofPlatform().daemon().name(name).start(() -> run(isIdle, renew));
+    }
+  }
+
+  private void run(BooleanSupplier isIdle, Task renew) {
+    while (true) {
+      LockSupport.parkNanos(PAUSE_NANOS);
+      synchronized (this) {
+        if (isIdle.getAsBoolean()) {
+          isRunning = false;
+          return;
+        }
+      }
+      Task.attempt(renew);
+    }
+  }
+}
