@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.bytes.MessageDigests;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.formats.image.Attachment;
+import io.intarsia.formats.image.archive.TarFile;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
@@ -21,7 +23,10 @@ import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -41,7 +46,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -229,7 +236,7 @@ class PublishTest {
     run("remove web@2");
     run("undelete web@2");
     assertThat(readable("web")).containsExactly(3, 5);
-    assertThat(failure("unpublish web@5")).contains("the published default");
+    assertThat(failure("unpublish web@5")).contains("version 5 is the default", "intarsia default");
     run("unpublish web@3");
     run("publish web@1");
     assertThat(readable("web")).containsExactly(1, 5);
@@ -237,6 +244,96 @@ class PublishTest {
     run("unpublish web");
     assertThat(readable("web")).isEmpty();
     assertThat(failure("unpublish web")).contains("no such publication");
+  }
+
+  @Test
+  void aRemovalPublishesNothing() throws Exception {
+    checkIn("web");
+    checkIn("web");
+    run("publish web");
+    run("remove web@2");
+    assertThat(readable("web")).isEmpty();
+    checkIn("web --keep-default"); // pins version 1, which is already the default
+    assertThat(readable("web")).isEmpty();
+    run("default web 3");
+    checkIn("web");
+    run("remove web@3");
+    assertThat(readable("web")).isEmpty();
+    checkIn("web");
+    assertThat(readable("web")).containsExactly(5);
+    run("remove web@5");
+    run("undelete web@5");
+    assertThat(readable("web")).isEmpty();
+  }
+
+  private static byte[] gzip(byte[] plain) throws IOException {
+    var packed = new ByteArrayOutputStream();
+    try (var out = new GZIPOutputStream(packed)) {
+      out.write(plain);
+    }
+    return packed.toByteArray();
+  }
+
+  @Test
+  void anOriginalIsAnnouncedAndNamedAfterItsBytes() throws Exception {
+    byte[] disk = disk(1 << 16);
+    TarFile archive = new TarFile();
+    archive.add("disk.raw", 0644, 0, new MemorySource("disk", disk));
+    ByteSource whole = archive.finish();
+    byte[] tar = whole.read(0, (int) whole.size());
+    var originals =
+        Map.of(
+            "tar",
+            tar,
+            "tar.gz",
+            gzip(tar),
+            "raw.gz",
+            gzip(disk),
+            "box",
+            gzip(TestBox.around(disk)));
+    for (var each : originals.entrySet()) {
+      String name = each.getKey();
+      run("checkin --keep-file " + Files.write(home.resolve("disk"), each.getValue()) + " " + name);
+      Run made = Run.at(home, "publish", name);
+      String path = "/files/%1$s/1/%1$s-1.original.%1$s".formatted(name);
+      assertThat(made.text()).contains(path + "\n");
+      assertThat(made.err()).contains("may hold more than the disk");
+      assertThat(get(path).body()).isEqualTo(each.getValue());
+    }
+  }
+
+  @Test
+  void theDefaultChecksumsUseTheDefaultNames() throws Exception {
+    byte[] disk = checkIn("web --keep-file");
+    run("publish web");
+    assertThat(new String(get("/files/web/default/SHA256SUMS").body(), UTF_8))
+        .contains(sha256(disk) + "  web-default.raw\n", "web-default.original.raw\n")
+        .doesNotContain("web-1");
+  }
+
+  @Test
+  void aLinkIsRevokedByItsSecretOrUrl() throws Exception {
+    checkIn("web");
+    String kept = link("web");
+    for (String form : List.of("%s", "https://images.test/files/%s/1/web-1.qcow2")) {
+      String link = link("web");
+      run("unpublish web --link " + form.formatted(link));
+      assertThat(readable(link)).isEmpty();
+    }
+    assertThat(readable(kept)).containsExactly(1);
+  }
+
+  @Test
+  void publishFailsIfTheImageIsRenamedMeanwhile() throws Exception {
+    checkIn("web");
+    var renamed = new AtomicBoolean();
+    InvocationHandler rename = (_, _, _) -> renamed.getAndSet(true) ? null : run("rename web old");
+    Class<?>[] type = {Progress.class};
+    var progress = (Progress) Proxy.newProxyInstance(getClass().getClassLoader(), type, rename);
+    var request = new PublishService.Request(new ImageReference("web", null), false, 0, false);
+    assertThatThrownBy(() -> PublishService.of(library).publish(request, progress))
+        .hasMessageContaining("just renamed");
+    assertThat(Run.json(home, "publish")).isEmpty();
   }
 
   /** Nobody looks between the changes, so they must be found in the records. */

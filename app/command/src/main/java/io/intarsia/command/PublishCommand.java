@@ -69,13 +69,17 @@ final class PublishCommand extends LibraryCommand {
     var address = program.server();
     String own = address != null && address.isHttp() ? address.toString() : "http://127.0.0.1:8470";
     String server = url.orElse(own).replaceFirst("/+$", "");
+    String hint = url.isAbsent() ? "# Use --url to change the server's address.\n" : "";
+    if (made.original() != null) {
+      program.note("the original file is published too, and may hold more than the disk");
+    }
     printResult(
         json ->
             json(json, made.publication())
                 .put("url", PublishReport.url(server, made))
                 .put("sha256", made.sha256())
                 .endObject(),
-        text -> text.line(PublishReport.lines(server, made)));
+        text -> text.line(hint + PublishReport.lines(server, made)));
   }
 
   private static JsonOutput json(JsonOutput json, Publication each) {

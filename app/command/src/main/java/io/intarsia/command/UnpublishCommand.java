@@ -4,13 +4,15 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
 import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 
 final class UnpublishCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
       parameter("NAME[@V]", Converters::image, "The image, or one of its versions.");
-  private final Argument<String> link = option("--link", "ID", "Revoke only this secret link.");
+  private final Argument<String> link =
+      option("--link", "ID", StoredPublications::linkId, "Revoke only this link (ID or URL).");
 
   UnpublishCommand(Intarsia program) {
     super(program, "unpublish", "Stop publishing an image, and revoke its secret links.");

@@ -13,7 +13,8 @@ public final class PublishReport {
       # Proxmox VE
       pvesh create /nodes/localhost/storage/local/download-url --content import --url %1$s \
       --filename %2$s --checksum-algorithm sha256 --checksum %3$s
-      # OpenTofu, in a libvirt_volume
+      # OpenTofu, in a libvirt_volume (before provider 0.9: source = "URL")
+      target = { format = { type = "qcow2" } }
       create = { content = { url = "%1$s" } }
       # Packer, with disk_image = true
       iso_url      = "%1$s"
@@ -39,7 +40,9 @@ public final class PublishReport {
     String host = server.replaceFirst(".*://([^/]*).*", "$1");
     String tag = host + "/" + RepositoryName.of(made.name()) + ":" + made.version();
     String lines = LINES + (made.isBox() ? VAGRANT : "");
+    String original = url.replaceFirst("\\.qcow2$", "") + made.original();
+    String kept = made.original() == null ? "" : "\n# The original file\ncurl -fLO " + original;
     String file = url.replaceFirst(".*/", "");
-    return lines.formatted(url, file, made.sha256(), tag, server, made.name());
+    return lines.formatted(url, file, made.sha256(), tag, server, made.name()) + kept;
   }
 }

@@ -90,6 +90,9 @@ public final class Operations {
           }
         }
       }
+      if (!BY_NAME.containsKey(parts[0])) {
+        throw new IllegalStateException(word + " matches no method of " + service);
+      }
     }
   }
 

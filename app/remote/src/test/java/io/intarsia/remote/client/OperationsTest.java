@@ -1,5 +1,6 @@
 package io.intarsia.remote.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Library;
@@ -12,6 +13,7 @@ import io.intarsia.live.LiveService;
 import io.intarsia.remote.account.AccountService;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -107,6 +110,16 @@ class OperationsTest {
       }
     }
     assertThat(forgotten).as("add them to Operations, or here").isEmpty();
+  }
+
+  @Test
+  void releasedOperationsKeepTheirNamesAndMethods() throws IOException {
+    try (var in = OperationsTest.class.getResourceAsStream("released-operations-f07e40c0.txt")) {
+      String released = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
+      assertThat(Operations.all())
+          .map(each -> each.name() + " " + signature(each.method()))
+          .containsAll(released.lines().toList());
+    }
   }
 
   private static String signature(Method method) {

@@ -1,7 +1,9 @@
 package io.intarsia.server.publish;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.publish.OriginalFile;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.stable.StableFiles;
 import io.intarsia.library.stable.StableFiles.Kind;
@@ -16,6 +18,9 @@ import java.util.TreeMap;
 final class FileSite implements Site {
   private record File(Kind kind, int disk) {}
 
+  /** By version ID. Finding one can start a decompressor, which is too costly for each range. */
+  private final RecentlyUsed<String, String> suffixes = new RecentlyUsed<>(1 << 16, String::length);
+
   @Override
   public void answer(Download download) throws IOException {
     List<String> path = download.path();
@@ -28,19 +33,25 @@ final class FileSite implements Site {
     var numbers = image.versions().stream().filter(each -> each.toString().equals(wanted));
     int number = numbers.findAny().orElseThrow(Download::missing);
     var version = download.library().show(new ImageReference(image.name(), number));
-    String stem = image.name() + "-" + number;
+    String stem = image.name() + "-" + path.get(1);
     Map<String, File> files = files(stem, version);
-    String name = isDefault ? path.get(2).replace(image.name() + "-default", stem) : path.get(2);
+    String name = path.get(2);
     String id = version.summary().id();
     StableFiles stable = StableFiles.of(download.library());
+    var kept = version.file();
+    if (kept != null && !files.containsKey(name)) {
+      String suffix = suffixes.get(id, () -> OriginalFile.suffix(stable, id, kept.format()));
+      files.put(stem + suffix, new File(Kind.ORIGINAL, 0));
+    }
     File file = files.get(name);
     if (file == null && !name.equals("SHA256SUMS")) {
       throw Download.missing();
-    } else if (isDefault) {
-      download.response().setStatus(302); // relative, which is right behind any proxy
-      download.response().getHeaders().put("Location", "../" + number + "/" + name);
     } else if (file == null) {
       download.send(checksums(stable, id, files), "text/plain");
+    } else if (isDefault) {
+      String numbered = image.name() + "-" + number + name.substring(stem.length());
+      download.response().setStatus(302); // relative, which is right behind any proxy
+      download.response().getHeaders().put("Location", "../" + number + "/" + numbered);
     } else {
       try (ByteSource bytes = stable.open(id, file.kind, file.disk)) {
         download.send(
@@ -55,10 +66,6 @@ final class FileSite implements Site {
       String name = disk == 0 ? stem : stem + "-d" + disk;
       files.put(name + ".qcow2", new File(Kind.QCOW2, disk));
       files.put(name + ".raw", new File(Kind.RAW, disk));
-    }
-    if (version.file() != null) {
-      String extension = version.file().format().replaceAll("\\W", "");
-      files.put(stem + ".original." + extension, new File(Kind.ORIGINAL, 0));
     }
     return files;
   }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A publication, as of one record. Replaying the later records brings it up to date. */
 final class Entry {
   static final long NONE = 0;
+  static final int LINK_ID_LENGTH = 8;
   long image;
   long record;
   long version; // NONE: follows the default version
@@ -105,13 +106,14 @@ final class Entry {
       if (version == NONE || each.version != NONE || link != null) {
         all.remove(each);
       } else if (each.defaultVersion() == version) {
-        throw new LibraryException("it is the published default: change that, or omit the version");
+        throw new LibraryException(
+            "version " + version + " is the default: first choose another with 'intarsia default'");
       }
     }
   }
 
   @Nullable String link() {
-    return hash.isEmpty() ? null : hash.substring(0, 8);
+    return hash.isEmpty() ? null : hash.substring(0, LINK_ID_LENGTH);
   }
 
   PublishService.Publication describe(String name) {

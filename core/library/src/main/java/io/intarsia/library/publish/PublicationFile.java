@@ -1,5 +1,7 @@
 package io.intarsia.library.publish;
 
+import io.intarsia.catalog.CatalogChange.DefaultSet;
+import io.intarsia.catalog.CatalogChange.VersionAdded;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.record.VersionRecordCodec;
 import io.intarsia.library.service.EntryList;
@@ -47,17 +49,22 @@ record PublicationFile(Workspace workspace) {
   }
 
   /** Brings the entries up to date, and returns whether that is worth saving. */
-  private boolean replay(List<Entry> all) throws IOException {
+  boolean replay(List<Entry> all) throws IOException {
     long last = workspace.catalog().lastRecord();
     long first = all.stream().mapToLong(each -> each.record).min().orElse(last);
     boolean changed = last - first > MAX_UNSAVED_RECORDS;
     for (long number = first + 1; number <= last; number++) {
       var change = VersionRecordCodec.decode(workspace.readRecord(number)).change();
+      // A version that becomes the default through a removal or an undelete stays private.
+      boolean choosesDefault = change instanceof VersionAdded || change instanceof DefaultSet;
       for (Entry entry : all) {
+        long previous = entry.defaultVersion();
         if (entry.apply(number, change)) {
           changed = true;
           long next = entry.defaultVersion();
-          if (next != Entry.NONE && (entry.backups || !isBackup(entry.image, next))) {
+          if (choosesDefault
+              && next != previous
+              && (entry.backups || !isBackup(entry.image, next))) {
             entry.readable.add(next);
           }
         }

@@ -29,9 +29,14 @@ public interface PublishService {
   /** {@code seconds} is the lifetime, or 0 for unlimited; {@code backups} allows VM backups. */
   record Request(ImageReference image, boolean secret, long seconds, boolean backups) {}
 
-  /** {@code name} is the image's name or the secret; {@code sha256} is that of the qcow2 file. */
+  /** {@code name} may be the secret; {@code original} is the suffix of a kept file's name. */
   record Published(
-      Publication publication, String name, int version, String sha256, boolean isBox) {}
+      Publication publication,
+      String name,
+      int version,
+      String sha256,
+      boolean isBox,
+      @Nullable String original) {}
 
   /** The publications of all images that the user may read. */
   List<Publication> list() throws IOException;

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record StoredPublications(Workspaces workspaces, StableFiles files)
     implements PublishService {
   private static final String DISABLED = "publishing-disabled";
+  private static final String SECRET = "link-[0-9a-f]{40}";
 
   @Override
   public List<Publication> list() throws IOException {
@@ -86,12 +87,20 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       entry.hash = hash(name);
       String id = found.manifest().toHex();
       boolean isBox = files.box(id) != null;
-      files.digestAll(id, new ShowVersion(workspace).show(found).disks().size(), progress);
+      var details = new ShowVersion(workspace).show(found);
+      var kept = details.file();
+      String original = kept == null ? null : OriginalFile.suffix(files, id, kept.format());
+      files.digestAll(id, details.disks().size(), progress);
       String sha256 = files.digest(id, Kind.QCOW2, 0, progress).sha256();
       long now = Instant.now().getEpochSecond();
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
+      file.replay(new ArrayList<>(List.of(entry))); // computing the digests can take minutes
+      if (!entry.readable.contains((long) found.number())) {
+        throw new LibraryException("not published: it was just renamed, removed or given away");
+      }
       file.change(entry::addTo);
-      return new Published(entry.describe(image.name()), name, found.number(), sha256, isBox);
+      return new Published(
+          entry.describe(image.name()), name, found.number(), sha256, isBox, original);
     });
   }
 
@@ -125,9 +134,15 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
     return "link-" + HexFormat.of().formatHex(random);
   }
 
+  /** The ID of the secret link in a text such as a URL, or else the text itself. */
+  public static String linkId(String text) {
+    String hash = hash(text.replaceFirst("(?s).*(" + SECRET + ").*", "$1"));
+    return hash.isEmpty() ? text : hash.substring(0, Entry.LINK_ID_LENGTH);
+  }
+
   /** Empty unless the name is a secret. */
   private static String hash(String name) {
     byte[] hash = MessageDigests.sha256().digest(name.getBytes(StandardCharsets.UTF_8));
-    return name.matches("link-[0-9a-f]{40}") ? HexFormat.of().formatHex(hash) : "";
+    return name.matches(SECRET) ? HexFormat.of().formatHex(hash) : "";
   }
 }
