@@ -1,7 +1,6 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.image.ova.ApplianceImage;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -44,8 +43,8 @@ public interface DiskImage extends AutoCloseable {
   /** Visits where the first disk is stored in the image's own file, if the format tells. */
   default void visitRuns(FileRuns runs) throws IOException {}
 
-  /** The uncompressed tar of a box that must be kept whole, if a recipe can reproduce it. */
-  default @Nullable ApplianceImage wholeBox() {
+  /** The image of the uncompressed tar, if this is a box that a recipe must and can reproduce. */
+  default @Nullable DiskImage wholeBox() {
     return null;
   }
 

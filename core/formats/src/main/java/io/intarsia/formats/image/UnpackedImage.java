@@ -1,7 +1,6 @@
 package io.intarsia.formats.image;
 
 import io.intarsia.bytes.ByteSource;
-import io.intarsia.formats.image.ova.ApplianceImage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +47,7 @@ record UnpackedImage(DiskImage image, ByteSource packed, List<String> around) im
   }
 
   @Override
-  public @Nullable ApplianceImage wholeBox() {
+  public @Nullable DiskImage wholeBox() {
     return image.wholeBox();
   }
 

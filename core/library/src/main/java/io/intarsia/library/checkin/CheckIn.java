@@ -62,8 +62,7 @@ public record CheckIn(
       requireStorable(image);
       try {
         ChangedBase base = backing == null ? null : backing.base(image);
-        ApplianceImage box = request.keepFile() || dropsData ? null : image.wholeBox();
-        if (box != null) {
+        if (!request.keepFile() && !dropsData && image.wholeBox() instanceof ApplianceImage box) {
           workspace.store().leaveOut(_ -> false); // a remote check-in also verifies the recipe here
           return store(request.withFileKept(), box, box.file(), base, source::requireUnchanged);
         }
