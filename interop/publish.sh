@@ -27,7 +27,7 @@ for n in 1 2; do
   tar -czf $n.box -C box$n metadata.json Vagrantfile box.img
 done
 "$program" init >/dev/null
-for image in public private; do
+for image in public team-public private; do
   "$program" -q checkin 1.box $image
   [ $image = private ] || "$program" publish $image >/dev/null
   "$program" -q checkin 2.box $image
@@ -150,8 +150,13 @@ END
 
 fetch_vagrant() {
   export VAGRANT_CHECKPOINT_DISABLE=1 VAGRANT_SERVER_URL=$server/vagrant ${token:+VAGRANT_CLOUD_TOKEN=$token}
-  limited vagrant box add --box-version 1 "team/$name"
-  limited vagrant box update --box "team/$name"
+  local box=$name source=$VAGRANT_SERVER_URL/$name
+  if [ "$access" = anonymous ]; then
+    box=team/public source=team/public
+    export VAGRANT_CLOUD_TOKEN=issued-elsewhere
+  fi
+  limited vagrant box add --box-version 1 "$source"
+  limited vagrant box update --box "$box"
   for n in 1 2; do
     same $n .vagrant.d/boxes/*/$n*/libvirt/box.img
     cmp "$work/box$n/Vagrantfile" .vagrant.d/boxes/*/$n*/libvirt/Vagrantfile

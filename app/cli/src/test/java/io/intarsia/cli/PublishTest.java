@@ -84,6 +84,16 @@ class PublishTest {
     library.close();
   }
 
+  @Test
+  void checkInRefusesAnInvalidBoxVersionAndReportsARepeatedOne() throws IOException {
+    Path box = Files.write(home.resolve("box"), TestBox.around(disk(1 << 16)));
+    String checkIn = "checkin " + box + " web --message box_version=";
+    assertThat(failure(checkIn + "v3.0")).contains("invalid box_version");
+    assertThat(failure(checkIn + "3.0_rc1")).contains("invalid box_version");
+    assertThat(run(checkIn + "3.0").err()).doesNotContain("box_version");
+    assertThat(run(checkIn + "3.0").err()).contains("Vagrant sees this as 3.0.0.2");
+  }
+
   private Run run(String words) {
     return Run.good(home, words.split(" "));
   }
@@ -145,8 +155,7 @@ class PublishTest {
         assertNotInRegistry(name, route);
       }
       for (String route :
-          List.of(
-              "/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw", "/vagrant/team/%s/%d.box")) {
+          List.of("/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw", "/vagrant/%s/%d.box")) {
         var missing = get(route.formatted("missing", version));
         var answer = get(route.formatted(name, version));
         assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
@@ -156,7 +165,7 @@ class PublishTest {
     if (found.isEmpty()) {
       assertNotInRegistry(name, "tags/list");
       assertNotInRegistry(name, "manifests/latest");
-      assertThat(get("/vagrant/team/" + name).body()).isEqualTo(get("/vagrant/a/missing").body());
+      assertThat(get("/vagrant/" + name).body()).isEqualTo(get("/vagrant/a/missing").body());
     }
     return found;
   }

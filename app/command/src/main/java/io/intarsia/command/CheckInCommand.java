@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.LayerReport;
 import io.intarsia.command.terminal.Argument;
@@ -145,6 +146,9 @@ public class CheckInCommand extends LibraryCommand {
         keepFile.get() && (freeSpace.get() == FreeSpaceOption.drop || !drop.get().isEmpty()),
         "--keep-file cannot be used with --free-space drop or --drop, because it preserves"
             + " every byte");
+    refuseIf(
+        BoxVersions.isInvalid(message.orElse("")),
+        "invalid box_version: expected a version that starts with a digit, such as 2.1.0");
   }
 
   @Override
@@ -191,7 +195,8 @@ public class CheckInCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     ReadLayers chain = new ReadLayers(library, request(), program.progress());
-    CheckInResult result = layers.get() ? chain.read() : checkIn(library, request());
+    CheckInResult stored = layers.get() ? chain.read() : checkIn(library, request());
+    CheckInResult result = BoxVersions.noteRepeat(library, stored, message.orElse(""));
     result.notes().forEach(program::note);
     List<ImageReference> made = new ArrayList<>();
     made.add(new ImageReference(result.image(), result.version()));

@@ -249,8 +249,8 @@ class AddressRightsTest {
         List.of("tags/list", "manifests/{version}", "manifests/{manifest}", "blobs/{layer}")) {
       addresses.add("GET /v2/{image}/" + route);
     }
-    addresses.add("GET /vagrant/team/{image}");
-    addresses.add("GET /vagrant/team/{image}/{version}.box");
+    addresses.add("GET /vagrant/{image}");
+    addresses.add("GET /vagrant/{image}/{version}.box");
     addAll(addresses, "/api/", all("io.intarsia.server.api.Routes"));
     addAll(addresses, "/", all("io.intarsia.server.Pages"));
     Method glance =

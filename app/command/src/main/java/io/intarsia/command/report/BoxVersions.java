@@ -1,6 +1,7 @@
-package io.intarsia.server.publish;
+package io.intarsia.command.report;
 
 import io.intarsia.library.Library;
+import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
 import java.util.HashMap;
@@ -12,15 +13,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The versions that Vagrant sees, as specified in docs/internals/formats/stable.md. */
-final class BoxVersions {
+public final class BoxVersions {
   /** The only part of a message that is ever shown. */
   private static final Pattern STATED =
-      Pattern.compile("\\bbox_version=(\\d+([.-]\\p{Alnum}+){0,9})");
+      Pattern.compile("\\bbox_version=(\\d++([.-]\\p{Alnum}++){0,9})(?![.-]?[\\w+])");
 
   private BoxVersions() {}
 
+  /** Whether a message has {@code box_version=} with a value that Vagrant cannot compare. */
+  public static boolean isInvalid(String message) {
+    return message.contains("box_version=") && !STATED.matcher(message).find();
+  }
+
+  /** Adds a warning to a new version if the box version in its message was already taken. */
+  public static CheckInResult noteRepeat(Library library, CheckInResult made, String message)
+      throws IOException {
+    Matcher stated = STATED.matcher(message);
+    String label = stated.find() ? of(library, made.image()).get(made.version()) : null;
+    return label == null || label.equals(stated.group(1))
+        ? made
+        : made.withNote(stated.group() + " was used before, so Vagrant sees this as " + label);
+  }
+
   /** Labels by version number. Removed versions count too, so that no label changes or returns. */
-  static Map<Integer, String> of(Library library, String image) throws IOException {
+  public static Map<Integer, String> of(Library library, String image) throws IOException {
     Map<Integer, VersionSummary> history = new TreeMap<>();
     library.versions(image).forEach(version -> history.put(version.version(), version));
     library.removed(image).forEach(version -> history.put(version.version(), version));

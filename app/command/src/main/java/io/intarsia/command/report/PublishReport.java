@@ -23,8 +23,7 @@ public final class PublishReport {
       containerDisk: {image: "%4$s"}
       podman pull %4$s\
       """;
-  private static final String VAGRANT =
-      "\n# Vagrant\nVAGRANT_SERVER_URL=%5$s/vagrant vagrant box add intarsia/%6$s";
+  private static final String VAGRANT = "\n# Vagrant\nvagrant box add %5$s/vagrant/%6$s";
 
   private PublishReport() {}
 

@@ -4,6 +4,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.account.TryLaterException;
 import io.intarsia.remote.protocol.Failure;
+import io.intarsia.remote.user.Accounts;
 import io.intarsia.server.http.Admission;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.PathPattern;
@@ -63,7 +64,7 @@ public final class PublishHandler extends Handler.Abstract {
   private void answer(Site site, Request request, Response response) throws IOException {
     List<String> path = PathPattern.parts(request);
     path.removeFirst();
-    Principal user = isWithoutLogin(request) ? null : entrance.optionalUser(request);
+    Principal user = isWithoutLogin(site, request) ? null : entrance.optionalUser(request);
     if (!RequestMethod.of(request).equals("GET")) {
       throw Download.missing();
     } else if (user == null && !anonymous.tryAcquire()) {
@@ -79,9 +80,15 @@ public final class PublishHandler extends Handler.Abstract {
     }
   }
 
-  /** Such registry clients send the anonymous token, or an empty name and password. */
-  private static boolean isWithoutLogin(Request request) {
-    String login = request.getHeaders().get("Authorization");
-    return "Bearer anonymous".equals(login) || "Basic Og==".equals(login);
+  /**
+   * Registry clients send the anonymous token, or an empty name and password. Vagrant sends its
+   * token even if another service issued it.
+   */
+  private static boolean isWithoutLogin(Site site, Request request) {
+    String login = String.valueOf(request.getHeaders().get("Authorization"));
+    boolean isForeign = login.startsWith("Bearer ") && !login.contains(Accounts.TOKEN_PREFIX);
+    return login.equals("Bearer anonymous")
+        || login.equals("Basic Og==")
+        || (isForeign && site instanceof VagrantSite);
   }
 }

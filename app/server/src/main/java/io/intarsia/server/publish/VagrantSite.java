@@ -1,6 +1,7 @@
 package io.intarsia.server.publish;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.formats.image.ova.VagrantBox;
 import io.intarsia.library.history.VersionSummary;
@@ -11,30 +12,39 @@ import io.intarsia.library.stable.StableFiles.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a catalog at {@code /vagrant/ORG/NAME}, and its boxes below it as {@code V.box}. */
+/**
+ * Serves the catalog of image {@code NAME} at {@code /vagrant/NAME}, that of {@code ORG-NAME} also
+ * at {@code /vagrant/ORG/NAME}, and the boxes below a catalog as {@code V.box}.
+ */
 final class VagrantSite implements Site {
+  /** A secret must stay in one piece, or the log would not hide it. */
+  private static final Pattern PATH =
+      Pattern.compile("(?!link/\\p{XDigit}{40})([\\w.-]+(?:/[\\w.-]+)??)(?:/(\\d+\\.box))?");
+
   /** The checksum is optional, so a listing never waits for one. */
   private record Entry(
       String id, String version, VagrantBox box, String url, @Nullable Digest checksum) {}
 
   @Override
   public void answer(Download download) throws IOException {
-    List<String> path = download.path();
-    if (path.size() < 2 || !String.join("/", path).matches("[\\w.-]+/[\\w.-]+(/\\d+\\.box)?")) {
+    Matcher path = PATH.matcher(String.join("/", download.path()));
+    if (!path.matches()) {
       throw Download.missing();
     }
-    String name = path.get(0) + "/" + path.get(1);
+    String name = path.group(1);
+    String file = path.group(2);
     ReadableImage image = download.find(name.replace('/', '-'));
-    image = image != null ? image : download.find(path.get(1));
     List<Entry> entries = image == null ? List.of() : entries(download, image, name);
     if (entries.isEmpty()) {
       throw Download.missing();
-    } else if (path.size() == 2) {
+    } else if (file == null) {
       download.send(catalog(name, entries), JsonBody.TYPE);
     } else {
-      sendBox(download, entries, path.get(2));
+      sendBox(download, entries, file);
     }
   }
 

@@ -78,7 +78,13 @@ class VagrantCatalogTest {
     assertThat(provider.get("checksum").asString()).isEqualTo(HexFormat.of().formatHex(sha256));
     assertMissing("team/base/2.box");
 
-    assertThat(catalog("other/base").findValuesAsString("version")).containsExactly("1");
+    assertThat(catalog("base").findValuesAsString("version")).containsExactly("1");
+    assertThat(get("base/1.box").statusCode()).isEqualTo(200);
+    assertMissing("other/base");
+
+    assertThat(statusWith("issued-elsewhere", "team/base/1.box")).isEqualTo(200);
+    assertThat(statusWith("issued-elsewhere", "team/base/2.box")).isEqualTo(404);
+    assertThat(statusWith("intarsia_revoked", "team/base/1.box")).isEqualTo(401);
   }
 
   @Test
@@ -91,13 +97,13 @@ class VagrantCatalogTest {
     for (int version = 1; version <= 5; version++) {
       publish("base@" + version);
     }
-    assertThat(catalog("a/base").findValuesAsString("version"))
+    assertThat(catalog("base").findValuesAsString("version"))
         .containsExactly("2.1", "2.1.0.2", "2.01.0.3", "3.0.0", "2.1.0.5");
 
     library.remove(ImageReference.parse("base@1"), false);
     checkIn("base", "box_version=2.1", "Vagrantfile");
     publish("base@6");
-    assertThat(catalog("a/base").findValuesAsString("version"))
+    assertThat(catalog("base").findValuesAsString("version"))
         .containsExactly("2.1.0.2", "2.01.0.3", "3.0.0", "2.1.0.5", "2.1.0.6");
   }
 
@@ -106,8 +112,7 @@ class VagrantCatalogTest {
     checkIn("private", "", "Vagrantfile");
     checkIn("vm", "", "domain.xml");
     publish("vm");
-    for (String path :
-        List.of("a/private", "a/private/1.box", "a/vm", "a/vm/1.box", "a", "a%22/vm", "")) {
+    for (String path : List.of("private", "private/1.box", "vm", "vm/1.box", "a", "a%22/vm", "")) {
       assertMissing(path);
     }
   }
@@ -147,6 +152,12 @@ class VagrantCatalogTest {
   private HttpResponse<byte[]> get(String path) throws Exception {
     var request = HttpRequest.newBuilder(URI.create(url(path))).build();
     return client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+  }
+
+  private int statusWith(String token, String path) throws Exception {
+    var request = HttpRequest.newBuilder(URI.create(url(path)));
+    request.header("Authorization", "Bearer " + token);
+    return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
   }
 
   private JsonNode catalog(String name) throws Exception {
