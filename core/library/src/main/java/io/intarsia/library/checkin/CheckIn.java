@@ -12,7 +12,6 @@ import io.intarsia.formats.image.NeededAllowedBackingFiles;
 import io.intarsia.formats.image.Unpacking;
 import io.intarsia.formats.image.ova.ApplianceImage;
 import io.intarsia.formats.image.ova.VagrantBox;
-import io.intarsia.library.checkin.ImageCheckIn.Still;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.error.DamagedVersionException;
 import io.intarsia.library.error.LibraryException;
@@ -112,12 +111,16 @@ public record CheckIn(
   }
 
   private CheckInResult store(
-      CheckInRequest how, DiskImage image, ByteSource file, @Nullable ChangedBase base, Still still)
+      CheckInRequest how,
+      DiskImage image,
+      ByteSource file,
+      @Nullable ChangedBase base,
+      GivenImage.Check unchanged)
       throws IOException {
     return Quarantine.storing(
         workspace,
         damage ->
-            new ImageCheckIn(workspace, how, image, file, base, still, damage, progress).run());
+            new ImageCheckIn(workspace, how, image, file, base, unchanged, damage, progress).run());
   }
 
   /** Like {@link #run()}, for the disks of a VM; the request names no file. */
@@ -172,7 +175,7 @@ public record CheckIn(
 
   private SourceFile source() throws IOException {
     if (given != null && given.file() != null) {
-      return SourceFile.given(given.file(), given.unchanged());
+      return new SourceFile(given.file(), given.unchanged());
     }
     Path file = request.file();
     return file == null

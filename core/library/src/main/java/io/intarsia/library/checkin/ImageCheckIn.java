@@ -17,7 +17,6 @@ import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.checkin.plan.PlanOptions;
 import io.intarsia.library.checkin.plan.Renewed;
 import io.intarsia.library.damage.Quarantine;
-import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.file.KeepFile;
 import io.intarsia.library.manifest.FileRecipe;
 import io.intarsia.library.manifest.ImageManifest;
@@ -45,19 +44,15 @@ import org.jspecify.annotations.Nullable;
 final class ImageCheckIn {
   private static final int MIN_READERS = 8;
 
-  /** Checked before any data read from the image is trusted. */
-  @FunctionalInterface
-  interface Still {
-    /** Throws {@link LibraryException} if the image has changed since it was opened. */
-    void requireUnchanged() throws IOException;
-  }
-
   private final Workspace workspace;
   private final CheckInRequest request;
   private final DiskImage image;
   private final ByteSource file;
   private final @Nullable ChangedBase base;
-  private final Still source;
+
+  /** Run before any data read from the image is trusted. */
+  private final GivenImage.Check unchanged;
+
   private final Progress progress;
   private final Quarantine quarantine;
   private final long startNanos = System.nanoTime();
@@ -80,7 +75,7 @@ final class ImageCheckIn {
       DiskImage image,
       ByteSource file,
       @Nullable ChangedBase base,
-      Still source,
+      GivenImage.Check unchanged,
       Quarantine quarantine,
       Progress progress) {
     this.quarantine = quarantine;
@@ -89,7 +84,7 @@ final class ImageCheckIn {
     this.image = image;
     this.file = file;
     this.base = base;
-    this.source = source;
+    this.unchanged = unchanged;
     this.progress = progress;
   }
 
@@ -118,7 +113,7 @@ final class ImageCheckIn {
       String problem =
           "its files were not indexed because data is lost; run 'intarsia reindex' after a repair";
       Fingerprint manifest = damaged.patch(inserter, problem);
-      source.requireUnchanged();
+      unchanged.run();
       inserter.seal();
       InsertCounts counts = inserter.counts();
       Version parent = derivedFrom == null ? null : workspace.catalog().version(derivedFrom);
@@ -134,7 +129,7 @@ final class ImageCheckIn {
               counts.storedBytes());
       VersionCommit.Stored stored =
           new VersionCommit.Stored(
-              manifest, sizes, BlockCounts.NONE, List.of(), List.of(), 0, List.of());
+              manifest, sizes, BlockCounts.NONE, List.of(), List.of(), 0, List.of(), List.of());
       return version(derivedFrom).commit(inserter, stored, _ -> {});
     }
   }
@@ -170,12 +165,18 @@ final class ImageCheckIn {
   private @Nullable CheckInResult takeSame(Planning planning, @Nullable VersionId derivedFrom)
       throws IOException {
     SameVersion same =
-        new SameVersion.Search(workspace, image.disks(), unusualSectors(), planning, progress)
+        new SameVersion.Search(
+                workspace,
+                image.disks(),
+                unusualSectors(),
+                planning,
+                progress,
+                workspace.store().bulkReader())
             .find(request.name(), derivedFrom);
     if (same == null) {
       return null;
     }
-    source.requireUnchanged();
+    unchanged.run();
     VersionCommit.Stored stored = same.stored(workspace.catalog(), planning.dataBytes());
     boolean hasFile = ImageManifest.get(workspace.objects(), stored.manifest()).file() != null;
     try {
@@ -246,7 +247,7 @@ final class ImageCheckIn {
               chunkSize,
               readers == null ? threads : readers,
               reads);
-      source.requireUnchanged();
+      unchanged.run();
       inserter.seal();
       reads.end();
       VersionCommit.Stored stored =
@@ -279,7 +280,7 @@ final class ImageCheckIn {
     try {
       KeepFile keeping = new KeepFile(workspace, image, file, threads, progress);
       FileRecipe recipe = request.keepFile() ? keeping.run(stored.manifest()) : null;
-      source.requireUnchanged();
+      unchanged.run();
       try (Inserter inserter = workspace.store().inserter(threads)) {
         Fingerprint manifest =
             ImageManifest.get(workspace.objects(), stored.manifest())
@@ -353,7 +354,8 @@ final class ImageCheckIn {
         fileSystems(imported),
         Understood.of(imported.places()),
         plan.droppedBytes(),
-        plan.dropped());
+        plan.dropped(),
+        List.of());
   }
 
   /** The file systems to record in the catalog. Those inside files have no disk of their own. */

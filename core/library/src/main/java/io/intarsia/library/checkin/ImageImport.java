@@ -69,7 +69,7 @@ final class ImageImport {
         assembler.places(),
         assembler.newFileBytes(),
         assembler.newSkeletonBytes(),
-        new BlockCounts(assembler.matchedBlocks(), assembler.loadedFrames()),
+        new BlockCounts(assembler.matcher().matchedBlocks(), assembler.matcher().loadedFrames()),
         assembler.mappedBytes());
   }
 }

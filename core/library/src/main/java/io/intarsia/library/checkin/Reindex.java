@@ -27,7 +27,6 @@ import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -68,17 +67,13 @@ public final class Reindex {
   }
 
   private CheckInResult lookAgain() throws IOException {
-    StoredImage image = StoredImage.of(workspace.objects(), before());
+    StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
     ImagePlan plan =
         Planner.plan(storedDisks(), PlanOptions.exact()).withSectorBytes(sectorBytes());
     if (ReaderCheck.isUpToDate(image, plan.places())) {
-      return result(
-          Understood.of(plan.places()),
-          before(),
-          0,
-          0,
-          BlockCounts.NONE,
-          new InsertCounts(0, 0, 0, 0, 0));
+      ImageImport.Result same =
+          new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
+      return result(same, new InsertCounts(0, 0, 0, 0, 0));
     }
     return store(plan, AttachmentBytes.of(workspace, image));
   }
@@ -120,13 +115,9 @@ public final class Reindex {
     }
   }
 
-  private Fingerprint before() {
-    return Fingerprint.read(found.version().manifest(), 0);
-  }
-
   private List<ByteSource> storedDisks() throws IOException {
     List<ByteSource> disks = new ArrayList<>();
-    for (Fingerprint id : ImageManifest.get(workspace.objects(), before()).disks()) {
+    for (Fingerprint id : ImageManifest.get(workspace.objects(), found.manifest()).disks()) {
       StoredDisk disk = new StoredDisk(disks.size(), id, DiskManifest.get(workspace.objects(), id));
       disks.add(disk.open(found.name() + " " + disk.name(), workspace.store().reader()));
     }
@@ -135,21 +126,21 @@ public final class Reindex {
 
   private List<Integer> sectorBytes() throws IOException {
     List<Integer> sizes = new ArrayList<>();
-    for (Fingerprint disk : ImageManifest.get(workspace.objects(), before()).disks()) {
+    for (Fingerprint disk : ImageManifest.get(workspace.objects(), found.manifest()).disks()) {
       sizes.add(DiskManifest.get(workspace.objects(), disk).sectorBytes());
     }
     return sizes;
   }
 
   private List<Attachment> attachments() throws IOException {
-    return ImageManifest.get(workspace.objects(), before()).attachments() == null
+    return ImageManifest.get(workspace.objects(), found.manifest()).attachments() == null
         ? List.of()
-        : AttachmentBytes.of(workspace, StoredImage.of(workspace.objects(), before()));
+        : AttachmentBytes.of(workspace, StoredImage.of(workspace.objects(), found.manifest()));
   }
 
   /** The recipe of the image file, which depends only on the disk's content; null if it is lost. */
   private @Nullable Fingerprint keptFile() throws IOException {
-    Fingerprint file = ImageManifest.get(workspace.objects(), before()).file();
+    Fingerprint file = ImageManifest.get(workspace.objects(), found.manifest()).file();
     return file == null || workspace.store().reader().locate(file) == null ? null : file;
   }
 
@@ -161,17 +152,10 @@ public final class Reindex {
           importImage(plan, attachments, keptFile(), inserter, threads, reads);
       inserter.seal();
       reads.end();
-      InsertCounts counts = inserter.counts();
-      if (!Arrays.equals(imported.manifest().toBytes(), found.version().manifest())) {
+      if (!imported.manifest().equals(found.manifest())) {
         commit(inserter, imported);
       }
-      return result(
-          Understood.of(imported.places()),
-          imported.manifest(),
-          imported.newFileBytes(),
-          imported.newSkeletonBytes(),
-          imported.blocks(),
-          counts);
+      return result(imported, inserter.counts());
     } finally {
       threads.shutdownNow();
     }
@@ -237,30 +221,23 @@ public final class Reindex {
     }
   }
 
-  private CheckInResult result(
-      List<Understood> understood,
-      Fingerprint manifest,
-      long newFileBytes,
-      long newSkeletonBytes,
-      BlockCounts blocks,
-      InsertCounts counts) {
-    Version version = found.version();
-    VersionSizes sizes = version.sizes();
+  private CheckInResult result(ImageImport.Result imported, InsertCounts counts) {
+    VersionSizes sizes = found.version().sizes();
     return new CheckInResult(
         found.image().name(),
-        (int) version.id().number(),
-        manifest.toHex(),
+        found.number(),
+        imported.manifest().toHex(),
         sizes.virtualBytes(),
         sizes.dataBytes(),
-        newFileBytes,
-        newSkeletonBytes,
-        blocks,
+        imported.newFileBytes(),
+        imported.newSkeletonBytes(),
+        imported.blocks(),
         counts.newObjectBytes(),
         counts.storedBytes(),
         0,
         List.of(),
         (System.nanoTime() - startNanos) / 1e9,
-        understood,
+        Understood.of(imported.places()),
         List.of(),
         List.of());
   }

@@ -79,34 +79,23 @@ record SameVersion(Version version, StoredImage image) {
         fileSystems,
         Understood.of(image, fileSystems),
         0,
+        List.of(),
         List.of());
   }
 
-  /** Looks for such versions. Used by one thread. */
-  static final class Search {
-    private final Workspace workspace;
-    private final List<ByteSource> disks;
-    private final List<Integer> sectorBytes;
-    private final Planning planning;
-    private final Progress progress;
-    private final ChunkReader reader;
-
-    /** Takes the sector sizes to record; stops the planning once it is unlikely to be needed. */
-    Search(
-        Workspace workspace,
-        List<ByteSource> disks,
-        List<Integer> sectorBytes,
-        Planning planning,
-        Progress progress)
-        throws IOException {
-      this.workspace = workspace;
-      this.disks = disks;
-      this.sectorBytes = sectorBytes;
-      this.planning = planning;
-      this.progress = progress;
-      this.reader = workspace.store().bulkReader();
-    }
-
+  /**
+   * Looks for such versions, and stops the planning once it is unlikely to be needed. Used by one
+   * thread.
+   *
+   * @param sectorBytes the sector sizes to record
+   */
+  record Search(
+      Workspace workspace,
+      List<ByteSource> disks,
+      List<Integer> sectorBytes,
+      Planning planning,
+      Progress progress,
+      ChunkReader reader) {
     /**
      * Searches the likely candidates: the parent version and the newest versions with the same file
      * systems. The search ends at the first candidate that passes the spot checks but fails the

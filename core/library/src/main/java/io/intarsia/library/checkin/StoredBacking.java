@@ -40,7 +40,7 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
   static StoredBacking open(Workspace workspace, ImageReference reference, BackingFiles files)
       throws IOException {
     VersionFinder.Found version = VersionFinder.version(workspace, reference);
-    Fingerprint manifest = Fingerprint.read(version.version().manifest(), 0);
+    Fingerprint manifest = version.manifest();
     int disks = StoredImage.of(workspace.objects(), manifest).disks().size();
     if (disks != 1) {
       throw new LibraryException(
@@ -98,7 +98,7 @@ final class StoredBacking implements BackingFiles, AutoCloseable {
     }
     return new ChangedBase(
         workspace,
-        Fingerprint.read(version.version().manifest(), 0),
+        version.manifest(),
         ChangedBase.oneDisk(overlay, 0, ChangedRanges.of(own.list(), overlay.size())),
         version.version().id());
   }

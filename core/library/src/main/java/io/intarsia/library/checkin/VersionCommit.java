@@ -52,17 +52,6 @@ record VersionCommit(
       List<Dropped> dropped,
       List<String> notes) {
 
-    Stored(
-        Fingerprint manifest,
-        VersionSizes sizes,
-        BlockCounts blocks,
-        List<VersionFileSystem> fileSystems,
-        List<Understood> understood,
-        long droppedBytes,
-        List<Dropped> dropped) {
-      this(manifest, sizes, blocks, fileSystems, understood, droppedBytes, dropped, List.of());
-    }
-
     /** Returns a copy with another manifest for the same disks, and the data stored for it. */
     Stored with(Fingerprint other, InsertCounts more, List<String> moreNotes) {
       VersionSizes larger =

@@ -120,7 +120,13 @@ class SameVersionTest {
             DiskImages.open(FileSource.open(disk), null, AllowedBackingFiles.of(disk, List.of()));
         Planning planning = new Planning(image.disks(), PlanOptions.exact())) {
       SameVersion same =
-          new SameVersion.Search(workspace, image.disks(), List.of(0), planning, Progress.none())
+          new SameVersion.Search(
+                  workspace,
+                  image.disks(),
+                  List.of(0),
+                  planning,
+                  Progress.none(),
+                  workspace.store().bulkReader())
               .find("image", derivedFrom);
       return same == null ? null : same.version().id();
     }

@@ -16,23 +16,11 @@ import java.util.stream.Collectors;
  * The dirty bitmaps in a QEMU process, as they were when the backup started. Bitmaps added here
  * exist only in QEMU's memory. See docs/internals/formats/backup.md for why no write is missed.
  */
-final class DirtyBitmaps {
+record DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
   private static final long MIN_GRANULARITY_BYTES = 4096;
 
   /** Larger disks get a coarser granularity, which limits a bitmap to 32 MiB. */
   private static final long MAX_BITS = 1L << 28;
-
-  private final LockedVm vm;
-  private final Monitor monitor;
-  private final List<Json> devices;
-  private final List<Json> nodes;
-
-  private DirtyBitmaps(LockedVm vm, List<Json> devices, List<Json> nodes) {
-    this.vm = vm;
-    this.monitor = vm.monitor();
-    this.devices = devices;
-    this.nodes = nodes;
-  }
 
   static DirtyBitmaps query(LockedVm vm) throws IOException {
     Batch batch = new Batch(vm.virsh());
@@ -96,7 +84,7 @@ final class DirtyBitmaps {
     }
     actions.removeAll(keep);
     disks.forEach(disk -> actions.add(addition(nodeName(disk), name, disk, false)));
-    monitor.transaction(actions);
+    vm.monitor().transaction(actions);
   }
 
   /**
@@ -111,6 +99,7 @@ final class DirtyBitmaps {
                 "block-dirty-bitmap-merge",
                 "'node':'%s','target':'%s','bitmaps':[{'node':'%s','name':'%s'}]"
                     .formatted(scratchNode, copy, nodeName(disk), bitmap)));
+    Monitor monitor = vm.monitor();
     Batch batch = new Batch(vm.virsh());
     Batch.Reply<Json> copied = monitor.add(batch, "transaction", Monitor.actions(copying));
     // Without the copy, QEMU refuses the export too.
@@ -126,7 +115,7 @@ final class DirtyBitmaps {
 
   void remove(Map<VmDisk, String> bitmaps) throws IOException {
     try {
-      monitor.transaction(removals(bitmaps));
+      vm.monitor().transaction(removals(bitmaps));
     } catch (LibvirtException e) {
       // They went with the VM or a disk, or the next backup removes them.
     }

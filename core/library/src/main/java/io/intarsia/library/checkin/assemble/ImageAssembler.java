@@ -15,6 +15,7 @@ import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.PlaceEntry;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
+import io.intarsia.store.match.BlockMatcher;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,19 +141,14 @@ public final class ImageAssembler {
     return places;
   }
 
-  /** Blocks of the skeleton that were found in chunks stored before. */
-  public long matchedBlocks() {
-    return map.blocks().matchedBlocks();
+  /** Has counted the blocks of the skeleton that were found in chunks stored before. */
+  public BlockMatcher matcher() {
+    return map.blocks().matcher();
   }
 
   /** Bytes of the disks that are not zeros; complete after {@link #finish}. */
   public long mappedBytes() {
     return map.mappedBytes();
-  }
-
-  /** Frames read to find them. */
-  public long loadedFrames() {
-    return map.blocks().loadedFrames();
   }
 
   /** Plain bytes of content chunks that were not stored before. */

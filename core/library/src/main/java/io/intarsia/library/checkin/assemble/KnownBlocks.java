@@ -151,13 +151,8 @@ final class KnownBlocks {
     map.chunk(fingerprint, 0, bytes);
   }
 
-  /** Blocks found so far. */
-  long matchedBlocks() {
-    return matcher.matchedBlocks();
-  }
-
-  /** Frames read so far to find them. */
-  long loadedFrames() {
-    return matcher.loadedFrames();
+  /** Has the counts of the search so far. */
+  BlockMatcher matcher() {
+    return matcher;
   }
 }

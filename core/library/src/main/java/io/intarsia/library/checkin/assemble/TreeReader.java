@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -82,18 +83,7 @@ final class TreeReader {
   private record Child(byte[] name, long number) {}
 
   /** A directory that is partly visited. */
-  private static final class OpenDirectory {
-    private final long number;
-    private final List<Child> children;
-    private final long nameBytes;
-    private int next;
-
-    OpenDirectory(long number, List<Child> children, long nameBytes) {
-      this.number = number;
-      this.children = children;
-      this.nameBytes = nameBytes;
-    }
-  }
+  private record OpenDirectory(long number, Iterator<Child> children, long nameBytes) {}
 
   private final FileSystem fs;
   private final @Nullable KeptFiles kept;
@@ -115,8 +105,8 @@ final class TreeReader {
     enter(found(new byte[0], root), visitor);
     while (!open.isEmpty()) {
       OpenDirectory top = open.element();
-      if (top.next < top.children.size()) {
-        child(top.number, top.children.get(top.next++), visitor);
+      if (top.children.hasNext()) {
+        child(top.number, top.children.next(), visitor);
       } else {
         nameBytes -= open.pop().nameBytes;
         visitor.step(null);
@@ -150,7 +140,7 @@ final class TreeReader {
   private void enter(Found directory, Visitor visitor) throws IOException {
     visitor.step(directory);
     long before = nameBytes;
-    List<Child> children = children(directory.inode);
+    Iterator<Child> children = children(directory.inode).iterator();
     open.push(new OpenDirectory(directory.inode.number(), children, nameBytes - before));
   }
 

@@ -86,10 +86,14 @@ public final class BaseDisk {
 
   /** Whether the blocks of an unchanged range can be reused. */
   public boolean hasBlocks(long from, long to) throws IOException {
-    Check check = new Check();
+    boolean[] allKnown = {true};
     try {
-      visitBlocks(from, to, check);
-      return check.allKnown;
+      visitBlocks(
+          from,
+          to,
+          (_, content, _, _) ->
+              allKnown[0] = allKnown[0] && known.isKnown(content.requireFingerprint()));
+      return allKnown[0];
     } catch (StoreException e) {
       return false;
     }
@@ -122,19 +126,6 @@ public final class BaseDisk {
       return chunks.find(content, from);
     } catch (StoreException e) {
       return Collections.singletonList(null);
-    }
-  }
-
-  private final class Check implements BlockMap.Visitor {
-    private boolean allKnown = true;
-
-    @Override
-    public void zeros(long diskOffset, long length) {}
-
-    @Override
-    public void place(long diskOffset, ContentId content, long from, long length)
-        throws IOException {
-      allKnown = allKnown && known.isKnown(content.requireFingerprint());
     }
   }
 }

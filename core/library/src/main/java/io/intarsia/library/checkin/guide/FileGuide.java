@@ -147,19 +147,10 @@ public final class FileGuide {
     if (aheadFrom < 0 || offset < aheadFrom || offset >= end) {
       ahead.clear();
       aheadFrom = offset;
-      list.visit(offset, offset + (long) CHUNKS_AHEAD * chunkSize, new Chunks());
+      long to = offset + (long) CHUNKS_AHEAD * chunkSize;
+      list.visit(offset, to, (at, _, chunk) -> ahead.put(at, chunk));
     }
     return ahead.get(offset);
-  }
-
-  private final class Chunks implements ContentList.Visitor {
-    @Override
-    public void chunk(long offset, int length, Fingerprint fingerprint) {
-      ahead.put(offset, fingerprint);
-    }
-
-    @Override
-    public void hole(long offset, long length) {}
   }
 
   /** The stored version's entries in the directory of the same path, or null. */

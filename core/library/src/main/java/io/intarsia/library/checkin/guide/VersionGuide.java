@@ -139,9 +139,6 @@ public final class VersionGuide implements Guide {
         chunks.add(new GuideChunk(offset + shift, length, fingerprint));
       }
     }
-
-    @Override
-    public void hole(long offset, long length) {}
   }
 
   /** Joins pieces that continue each other, since segments cut them. */

@@ -3,15 +3,26 @@ package io.intarsia.library.checkin.plan;
 import java.util.Arrays;
 
 /**
- * The disk ranges that contents claim, stored in columns at 28 bytes per claim. The claims of each
- * content are adjacent and sorted by file offset.
+ * The disk ranges that contents claim, stored in columns at 28 bytes per claim. Until they are
+ * settled, the claims of each content are adjacent and sorted by file offset.
  */
-final class Claims {
-  private long[] disk = new long[1024];
-  private long[] file = new long[1024];
-  private long[] length = new long[1024];
-  private int[] content = new int[1024];
+public sealed class Claims permits OwnedRanges {
+  private long[] disk;
+  private long[] file;
+  private long[] length;
+  private int[] content;
   private int size;
+
+  Claims() {
+    this(1024);
+  }
+
+  Claims(int capacity) {
+    disk = new long[capacity];
+    file = new long[capacity];
+    length = new long[capacity];
+    content = new int[capacity];
+  }
 
   void add(int contentIndex, long fileOffset, long diskOffset, long bytes) {
     if (size == disk.length) {
@@ -27,23 +38,30 @@ final class Claims {
     size++;
   }
 
-  int size() {
+  /** Makes the last claim longer. */
+  void extendLast(long bytes) {
+    length[size - 1] += bytes;
+  }
+
+  public int size() {
     return size;
   }
 
-  long disk(int i) {
+  /** First byte on the disk. */
+  public long disk(int i) {
     return disk[i];
   }
 
-  long file(int i) {
+  /** First byte in the content. */
+  public long file(int i) {
     return file[i];
   }
 
-  long length(int i) {
+  public long length(int i) {
     return length[i];
   }
 
-  int content(int i) {
+  public int content(int i) {
     return content[i];
   }
 

@@ -8,46 +8,29 @@ import io.intarsia.formats.partition.VolumeMap;
 import io.intarsia.library.record.Dropped;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Collects the ranges that may be stored as zeros: swap space, disposable files and free blocks.
  * Free blocks qualify only if the file system was read without problems and its allocation map is
  * consistent with the files found. Ranges shared with another place or file are kept.
+ *
+ * @param places receives the reason why any data cannot be dropped
+ * @param dropped receives what is dropped
  */
-final class Drops {
+record Drops(
+    ByteSource disk,
+    List<PlacePlan> places,
+    Contents contents,
+    OwnedRanges owned,
+    HiddenRanges hidden,
+    List<Dropped> dropped) {
   private static final String FREE_SPACE = "free space";
-
-  private final ByteSource disk;
-  private final List<PlacePlan> places;
-  private final Contents contents;
-  private final OwnedRanges owned;
-  private final HiddenRanges hidden;
-  private final List<Dropped> dropped = new ArrayList<>();
 
   /** Hides ranges, or throws with the reason why it cannot. */
   @FunctionalInterface
   private interface Hiding {
     void hide() throws IOException;
-  }
-
-  /** Records in {@code places} why any data cannot be dropped. */
-  Drops(
-      ByteSource disk,
-      List<PlacePlan> places,
-      Contents contents,
-      OwnedRanges owned,
-      HiddenRanges hidden) {
-    this.disk = disk;
-    this.places = places;
-    this.contents = contents;
-    this.owned = owned;
-    this.hidden = hidden;
-  }
-
-  List<Dropped> dropped() {
-    return dropped;
   }
 
   /** Drops what the file systems' allocation maps call free. */

@@ -32,13 +32,13 @@ final class HiddenRanges {
 
   /** Puts the ranges in order and joins those that touch. */
   void settle() {
-    if (!isInOrder()) {
-      sort();
-    }
+    // which start belongs to which end makes no difference to the union
+    Arrays.sort(start, 0, size);
+    Arrays.sort(end, 0, size);
     int kept = 0;
     for (int i = 0; i < size; i++) {
       if (kept > 0 && start[i] <= end[kept - 1]) {
-        end[kept - 1] = Math.max(end[kept - 1], end[i]);
+        end[kept - 1] = end[i];
       } else {
         start[kept] = start[i];
         end[kept] = end[i];
@@ -46,27 +46,6 @@ final class HiddenRanges {
       }
     }
     size = kept;
-  }
-
-  private boolean isInOrder() {
-    for (int i = 1; i < size; i++) {
-      if (start[i] < start[i - 1]) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private void sort() {
-    long[][] ranges = new long[size][];
-    for (int i = 0; i < size; i++) {
-      ranges[i] = new long[] {start[i], end[i]};
-    }
-    Arrays.sort(ranges, (a, b) -> Long.compare(a[0], b[0]));
-    for (int i = 0; i < size; i++) {
-      start[i] = ranges[i][0];
-      end[i] = ranges[i][1];
-    }
   }
 
   /** The index of the first settled range that ends after the offset, else {@link #size()}. */

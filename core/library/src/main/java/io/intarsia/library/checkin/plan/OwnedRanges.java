@@ -2,26 +2,17 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.RangeList;
-import java.util.Arrays;
 import java.util.BitSet;
 
 /**
  * The disk ranges that belong to contents: ascending, disjoint, and each with its offset in one
- * content. Everything else belongs to the skeleton. Stored in columns at 28 bytes per range.
+ * content. Everything else belongs to the skeleton.
  */
-public final class OwnedRanges {
-  private long[] disk;
-  private long[] file;
-  private long[] length;
-  private int[] content;
-  private int size;
+public final class OwnedRanges extends Claims {
   private final BitSet disputed = new BitSet();
 
   private OwnedRanges(int capacity) {
-    disk = new long[capacity];
-    file = new long[capacity];
-    length = new long[capacity];
-    content = new int[capacity];
+    super(capacity);
   }
 
   /** Settles overlapping claims: a byte belongs to the claim that begins first on the disk. */
@@ -38,7 +29,7 @@ public final class OwnedRanges {
       long claimEnd = claims.disk(claim) + claims.length(claim);
       if (start < claimEnd) {
         long skipped = start - claims.disk(claim);
-        owned.add(start, claims.file(claim) + skipped, claimEnd - start, claims.content(claim));
+        owned.append(start, claims.file(claim) + skipped, claimEnd - start, claims.content(claim));
         end = claimEnd;
         last = claims.content(claim);
       }
@@ -48,12 +39,12 @@ public final class OwnedRanges {
 
   /** The intersection of these ranges with others. */
   OwnedRanges within(RangeList ranges) {
-    OwnedRanges inside = new OwnedRanges(Math.max(16, size));
-    for (int i = 0; i < size; i++) {
-      long end = disk[i] + length[i];
-      for (long pos = ranges.next(disk[i], end); pos < end; ) {
+    OwnedRanges inside = new OwnedRanges(Math.max(16, size()));
+    for (int i = 0; i < size(); i++) {
+      long end = disk(i) + length(i);
+      for (long pos = ranges.next(disk(i), end); pos < end; ) {
         long stop = Math.min(end, ranges.nextOutside(pos));
-        inside.add(pos, file[i] + pos - disk[i], stop - pos, content[i]);
+        inside.append(pos, file(i) + pos - disk(i), stop - pos, content(i));
         pos = ranges.next(stop, end);
       }
     }
@@ -61,30 +52,16 @@ public final class OwnedRanges {
     return inside;
   }
 
-  private void add(long diskOffset, long fileOffset, long bytes, int contentIndex) {
-    int last = size - 1;
+  private void append(long diskOffset, long fileOffset, long bytes, int contentIndex) {
+    int last = size() - 1;
     if (last >= 0
-        && content[last] == contentIndex
-        && disk[last] + length[last] == diskOffset
-        && file[last] + length[last] == fileOffset) {
-      length[last] += bytes;
-      return;
+        && content(last) == contentIndex
+        && disk(last) + length(last) == diskOffset
+        && file(last) + length(last) == fileOffset) {
+      extendLast(bytes);
+    } else {
+      add(contentIndex, fileOffset, diskOffset, bytes);
     }
-    if (size == disk.length) {
-      disk = Arrays.copyOf(disk, size * 2);
-      file = Arrays.copyOf(file, size * 2);
-      length = Arrays.copyOf(length, size * 2);
-      content = Arrays.copyOf(content, size * 2);
-    }
-    disk[size] = diskOffset;
-    file[size] = fileOffset;
-    length[size] = bytes;
-    content[size] = contentIndex;
-    size++;
-  }
-
-  public int size() {
-    return size;
   }
 
   /** Whether another content claims some of the content's bytes, or it claims some twice. */
@@ -92,28 +69,10 @@ public final class OwnedRanges {
     return disputed.get(contentNumber);
   }
 
-  /** First byte on the disk. */
-  public long disk(int i) {
-    return disk[i];
-  }
-
-  /** First byte in the content. */
-  public long file(int i) {
-    return file[i];
-  }
-
-  public long length(int i) {
-    return length[i];
-  }
-
-  public int content(int i) {
-    return content[i];
-  }
-
   /**
    * Number of the first range that ends after the disk offset; {@link #size()} when there is none.
    */
   public int firstEndingAfter(long diskOffset) {
-    return BinarySearch.first(0, size, i -> disk[i] + length[i] > diskOffset);
+    return BinarySearch.first(0, size(), i -> disk(i) + length(i) > diskOffset);
   }
 }

@@ -227,7 +227,7 @@ public final class Planner {
   }
 
   private List<Dropped> drop(OwnedRanges owned) throws IOException {
-    Drops drops = new Drops(space, places, contents, owned, hidden);
+    Drops drops = new Drops(space, places, contents, owned, hidden, new ArrayList<>());
     for (int i = 0; i < places.size(); i++) {
       SwapSpace swap = reader.swapSpace(places.get(i).place());
       if (swap != null && options.dropJunk().contains(swap.kind())) {

@@ -65,7 +65,7 @@ public final class TestPlans {
     }
     OwnedRanges owned = OwnedRanges.settle(claims);
     if (drop) {
-      new Drops(disk, places, contents, owned, hidden).freeSpace();
+      new Drops(disk, places, contents, owned, hidden, new ArrayList<>()).freeSpace();
       hidden.settle();
     }
     PartitionTable table = new PartitionTable("gpt", partitions, List.of(), 512);
