@@ -1,21 +1,16 @@
 package io.intarsia.benchmarks;
 
-import io.intarsia.library.Libraries;
-import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
-import io.intarsia.library.checkin.CheckInRequest;
-import io.intarsia.library.checkin.FreeSpace;
-import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.scan.ScanOutcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes a store in which much needs attention. Each image has five versions on an old base, is the
@@ -32,30 +27,26 @@ public final class ManyImages {
     Path disk = Path.of(args[1]);
     List<String> findings =
         IntStream.range(0, FINDINGS).mapToObj(i -> "CVE-2026-" + i + " in openssl").toList();
-    try (Library library = Libraries.create(Path.of(args[0]), 64 << 10)) {
-      checkIn(library, disk, "base", null);
-      checkIn(library, disk, "base", null);
+    try (SeededStore store = new SeededStore(Path.of(args[0]))) {
+      Instant now = Instant.now();
+      store.setTime(now.minus(Duration.ofDays(VERSIONS)));
+      store.checkIn(disk, "base", null, null);
+      store.checkIn(disk, "base", null, null);
       List<ScanOutcome> scans = new ArrayList<>();
       for (int i = 0; i < Integer.parseInt(args[2]); i++) {
         String name = "image" + i;
+        String uuid = new UUID(0, i).toString();
         for (int version = 1; version <= VERSIONS; version++) {
-          checkIn(library, disk, name, version == 1 ? new ImageReference("base", 1) : null);
+          store.setTime(now.minus(Duration.ofDays(VERSIONS - version)));
+          store.backUp(disk, name, uuid, version == 1 ? new ImageReference("base", 1) : null);
+          store
+              .library()
+              .backups()
+              .report(new BackupAttempt(name, uuid, "host", name, version, null));
         }
-        library
-            .backups()
-            .report(
-                new BackupAttempt(name, new UUID(0, i).toString(), "host", name, VERSIONS, null));
         scans.add(ScanOutcome.of(new ImageReference(name, VERSIONS), true, findings));
       }
-      library.reportScan("", scans);
+      store.library().reportScan("", scans);
     }
-  }
-
-  private static void checkIn(
-      Library library, Path disk, String name, @Nullable ImageReference base) throws IOException {
-    library.checkIn(
-        new CheckInRequest(
-            disk, name, null, base, FreeSpace.KEEP, Set.of(), true, List.of(), null, false, false),
-        Progress.none());
   }
 }

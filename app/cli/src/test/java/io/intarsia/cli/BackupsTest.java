@@ -27,7 +27,7 @@ class BackupsTest {
           .backups()
           .report(
               new BackupAttempt(
-                  "my vm", uuid, "kvm1", "web", version, error, List.of("no TPM"), "frozen"));
+                  "my vm", uuid, "kvm1", "web", version, error, List.of("no TPM"), "frozen", 0, 0));
     }
   }
 

@@ -172,8 +172,9 @@ final class BackupCommand extends LibraryCommand {
       if (VmSettings.of(each, set.get()).isOn("skip", false)) {
         continue;
       }
-      BackupReport report =
-          recorded(library, hooks().around(each, () -> backUp(library, each, host)), host);
+      long start = System.nanoTime();
+      BackupReport made = hooks().around(each, () -> backUp(library, each, host));
+      BackupReport report = recorded(library, made, host, (System.nanoTime() - start) / 1_000_000);
       reports.add(report);
       if (!program.json()) {
         try (TextOutput text = text()) {
@@ -232,11 +233,12 @@ final class BackupCommand extends LibraryCommand {
     }
   }
 
-  private BackupReport recorded(Library library, BackupReport report, String host) {
+  private BackupReport recorded(Library library, BackupReport report, String host, long millis) {
     BackupResult result = report.result();
     if (result == null && report.error() == null && report.warnings().isEmpty()) {
       return report;
     }
+    List<BackupResult.Disk> disks = result == null ? List.of() : result.disks();
     try {
       library
           .backups()
@@ -249,7 +251,9 @@ final class BackupCommand extends LibraryCommand {
                   result == null ? null : result.version().version(),
                   report.error(),
                   report.warnings(),
-                  result == null ? null : result.consistency().key()));
+                  result == null ? null : result.consistency().key(),
+                  millis,
+                  disks.stream().mapToLong(BackupResult.Disk::readBytes).sum()));
       return report;
     } catch (IOException e) {
       return report.error() != null || result == null

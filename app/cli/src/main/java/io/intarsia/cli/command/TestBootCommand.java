@@ -9,11 +9,13 @@ import io.intarsia.command.terminal.Durations;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupCheck;
 import io.intarsia.library.backup.BackupCheck.Outcome;
+import io.intarsia.library.backup.BootOutput;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 final class TestBootCommand extends VmCommand {
   private final Argument<Path> output =
@@ -43,10 +45,12 @@ final class TestBootCommand extends VmCommand {
       result = new BootTest(library, vmOptions(), timeout(), program::note).run(image.get());
     } catch (IOException e) {
       // Otherwise this VM would stay first in the nightly rotation.
-      record(library, image.get(), Outcome.UNKNOWN, String.valueOf(e.getMessage()));
+      record(library, image.get(), Outcome.UNKNOWN, String.valueOf(e.getMessage()), null);
       throw e;
     }
-    record(library, result.image(), Outcome.valueOf(result.outcome().name()), result.reason());
+    byte[] screenshot = Objects.requireNonNullElse(result.screenshot(), new byte[0]);
+    BootOutput out = new BootOutput(result.consoleLog(), screenshot);
+    record(library, result.image(), Outcome.valueOf(result.outcome().name()), result.reason(), out);
     print(result, BootEvidence.save(program, result, output.orNull()));
     return switch (result.outcome()) {
       case PASSED -> ExitStatus.DONE;
@@ -55,10 +59,15 @@ final class TestBootCommand extends VmCommand {
     };
   }
 
-  private void record(Library library, ImageReference booted, Outcome outcome, String reason) {
+  private void record(
+      Library library,
+      ImageReference booted,
+      Outcome outcome,
+      String reason,
+      @Nullable BootOutput out) {
     Integer version = booted.version();
     if (version != null && !Thread.currentThread().isInterrupted()) {
-      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, reason)
+      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, reason, out)
           .recordIn(library.backups(), booted.name(), program.progress());
     }
   }

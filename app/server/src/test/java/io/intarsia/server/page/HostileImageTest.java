@@ -120,7 +120,16 @@ class HostileImageTest {
         .backups()
         .report(
             new BackupAttempt(
-                MARKUP, new UUID(0, 1) + "", MARKUP, "odd", null, MARKUP, List.of(MARKUP), MARKUP));
+                MARKUP,
+                new UUID(0, 1) + "",
+                MARKUP,
+                "odd",
+                null,
+                MARKUP,
+                List.of(MARKUP),
+                MARKUP,
+                1,
+                1));
     library.reportScan(
         "<script>",
         List.of(ScanOutcome.of(new ImageReference("odd", 1), true, List.of(MARKUP + "\u0007"))));

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version that was created, or null
  * @param consistency the state of the guest's file systems in that version, such as {@code frozen};
  *     null if unknown
+ * @param millis how long it took; 0 if neither that nor {@code readBytes} is known
  */
 public record BackupAttempt(
     String vm,
@@ -23,7 +24,9 @@ public record BackupAttempt(
     @Nullable Integer version,
     @Nullable String error,
     List<String> warnings,
-    @Nullable String consistency) {
+    @Nullable String consistency,
+    long millis,
+    long readBytes) {
 
   private static final int MAX_NAME_LENGTH = 255;
   private static final int MAX_ERROR_LENGTH = 1000;
@@ -47,6 +50,8 @@ public record BackupAttempt(
             .map(warning -> line(Passwords.hidden(warning), MAX_WARNING_LENGTH))
             .toList();
     consistency = consistency == null ? null : line(consistency, MAX_CONSISTENCY_LENGTH);
+    millis = Math.max(0, millis);
+    readBytes = Math.max(0, readBytes);
   }
 
   /** An attempt without warnings, of unknown consistency. */
@@ -57,7 +62,7 @@ public record BackupAttempt(
       String image,
       @Nullable Integer version,
       @Nullable String error) {
-    this(vm, uuid, host, image, version, error, List.of(), null);
+    this(vm, uuid, host, image, version, error, List.of(), null, 0, 0);
   }
 
   static String line(String text, int maxLength) {

@@ -5,14 +5,22 @@ import io.intarsia.library.progress.Progress;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of verifying, booting or copying a version. The enums are stored by ordinal.
  *
  * @param time when the check ran; for an off-site copy, when the backup was taken
  * @param detail the reason for the outcome, or the destination of a copy; may be empty
+ * @param output that of a boot test; null in lists
  */
-public record BackupCheck(Kind kind, int version, Instant time, Outcome outcome, String detail) {
+public record BackupCheck(
+    Kind kind,
+    int version,
+    Instant time,
+    Outcome outcome,
+    String detail,
+    @Nullable BootOutput output) {
   public enum Kind {
     VERIFIED,
     BOOTED,
@@ -28,6 +36,10 @@ public record BackupCheck(Kind kind, int version, Instant time, Outcome outcome,
   public BackupCheck {
     time = Instant.ofEpochSecond(Math.max(0, time.getEpochSecond()));
     detail = BackupAttempt.line(Passwords.hidden(detail), 500);
+  }
+
+  public BackupCheck(Kind kind, int version, Instant time, Outcome outcome, String detail) {
+    this(kind, version, time, outcome, detail, null);
   }
 
   /** The name of a kind or an outcome in output. */

@@ -7,6 +7,7 @@ import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Records checks in the backup list. Versions that the list does not name are ignored. */
 record BackupChecks(Workspace workspace) {
@@ -39,11 +40,13 @@ record BackupChecks(Workspace workspace) {
   }
 
   private List<BackupEntry> entries() throws IOException {
-    return workspace.isWritable() ? new BackupFiles(workspace).all() : List.of();
+    List<BackupEntry> all = workspace.isWritable() ? new BackupFiles(workspace).all() : List.of();
+    return all.stream().filter(entry -> entry.imageId() != 0).toList();
   }
 
   private void record(BackupEntry entry, BackupCheck check) throws IOException {
     BackupFiles files = new BackupFiles(workspace);
+    AtomicBoolean isRecorded = new AtomicBoolean();
     files.changeChecks(
         entry.uuid(),
         checks -> {
@@ -59,7 +62,11 @@ record BackupChecks(Workspace workspace) {
             }
           }
           checks.add(new StoredCheck(entry.uuid(), entry.imageId(), check));
+          isRecorded.set(true);
         });
+    if (check.output() != null && isRecorded.get()) {
+      files.setBootOutput(entry, List.of(new BootOutput.Stored(check.time(), check.output())));
+    }
   }
 
   private boolean isPresent(BackupEntry entry, int number) throws IOException {

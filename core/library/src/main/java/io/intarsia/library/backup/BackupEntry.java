@@ -35,6 +35,15 @@ record BackupEntry(
   /** A backup, and when it was reported. */
   record Made(VersionId version, Instant time) {}
 
+  /** Tells apart the entries of a UUID, which may have different readers. */
+  String key() {
+    return imageId == 0 ? keyWithoutImage() : uuid + "/" + imageId;
+  }
+
+  String keyWithoutImage() {
+    return uuid + "/" + reporter + "/" + image;
+  }
+
   void write(BodyWriter body) {
     List.of(uuid, vm, host, image, reporter).forEach(text -> Texts.write(body, text));
     body.varint(imageId).varint(tried.getEpochSecond()).u8(failed ? 1 : 0);

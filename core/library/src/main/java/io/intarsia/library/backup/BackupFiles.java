@@ -20,6 +20,12 @@ record BackupFiles(Workspace workspace) {
   private static final String ENTRIES = "backups/";
   private static final String DETAILS = "backup-details/";
   private static final String CHECKS = "backup-checks/";
+  private static final String HISTORIES = "backup-history/";
+  private static final String BOOT_OUTPUTS = "backup-boots/";
+  private static final EntryList<BackupHistory> HISTORY_LIST =
+      new EntryList<>("backup attempts", BackupHistory::write, BackupHistory::read);
+  private static final EntryList<BootOutput.Stored> BOOT_LIST =
+      new EntryList<>("boot tests", BootOutput.Stored::write, BootOutput.Stored::read);
   private static final EntryList<StoredCheck> CHECK_LIST =
       new EntryList<>("backup checks", StoredCheck::write, StoredCheck::read);
   private static final EntryList<BackupEntry> ENTRY_LIST =
@@ -69,13 +75,43 @@ record BackupFiles(Workspace workspace) {
   private <T> List<T> intact(EntryList<T> list, String directory) throws IOException {
     List<T> all = new ArrayList<>();
     for (String name : ServiceFiles.list(workspace, directory)) {
-      try {
-        all.addAll(list.decode(name, ServiceFiles.read(workspace, name)));
-      } catch (DamagedException e) {
-        // The entries are usable without details, and the next report rebuilds the file.
-      }
+      all.addAll(readIfIntact(list, name));
     }
     return all;
+  }
+
+  private <T> List<T> readIfIntact(EntryList<T> list, String name) throws IOException {
+    try {
+      return list.decode(name, ServiceFiles.read(workspace, name));
+    } catch (DamagedException e) {
+      return List.of(); // the entries are usable without it, and the next report rebuilds the file
+    }
+  }
+
+  List<BackupHistory> histories() throws IOException {
+    return intact(HISTORY_LIST, HISTORIES);
+  }
+
+  List<BootOutput.Stored> bootOutput(long imageId) throws IOException {
+    return readIfIntact(BOOT_LIST, BOOT_OUTPUTS + imageId);
+  }
+
+  void setBootOutput(BackupEntry entry, List<BootOutput.Stored> output) throws IOException {
+    String name = BOOT_OUTPUTS + entry.imageId();
+    ServiceFiles.changeOrBeginAnew(workspace, name, _ -> BOOT_LIST.encode(output));
+  }
+
+  /** Changes the histories in a VM's file, then drops those that belong to no entry. */
+  void changeHistories(String uuid, Change<BackupHistory> change) throws IOException {
+    change(
+        HISTORY_LIST,
+        HISTORIES + shard(uuid),
+        all -> {
+          change.apply(all);
+          var keys = entries(ENTRIES + shard(uuid)).stream().map(BackupEntry::key).toList();
+          all.removeIf(each -> !keys.contains(each.key()));
+          all.replaceAll(each -> each.limitedTo(BackupHistory.MAX_FILE_BYTES / all.size()));
+        });
   }
 
   /** Changes the entries in a VM's file. A damaged file is replaced: it must not block reports. */

@@ -31,6 +31,8 @@ final class BackupReport {
   /** The limit for each of the 256 files, so that no user can fill one. */
   private static final int MAX_PER_USER = 256;
 
+  private static final int HISTORY_DAYS = 35;
+
   private final Workspace workspace;
   private final ImageRights rights;
   private final BackupAttempt attempt;
@@ -74,6 +76,25 @@ final class BackupReport {
         });
     BackupEntry entry = Objects.requireNonNull(current.get());
     files.changeDetails(uuid, details -> addDetails(details, entry, version));
+    if (!isSkipped()) {
+      files.changeHistories(uuid, histories -> addRun(histories, entry));
+    }
+  }
+
+  /** Keeps the recent attempts, and older ones whose versions still exist. */
+  private void addRun(List<BackupHistory> histories, BackupEntry entry) throws IOException {
+    List<BackupRun> runs = new ArrayList<>(List.of(BackupRun.of(entry.tried(), attempt)));
+    for (BackupHistory old : List.copyOf(histories)) {
+      if (old.key().equals(entry.key()) || old.key().equals(entry.keyWithoutImage())) {
+        runs.addAll(old.runs());
+        histories.remove(old);
+      }
+    }
+    var versions = workspace.catalog().versions(entry.imageId(), false);
+    List<Integer> present = versions.stream().map(each -> (int) each.id().number()).toList();
+    Instant oldest = entry.tried().minus(HISTORY_DAYS, ChronoUnit.DAYS);
+    runs.removeIf(run -> run.time().isBefore(oldest) && !present.contains(run.version()));
+    histories.add(new BackupHistory(entry.key(), runs));
   }
 
   /** A host that skips a VM only adds its warnings to the entry of the host that backs it up. */

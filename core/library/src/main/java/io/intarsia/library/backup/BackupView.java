@@ -89,6 +89,25 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         checks.stream().filter(each -> each.belongsTo(entry)).map(StoredCheck::check).toList());
   }
 
+  /** Adds the backups that an older release made, even if retention has removed them. */
+  List<BackupRun> runs(BackupEntry entry, List<BackupRun> recorded) throws IOException {
+    List<BackupRun> runs = new ArrayList<>(recorded);
+    List<Integer> known = recorded.stream().map(BackupRun::version).toList();
+    String message = BackupRun.MESSAGE + entry.vm() + ", ";
+    for (Version each : catalog.versions(entry.imageId(), true)) {
+      int number = (int) each.id().number();
+      // A failed backup removes its version at once.
+      boolean wasKept =
+          each.removedAt() == null || each.removedAt().isAfter(each.created().plusSeconds(3600));
+      if (wasKept
+          && !known.contains(number)
+          && String.valueOf(each.message()).startsWith(message)) {
+        runs.add(new BackupRun(each.created(), number, null, List.of(), null, 0, 0));
+      }
+    }
+    return runs;
+  }
+
   private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {
     Version version = catalog.version(id);
     if (version == null || !version.present() || marks.versions().containsKey(id)) {

@@ -1,6 +1,7 @@
 package io.intarsia.library.backup;
 
 import io.intarsia.catalog.AccessRight;
+import io.intarsia.catalog.Image;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
@@ -13,9 +14,11 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The backup list of a store that is open in this process. Thread-safe. */
 public record StoredBackups(Workspaces workspaces) implements BackupRecords {
@@ -57,7 +60,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       List<BackupEntry> entries = files.all();
       Map<String, List<BackupDetails>> details =
           files.details().stream().collect(Collectors.groupingBy(BackupDetails::uuid));
-      List<StoredCheck> checks = files.checks();
+      var checks = files.checks().stream().collect(Collectors.groupingBy(StoredCheck::uuid));
       Instant now = workspace.now();
       DamageMarks marks = KnownDamage.of(workspace);
       return workspace.read(catalog -> {
@@ -66,13 +69,49 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, checks, marks, now));
+            List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
+            list.add(view.status(entry, own, ownChecks, marks, now));
           }
         }
         list.sort(Comparator.comparing(BackupStatus::vm).thenComparing(BackupStatus::uuid));
         return list;
       });
     });
+  }
+
+  /** The attempts to back up some VMs of {@link #list}, in no particular order. */
+  public Map<BackupStatus, List<BackupRun>> runs(List<BackupStatus> vms) throws IOException {
+    var wanted = vms.stream().collect(Collectors.groupingBy(BackupStatus::uuid));
+    return workspaces.call(workspace -> {
+      BackupView view = new BackupView(workspace.rights(), workspace.catalog());
+      BackupFiles files = new BackupFiles(workspace);
+      Map<String, List<BackupRun>> recorded = new HashMap<>();
+      files.histories().forEach(each -> recorded.put(each.key(), each.runs()));
+      Map<BackupStatus, List<BackupRun>> runs = new HashMap<>();
+      for (BackupEntry entry : files.all()) {
+        for (BackupStatus vm : wanted.getOrDefault(entry.uuid(), List.of())) {
+          if (view.maySee(entry) && view.image(entry).name().equals(vm.image())) {
+            runs.put(vm, view.runs(entry, recorded.getOrDefault(entry.key(), List.of())));
+          }
+        }
+      }
+      return runs;
+    });
+  }
+
+  /** What the guest showed in the latest boot test of a VM; null if that was not recorded. */
+  public @Nullable BootOutput bootOutput(BackupStatus vm) throws IOException {
+    List<BootOutput.Stored> stored =
+        workspaces.call(workspace -> {
+          Image image = workspace.catalog().image(vm.image());
+          return image != null && workspace.rights().mayRead(image)
+              ? new BackupFiles(workspace).bootOutput(image.id())
+              : List.of();
+        });
+    BackupCheck test = vm.check(BackupCheck.Kind.BOOTED);
+    return test == null || stored.isEmpty() || !stored.getFirst().time().equals(test.time())
+        ? null
+        : stored.getFirst().output();
   }
 
   @Override
@@ -107,5 +146,9 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     files.change(uuids.getFirst(), entries -> entries.removeAll(matches));
     files.changeDetails(uuids.getFirst(), _ -> {});
     files.changeChecks(uuids.getFirst(), _ -> {});
+    files.changeHistories(uuids.getFirst(), _ -> {});
+    for (BackupEntry entry : matches) {
+      files.setBootOutput(entry, List.of());
+    }
   }
 }

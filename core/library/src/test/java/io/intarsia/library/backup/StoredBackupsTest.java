@@ -7,9 +7,12 @@ import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck.Kind;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
+import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -22,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -64,7 +68,16 @@ class StoredBackupsTest {
         .backups()
         .report(
             new BackupAttempt(
-                image, WEB, "host" + made, image, version, null, List.of(warnings), consistency));
+                image,
+                WEB,
+                "host" + made,
+                image,
+                version,
+                null,
+                List.of(warnings),
+                consistency,
+                1500,
+                4096));
   }
 
   private static void fail(Library library, String uuid, String image, String error)
@@ -135,7 +148,7 @@ class StoredBackupsTest {
   @Test
   void aHostThatSkipsAVmOnlyAddsItsWarning() throws IOException {
     BackupAttempt skipped =
-        new BackupAttempt("web", WEB, "other", "web", null, null, List.of("skipped"), null);
+        new BackupAttempt("web", WEB, "other", "web", null, null, List.of("skipped"), null, 0, 0);
     try (Library library = create()) {
       library.backups().report(skipped);
       assertThat(only(library).state(Instant.EPOCH)).isEqualTo(BackupStatus.State.MISSING);
@@ -229,6 +242,121 @@ class StoredBackupsTest {
         assertThat(done.get()).isTrue();
       }
       assertThat(library.backups().list()).hasSize(24);
+    }
+  }
+
+  private static List<BackupRun> runs(Library library) throws IOException {
+    BackupStatus vm = only(library);
+    return Objects.requireNonNull(((StoredBackups) library.backups()).runs(List.of(vm)).get(vm));
+  }
+
+  @Test
+  void attemptsOutliveTheirVersionsAndStayWithTheirImage() throws IOException {
+    try (Library library = create();
+        Library anna = user(library, "anna");
+        Library bert = user(library, "bert")) {
+      fail(anna, WEB, "web", "no space");
+      backUp(anna, "web", "crash", "not frozen");
+      backUp(anna, "web");
+      anna.remove(new ImageReference("web", 1), false);
+      anna.rename("web", "www");
+      fail(bert, WEB, "other", "secret");
+      assertThat(runs(anna))
+          .map(run ->
+              "%d %s %s %s %d %d"
+                  .formatted(
+                      run.version(),
+                      run.error(),
+                      run.warnings(),
+                      run.consistency(),
+                      run.millis(),
+                      run.readBytes()))
+          .containsExactly(
+              "2 null [] off 1500 4096",
+              "1 null [not frozen] crash 1500 4096",
+              "0 no space [] null 0 0");
+      assertThat(runs(bert)).map(BackupRun::error).containsExactly("secret");
+      assertThat(((StoredBackups) bert.backups()).runs(anna.backups().list())).isEmpty();
+    }
+  }
+
+  @Test
+  void unreportedBackupsCountUnlessTheyWereDiscarded() throws IOException {
+    try (Library library = create()) {
+      backUp(library, "web");
+      for (String message :
+          List.of(
+              "backup of the VM web, off",
+              "backup of the VM web, off",
+              "backup of the VM web2, off")) {
+        library.checkIn(
+            new CheckInRequest(
+                directory.resolve("disk"),
+                "web",
+                null,
+                null,
+                FreeSpace.KEEP,
+                Set.of(),
+                true,
+                List.of(),
+                message),
+            Progress.none());
+      }
+      library.remove(new ImageReference("web", 3), false);
+      assertThat(runs(library)).map(BackupRun::version).containsExactly(1, 2);
+    }
+  }
+
+  @Test
+  void aVmWithoutAnImageDoesNotStopTheChecksOfOthers() throws IOException {
+    try (Library library = create()) {
+      backUp(library, "web");
+      fail(library, new UUID(0, 2).toString(), "www", "no space");
+      RecoveryService.of(library).verify(new ImageReference("web", 1), Progress.none());
+      assertThat(library.backups().list().getFirst().checks())
+          .map(BackupCheck::kind)
+          .containsExactly(Kind.VERIFIED);
+    }
+  }
+
+  @Test
+  void aLongHistoryLosesItsOldestAttempts() {
+    List<BackupRun> runs =
+        Stream.of(3, 2, 1)
+            .map(n -> new BackupRun(Instant.EPOCH, n, "x".repeat(100), List.of(), null, 0, 0))
+            .toList();
+    assertThat(new BackupHistory("", runs).limitedTo(250).runs()).isEqualTo(runs.subList(0, 2));
+  }
+
+  @Test
+  void bootOutputBelongsToTheLatestTestOnly() throws IOException {
+    try (Library library = create();
+        Library stranger = user(library, "anna")) {
+      StoredBackups backups = (StoredBackups) library.backups();
+      backUp(library, "web");
+      BootOutput output = new BootOutput("x".repeat(1 << 20) + "panic", new byte[] {1});
+      backups.record(
+          "web",
+          new BackupCheck(Kind.BOOTED, 1, Instant.ofEpochSecond(1), Outcome.FAILED, "", output));
+      backups.record(
+          "web",
+          new BackupCheck(
+              Kind.BOOTED,
+              1,
+              Instant.ofEpochSecond(2),
+              Outcome.UNKNOWN,
+              "",
+              new BootOutput("", new byte[0])));
+      BootOutput stored = Objects.requireNonNull(backups.bootOutput(only(library)));
+      assertThat(stored.console()).hasSize(32 << 10).endsWith("panic");
+      assertThat(stored.screenshot()).containsExactly(1);
+      assertThat(((StoredBackups) stranger.backups()).bootOutput(only(library))).isNull();
+      backups.record(
+          "web", new BackupCheck(Kind.BOOTED, 1, Instant.ofEpochSecond(3), Outcome.PASSED, ""));
+      assertThat(backups.bootOutput(only(library))).isNull();
+      backups.forget("web");
+      assertThat(files("service/backup-boots")).isEmpty();
+      assertThat(files("service/backup-history")).isEmpty();
     }
   }
 

@@ -6,6 +6,7 @@ import io.intarsia.bytes.ByteSource;
 import io.intarsia.bytes.RangeList;
 import io.intarsia.bytes.SizeText;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupRun;
 import io.intarsia.library.checkin.ChangedRanges;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
@@ -125,6 +126,6 @@ record JobCheckIn(
         Set.of(),
         true,
         List.of(),
-        "backup of the VM " + vm.vm().name() + ", " + consistency.description());
+        BackupRun.MESSAGE + vm.vm().name() + ", " + consistency.description());
   }
 }

@@ -1,0 +1,53 @@
+package io.intarsia.library.backup;
+
+import io.intarsia.library.manifest.Texts;
+import io.intarsia.store.error.InvalidObjectException;
+import io.intarsia.store.object.BodyReader;
+import io.intarsia.store.object.BodyWriter;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is remembered of a {@link BackupAttempt}.
+ *
+ * @param version the version that it created; 0 for none
+ * @param millis how long it took; 0 if neither that nor {@code readBytes} is known
+ */
+public record BackupRun(
+    Instant time,
+    int version,
+    @Nullable String error,
+    List<String> warnings,
+    @Nullable String consistency,
+    long millis,
+    long readBytes) {
+
+  /** The start of a backup's message. The VM's name and a comma follow. */
+  public static final String MESSAGE = "backup of the VM ";
+
+  static BackupRun of(Instant time, BackupAttempt it) {
+    int version = it.version() == null ? 0 : it.version();
+    return new BackupRun(
+        time, version, it.error(), it.warnings(), it.consistency(), it.millis(), it.readBytes());
+  }
+
+  BodyWriter write(BodyWriter body) {
+    body.varint(time.getEpochSecond()).varint(version);
+    Texts.writeOptional(body, error);
+    Texts.writeList(body, warnings);
+    Texts.writeOptional(body, consistency);
+    return body.varint(millis).varint(readBytes);
+  }
+
+  static BackupRun read(BodyReader body) throws InvalidObjectException {
+    return new BackupRun(
+        BackupEntry.time(body),
+        body.varintInt(Integer.MAX_VALUE),
+        Texts.readOptional(body),
+        Texts.readList(body),
+        Texts.readOptional(body),
+        body.varint(),
+        body.varint());
+  }
+}
