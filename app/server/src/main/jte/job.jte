@@ -6,11 +6,11 @@
 @param Frame frame
 @param ShownJob job
 @param List<JobLine> lines
-@param String result
+!{String report = job.job().result() == null ? "" : job.job().result().report();}
 @template.layout(frame = frame, content = @`
-<p role="status">@template.job-state(job = job)</p>
+<p role="status" class="name">@template.job-state(job = job)</p>
 <dl class="facts">
-<dt>Requested</dt><dd>${job.begun()} by ${job.job().owner()}</dd>
+<dt>Requested</dt><dd>${job.begun()} by ${job.origin()}</dd>
 <dt>Duration</dt><dd>${job.time()}</dd>
 @if(job.image() != null)
 <dt>Image</dt><dd><a href="${Address.of("images", job.image()).toString()}">${job.image()}</a></dd>
@@ -23,6 +23,10 @@
 <form class="bar" method="post" action="${job.address().toString() + "/cancel"}"><button class="danger">Cancel job</button></form>
 <p class="muted">This page refreshes automatically. The job keeps running if you leave.</p>
 @endif
+@if(report.lines().count() > 1)
+<h2>Report</h2>
+<pre class="content" tabindex="0">${report}</pre>
+@endif
 @if(!lines.isEmpty())
 <h2>Log</h2>
 <ol class="log">
@@ -30,9 +34,6 @@
 <li><time>${line.time().toString().substring(11, 19)} UTC</time> ${line.text()}</li>
 @endfor
 </ol>
-@endif
-@if(result != null)
-<details><summary>Result</summary><pre class="scroll" tabindex="0">${result}</pre></details>
 @endif
 <p><a href="${Address.of("jobs").toString()}">All jobs</a></p>
 `)

@@ -1,9 +1,26 @@
+@import io.intarsia.server.job.Schedule
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Part
+@import io.intarsia.server.page.Shown
 @import io.intarsia.server.page.ShownJob
+@import java.time.Instant
+@import java.util.List
+@import java.util.Map
 @param Frame frame
 @param Part<ShownJob> jobs
+@param List<Map.Entry<Schedule, Instant>> schedules
 @template.layout(frame = frame, content = @`
+@if(!schedules.isEmpty())
+<h2>Schedules</h2>
+<dl class="facts">
+@for(var each : schedules)
+<dt>${each.getKey().text()}</dt><dd>next run ${Shown.time(each.getValue().toString())}</dd>
+@endfor
+</dl>
+<h2>Recent jobs</h2>
+@elseif(frame.user().administrator())
+<p class="muted">Nothing is scheduled. To check the store every week, start the server with <code>--schedule 'verify weekly sunday 04:00'</code>.</p>
+@endif
 @if(jobs.items().isEmpty())
 <p>There are no running or recent jobs. Check-ins from the browser and store maintenance run as jobs.</p>
 @else

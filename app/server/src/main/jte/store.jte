@@ -54,9 +54,9 @@
 <td><code>${each.kind()}</code> <span class="muted">${each.what()}</span></td>
 <td>
 @if(each.last() == null)
-<span class="muted">never on this server</span>
+<span class="muted">none recorded</span>
 @else
-<a href="${each.last().address().toString()}">${each.last().begun()}</a>
+<a href="${each.last().address().toString()}">${each.last().begun()}</a> @template.job-state(job = each.last())
 @endif
 </td>
 <td><form method="post" action="${Address.of("store", each.kind()).toString()}"><input type="hidden" name="key" value="${key + each.kind()}"><button class="quiet">Run ${each.kind()}</button></form></td>

@@ -59,7 +59,7 @@ class BrowserTest {
     browser.await("web");
     browser.open("/store");
     browser.click("Run gc");
-    browser.await("done");
+    browser.await("freed");
     job = browser.path();
   }
 
@@ -111,7 +111,7 @@ class BrowserTest {
     browser.fill("image", "uploaded");
     browser.fill("file", directory.resolve("second").toString());
     browser.click("Upload");
-    browser.await("done");
+    browser.await("created uploaded@1");
     browser.click("uploaded");
     browser.await("Versions");
     assertThat(browser.path()).isEqualTo("/images/uploaded");

@@ -2,6 +2,7 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.BoxVersions;
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.report.LayerReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
@@ -206,6 +207,7 @@ public class CheckInCommand extends LibraryCommand {
       }
     }
     new DefaultVersion(library).after(made).forEach(program::note);
+    program.achieved(JobResult.of(result));
     printReport(
         result.leftOut().isEmpty(),
         json -> CheckInReport.json(json, result, layers.get() ? chain.layers() : List.of()),

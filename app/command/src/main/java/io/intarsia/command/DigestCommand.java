@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
@@ -27,6 +28,7 @@ final class DigestCommand extends LibraryCommand {
     String sha256 =
         library.digest(
             chosen.image(), Objects.requireNonNullElse(chosen.number(), 0), program.progress());
+    program.achieved(new JobResult("SHA-256 " + sha256, null));
     printResult(
         json -> json.object().put("image", image.get().name()).put("sha256", sha256).endObject(),
         text -> text.line(sha256 + "  " + image.get()));

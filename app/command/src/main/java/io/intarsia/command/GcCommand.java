@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.GcResult;
@@ -22,7 +23,11 @@ final class GcCommand extends LibraryCommand {
 
   @Override
   protected int run(Library library) throws IOException {
-    GcResult result = library.gc(dryRun.get(), program.progress());
+    GcResult result =
+        dryRun.get()
+            ? library.gc(true, program.progress())
+            : recorded(library, "", () -> library.gc(false, program.progress()));
+    program.achieved(JobResult.of(result));
     printReport(
         !dryRun.get(),
         json -> {

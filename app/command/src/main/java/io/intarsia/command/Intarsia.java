@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.KeyInput;
@@ -294,6 +295,17 @@ public final class Intarsia extends Command {
     }
   }
 
+  /** Passes a result to the job that runs this command, if there is one. */
+  void achieved(JobResult result) {
+    if (given != null && given.progress() != null) {
+      result.tell(given.progress());
+    }
+  }
+
+  boolean opensStoreItself() {
+    return given == null && server() == null;
+  }
+
   Library open() throws IOException {
     if (given != null) {
       return given.library();
@@ -369,7 +381,7 @@ public final class Intarsia extends Command {
    * @param first an image that must be readable for the store to be created, or null
    */
   Library openOrCreate(@Nullable CheckInRequest first) throws IOException {
-    if (given != null || server() != null) {
+    if (!opensStoreItself()) {
       return open();
     }
     Path directory = storeDirectory();

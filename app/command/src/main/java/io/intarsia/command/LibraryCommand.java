@@ -3,6 +3,7 @@ package io.intarsia.command;
 import io.intarsia.bytes.DirectoryOwner;
 import io.intarsia.bytes.RateLimit;
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.JsonOutput;
@@ -106,6 +107,14 @@ public abstract class LibraryCommand extends Subcommand {
         name, "N", Converters.number(1, "a number of versions to keep, at least 1"), description);
   }
 
+  /** Records the work in the store's history. A server does that for its jobs and clients. */
+  final <T> T recorded(Library library, String object, CommandRuns.Work<T> work)
+      throws IOException {
+    return program.opensStoreItself()
+        ? CommandRuns.record(library, spec().name(), object, work)
+        : work.run();
+  }
+
   /** Runs automatic gc. A failure is only reported, because the removal has already succeeded. */
   protected final @Nullable GcResult gcIfDue(Library library) {
     try {
@@ -180,8 +189,10 @@ public abstract class LibraryCommand extends Subcommand {
   /** Reports a new version; null means that none was needed. */
   protected final void printVersion(@Nullable CheckInResult result) throws IOException {
     if (result == null) {
+      program.achieved(new JobResult("no changes, so no version was created", null));
       printIfJson(JsonOutput::none);
     } else {
+      program.achieved(JobResult.of(result));
       printReport(
           json -> CheckInReport.json(json, result), text -> CheckInReport.text(text, result));
     }

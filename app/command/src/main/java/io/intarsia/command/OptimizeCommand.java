@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.GcReport;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Sizes;
@@ -45,6 +46,8 @@ final class OptimizeCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     OptimizeResult result = library.optimize(versions.get(), dryRun.get(), program.progress());
+    String summary = dryRun.get() ? "dry run" : "optimized " + Sizes.text(result.neededBytes());
+    program.achieved(JobResult.of(summary, null, text -> text(text, result)));
     printReport(
         !dryRun.get(),
         json -> {

@@ -1,8 +1,10 @@
 package io.intarsia.command;
 
 import io.intarsia.command.report.CheckInReport;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
+import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInResult;
@@ -82,6 +84,8 @@ public final class ReindexCommand extends LibraryCommand {
         image.isAbsent()
             ? reindexAll(library, everyVersion(library))
             : List.of(library.reindex(image.get(), program.progress()));
+    program.achieved(
+        new JobResult("reindexed " + Counts.text(results.size(), "version", "versions"), null));
     printReport(
         json -> json.array(results, CheckInReport::json),
         text -> {

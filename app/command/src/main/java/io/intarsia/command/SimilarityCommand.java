@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
 import io.intarsia.command.terminal.Converters;
@@ -58,6 +59,7 @@ final class SimilarityCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     List<SharedBytes> all = library.similarity(images.get(), !by.isAbsent());
+    program.achieved(JobResult.of("measured the shared data", null, text -> text(text, all)));
     printList(all, SimilarityCommand::json, text -> text(text, all));
     return ExitStatus.DONE;
   }

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.report.VerifyReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
@@ -7,6 +8,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.maintenance.RecoveryService;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 
@@ -61,14 +63,18 @@ final class VerifyCommand extends LibraryCommand {
   @Override
   protected int run(Library library) throws IOException {
     ImageReference version = image.orNull();
+    Progress progress = program.progress();
+    VerifyRequest request = new VerifyRequest(quick.get() ? 0 : sample.get(), resume.get());
     RecoveryService.Verified one =
-        version == null ? null : RecoveryService.of(library).verify(version, program.progress());
+        version == null
+            ? null
+            : recorded(
+                library,
+                version.toString(),
+                () -> RecoveryService.of(library).verify(version, progress));
     VerifyResult result =
-        one != null
-            ? one.result()
-            : library.verify(
-                new VerifyRequest(quick.get() ? 0 : sample.get(), resume.get()),
-                program.progress());
+        one != null ? one.result() : recorded(library, "", () -> library.verify(request, progress));
+    program.achieved(JobResult.of(result));
     printReport(
         result.damaged().isEmpty() && result.unprotected() == 0,
         json -> VerifyReport.json(json, result),

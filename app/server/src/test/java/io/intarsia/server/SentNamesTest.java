@@ -2,6 +2,7 @@ package io.intarsia.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.command.CommandRuns;
 import io.intarsia.remote.protocol.Operation;
 import io.intarsia.remote.protocol.Operations;
 import io.intarsia.remote.user.StoredAccounts;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class SentNamesTest {
   private static final List<Class<?>> STORED =
       List.of(
+          CommandRuns.class,
           Delivery.class,
           JobRecord.class,
           NotifySettings.class,

@@ -19,16 +19,18 @@ public final class GcReport {
         .put("keptBytes", result.keptBytes());
   }
 
-  public static void text(TextOutput text, GcResult result) throws IOException {
+  static String summary(GcResult result) {
     long freed = result.freedBytes();
-    if (freed < 0) {
-      text.line(
-          (result.dryRun() ? "would use an extra " : "used an extra ")
-              + Sizes.text(-freed)
-              + (result.waitingBytes() > 0 ? " temporarily" : ""));
-    } else {
-      text.line((result.dryRun() ? "would free " : "freed ") + Sizes.text(freed));
+    if (freed >= 0) {
+      return (result.dryRun() ? "would free " : "freed ") + Sizes.text(freed);
     }
+    return (result.dryRun() ? "would use an extra " : "used an extra ")
+        + Sizes.text(-freed)
+        + (result.waitingBytes() > 0 ? " temporarily" : "");
+  }
+
+  public static void text(TextOutput text, GcResult result) throws IOException {
+    text.line(summary(result));
     if (result.waitingBytes() > 0) {
       text.line(
           Sizes.text(result.waitingBytes())

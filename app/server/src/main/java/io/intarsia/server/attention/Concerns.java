@@ -153,6 +153,7 @@ public final class Concerns {
       Failure error = job.error();
       Instant end = job.finished();
       if (end != null
+          && job.object().isEmpty()
           && (error == null || Scheduler.isScheduled(job))
           && decided.add(job.kind())
           && error != null) {

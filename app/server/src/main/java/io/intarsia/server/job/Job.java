@@ -1,5 +1,7 @@
 package io.intarsia.server.job;
 
+import io.intarsia.command.CommandRuns;
+import io.intarsia.command.report.JobResult;
 import io.intarsia.remote.protocol.Failure;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param doneBytes the step's progress
  * @param totalBytes the step's total; -1 if unknown
  * @param error why it failed, or null
+ * @param result what it achieved or found, or null
  */
 public record Job(
     String id,
@@ -33,7 +36,9 @@ public record Job(
     @Nullable String step,
     long doneBytes,
     long totalBytes,
-    @Nullable Failure error) {
+    @Nullable Failure error,
+    @Nullable JobResult result) {
+  private static final String COMMAND_LINE = "command line";
 
   public enum State {
     /** Waiting for memory. */
@@ -43,16 +48,34 @@ public record Job(
     FINISHED
   }
 
+  /** A job that has not started. */
+  static Job of(
+      Instant time, int unique, String kind, String object, String owner, @Nullable String key) {
+    String id = RunningJob.time(time) + "-" + kind + "-" + Integer.toHexString(unique);
+    return new Job(
+        id, kind, object, owner, key, State.CREATED, time, null, null, null, 0, -1, null, null);
+  }
+
+  static Job of(CommandRuns.Run run) {
+    Instant start = run.started();
+    return of(start, start.hashCode(), run.kind(), run.object(), run.user(), COMMAND_LINE)
+        .with(State.FINISHED, start, run.finished(), null, 0, -1, run.error(), run.result());
+  }
+
+  public boolean isFromCommandLine() {
+    return COMMAND_LINE.equals(key);
+  }
+
   public boolean isFinished() {
     return state == State.FINISHED;
   }
 
   Job begun() {
-    return with(State.STARTED, Instant.now(), null, null, 0, -1, null);
+    return with(State.STARTED, Instant.now(), null, null, 0, -1, null, null);
   }
 
   Job at(@Nullable String newStep, long done, long total) {
-    return with(state, started, finished, newStep, done, total, error);
+    return with(state, started, finished, newStep, done, total, error, result);
   }
 
   /**
@@ -61,8 +84,8 @@ public record Job(
    * @param time null if unknown
    * @param why the failure, or null
    */
-  Job ended(@Nullable Instant time, @Nullable Failure why) {
-    return with(State.FINISHED, started, time, null, doneBytes, totalBytes, why);
+  Job ended(@Nullable Instant time, @Nullable Failure why, @Nullable JobResult achieved) {
+    return with(State.FINISHED, started, time, null, doneBytes, totalBytes, why, achieved);
   }
 
   private Job with(
@@ -72,8 +95,10 @@ public record Job(
       @Nullable String newStep,
       long done,
       long total,
-      @Nullable Failure why) {
+      @Nullable Failure why,
+      @Nullable JobResult achieved) {
     return new Job(
-        id, kind, object, owner, key, newState, created, begin, end, newStep, done, total, why);
+        id, kind, object, owner, key, newState, created, begin, end, newStep, done, total, why,
+        achieved);
   }
 }

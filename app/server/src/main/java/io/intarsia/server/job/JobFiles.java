@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.command.CommandRuns;
 import io.intarsia.library.service.ServiceFiles;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
@@ -30,9 +31,9 @@ final class JobFiles {
     this.log = log;
   }
 
-  /** All jobs, the oldest first. */
+  /** All jobs, including the runs from the command line. */
   List<Job> list() throws IOException {
-    List<Job> jobs = new ArrayList<>();
+    List<Job> jobs = new ArrayList<>(runs());
     for (String name : files.list(FOLDER)) {
       Job known = finished.get(name);
       JobRecord read = known == null ? read(name.substring(FOLDER.length())) : null;
@@ -45,6 +46,10 @@ final class JobFiles {
     return jobs;
   }
 
+  private List<Job> runs() {
+    return CommandRuns.read(files).runs().stream().map(Job::of).toList();
+  }
+
   /**
    * Reads a job. The caller tracks running jobs, so one stored as unfinished was interrupted by a
    * server stop.
@@ -52,7 +57,11 @@ final class JobFiles {
   @Nullable JobRecord read(String id) throws IOException {
     String text = id.matches("[a-zA-Z0-9-]{1,100}") ? files.read(FOLDER + id) : null;
     if (text == null) {
-      return null;
+      return runs().stream()
+          .filter(run -> run.id().equals(id))
+          .map(run -> new JobRecord(run, List.of(), null))
+          .findFirst()
+          .orElse(null);
     }
     JobRecord read = JsonText.read(text, JobRecord.class);
     if (read.job().isFinished()) {
@@ -60,7 +69,7 @@ final class JobFiles {
       return read;
     }
     Failure lost = new Failure(Failure.Kind.INTERNAL, "the server stopped before the job finished");
-    return new JobRecord(read.job().ended(null, lost), read.lines(), null);
+    return new JobRecord(read.job().ended(null, lost, null), read.lines(), null);
   }
 
   /** Saves a job. A full disk must not stop jobs, because gc is one of them. */

@@ -9,10 +9,12 @@ import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.http.RefusedException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class Jobs implements AutoCloseable {
   private final Entrance entrance;
   private final JobFiles files;
   private final Map<String, RunningJob> running = new LinkedHashMap<>();
+  private final Map<Schedule, Instant> planned = new ConcurrentHashMap<>();
 
   /**
    * @param entrance admits jobs
@@ -47,6 +50,17 @@ public final class Jobs implements AutoCloseable {
         .filter(job -> maySee(user, job))
         .sorted(Comparator.comparing(Job::id).reversed())
         .toList();
+  }
+
+  /** The schedules with their next runs, the earliest first. Only administrators see them. */
+  public List<Map.Entry<Schedule, Instant>> schedules(Principal user) {
+    return user.administrator() && !user.isLimited()
+        ? Map.copyOf(planned).entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()
+        : List.of();
+  }
+
+  void plan(Schedule schedule, Instant next) {
+    planned.put(schedule, next);
   }
 
   /**

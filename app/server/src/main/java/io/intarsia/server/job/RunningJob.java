@@ -1,5 +1,6 @@
 package io.intarsia.server.job;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.library.Library;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -14,11 +15,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-final class RunningJob implements Progress {
+final class RunningJob implements Progress, JobResult.Listener {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssSSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -33,30 +35,15 @@ final class RunningJob implements Progress {
   private long nextLine;
   private Job job;
   private @Nullable String result;
-  private @Nullable String cancelled;
+  private volatile @Nullable JobResult achieved;
+  private volatile @Nullable String cancelled;
   private @Nullable Thread thread;
 
   RunningJob(Principal user, String kind, String object, @Nullable String key, JobWork work) {
     this.user = user;
     this.work = work;
-    Instant now = Instant.now();
-    String id =
-        time(now) + "-" + kind + "-" + Integer.toHexString(ThreadLocalRandom.current().nextInt());
-    job =
-        new Job(
-            id,
-            kind,
-            object,
-            user.name(),
-            key,
-            Job.State.CREATED,
-            now,
-            null,
-            null,
-            null,
-            0,
-            -1,
-            null);
+    int unique = ThreadLocalRandom.current().nextInt();
+    job = Job.of(Instant.now(), unique, kind, object, user.name(), key);
   }
 
   /** Formats a time as the sortable prefix of a job ID. */
@@ -92,9 +79,10 @@ final class RunningJob implements Progress {
       return null;
     } catch (FailedJobException e) {
       keep(e.document());
-      return RefusedException.failure(e.getCause());
+      Failure failure = RefusedException.failure(e.getCause());
+      return achieved == null ? failure : new Failure(failure.kind(), achieved.summary());
     } catch (IOException | RuntimeException | Error e) {
-      String why = whyCancelled();
+      String why = cancelled;
       return why == null ? RefusedException.failure(e) : new Failure(Failure.Kind.REFUSED, why);
     }
   }
@@ -120,7 +108,7 @@ final class RunningJob implements Progress {
   /** The record to store. The job appears as running until it has been stored. */
   private synchronized JobRecord ended(@Nullable Failure error) {
     say(error == null ? "done" : "failed: " + error.message());
-    return new JobRecord(job.ended(Instant.now(), error), List.copyOf(lines), result);
+    return new JobRecord(job.ended(Instant.now(), error, achieved), List.copyOf(lines), result);
   }
 
   private synchronized void say(String text) {
@@ -128,10 +116,6 @@ final class RunningJob implements Progress {
     if (lines.size() > MAX_LINES) {
       lines.remove();
     }
-  }
-
-  private synchronized @Nullable String whyCancelled() {
-    return cancelled;
   }
 
   /** Makes the next progress report fail. */
@@ -144,7 +128,7 @@ final class RunningJob implements Progress {
 
   private synchronized void requireWanted() {
     if (cancelled != null) {
-      throw new CancelledJobException(cancelled);
+      throw new CancellationException(cancelled);
     }
   }
 
@@ -164,6 +148,11 @@ final class RunningJob implements Progress {
   @Override
   public void note(String text) {
     say(text);
+  }
+
+  @Override
+  public void achieved(JobResult words) {
+    achieved = words;
   }
 
   @Override

@@ -57,6 +57,7 @@ public final class Scheduler implements AutoCloseable {
     ZonedDateTime last = last(mark);
     while (true) {
       ZonedDateTime due = schedule.next(last);
+      jobs.plan(schedule, due.toInstant());
       ZonedDateTime now = ZonedDateTime.now(clock);
       while (now.isBefore(due)) {
         // wait in short steps, because the clock may be adjusted

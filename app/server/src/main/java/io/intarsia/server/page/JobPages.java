@@ -15,7 +15,14 @@ final class JobPages {
 
   static void list(Visit visit) throws IOException {
     List<ShownJob> jobs = visit.jobs().list(visit.user()).stream().map(ShownJob::of).toList();
-    visit.show("Jobs", "jobs.jte", Map.of("jobs", Part.of(visit, jobs, ON_PAGE)));
+    visit.show(
+        "Jobs",
+        "jobs.jte",
+        Map.of(
+            "jobs",
+            Part.of(visit, jobs, ON_PAGE),
+            "schedules",
+            visit.jobs().schedules(visit.user())));
   }
 
   static void show(Visit visit) throws IOException {
@@ -26,7 +33,6 @@ final class JobPages {
     Map<String, Object> values = new HashMap<>();
     values.put("job", job);
     values.put("lines", lines.subList(Math.max(0, lines.size() - LINES), lines.size()));
-    values.put("result", jobs.result(visit.user(), id));
     if (!job.job().isFinished()) {
       visit.response().getHeaders().put("Refresh", REFRESH_SECONDS);
     }

@@ -2,6 +2,7 @@ package io.intarsia.server.page;
 
 import io.intarsia.bytes.SizeText;
 import io.intarsia.server.job.Job;
+import io.intarsia.server.job.Scheduler;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -30,18 +31,6 @@ public record ShownJob(Job job, Duration took) {
     return job.object().isEmpty() ? kind : kind + " of " + job.object();
   }
 
-  /** Its state in one word. */
-  public String state() {
-    if (job.error() != null) {
-      return "failed";
-    }
-    return switch (job.state()) {
-      case CREATED -> "waiting";
-      case STARTED -> "running";
-      case FINISHED -> "done";
-    };
-  }
-
   /** When it was requested, in UTC. */
   public String begun() {
     return Shown.time(job.created().toString());
@@ -49,7 +38,20 @@ public record ShownJob(Job job, Duration took) {
 
   /** The image that it works on, or null. */
   public @Nullable String image() {
-    return job.kind().equals("checkin") && !job.object().isEmpty() ? job.object() : null;
+    return job.object().isEmpty() || live() != null ? null : job.object().split("@", 2)[0];
+  }
+
+  /** The page of a version given as {@code NAME@V}. */
+  public static Address page(String version) {
+    String[] parts = version.split("@", 2);
+    return Address.of("images", parts[0], parts[1]);
+  }
+
+  /** Who or what started it. */
+  public String origin() {
+    return Scheduler.isScheduled(job)
+        ? "schedule"
+        : job.owner() + (job.isFromCommandLine() ? " (command line)" : "");
   }
 
   /** The live image that it works on, or null. */

@@ -1,8 +1,8 @@
 package io.intarsia.server.page;
 
+import io.intarsia.server.api.CommandWork;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.job.Job;
-import io.intarsia.server.job.JobWork;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -11,7 +11,6 @@ import java.util.Map;
 /** The store's usage and health, for administrators. */
 final class StorePage {
   private static final int JOBS = 5;
-  private static final double EVERYTHING = 100;
 
   private StorePage() {}
 
@@ -35,36 +34,20 @@ final class StorePage {
 
   static void run(Visit visit) throws IOException {
     String kind = visit.part("work");
-    JobWork work =
-        switch (kind) {
-          case "gc" ->
-              (library, progress) -> {
-                library.gc(false, progress);
-                return null;
-              };
-          case "verify" ->
-              (library, progress) -> {
-                library.verify(false, EVERYTHING, progress);
-                return null;
-              };
-          case "optimize" ->
-              (library, progress) -> {
-                library.optimize(List.of(), false, progress);
-                return null;
-              };
-          default -> throw Entrance.nothingAt(visit.request());
-        };
+    if (!List.of("gc", "verify", "optimize").contains(kind)) {
+      throw Entrance.nothingAt(visit.request());
+    }
     visit.library().stats(); // rejects non-administrators before a job is created
-    Job job = visit.jobs().start(visit.user(), kind, "", visit.form("key"), work);
+    Job job = visit.jobs().start(visit.user(), kind, "", visit.form("key"), CommandWork.of(kind));
     visit.redirect(Address.of("jobs", job.id()));
   }
 
-  /** The last successful job of a kind. */
+  /** The last finished job of a kind on the whole store. */
   private static MaintenanceTask last(List<Job> jobs, String kind) {
     return new MaintenanceTask(
         kind,
         jobs.stream()
-            .filter(job -> job.kind().equals(kind) && job.isFinished() && job.error() == null)
+            .filter(job -> job.kind().equals(kind) && job.isFinished() && job.object().isEmpty())
             .findFirst()
             .map(ShownJob::of)
             .orElse(null));

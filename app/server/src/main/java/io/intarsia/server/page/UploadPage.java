@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.checkin.FreeSpace;
@@ -100,6 +101,7 @@ final class UploadPage {
       try {
         CheckInResult made =
             library.checkIn(uploads.open(visit.user(), upload.id()), request, progress);
+        JobResult.of(made).tell(progress);
         made.notes().forEach(progress::note);
         new DefaultVersion(library).after(made).forEach(progress::note);
       } finally {

@@ -1,6 +1,7 @@
 package io.intarsia.server.remote;
 
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.command.CommandRuns;
 import io.intarsia.library.Library;
 import io.intarsia.remote.protocol.HeldFiles;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -15,6 +16,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,7 @@ final class Call {
    * @param library the library that the service works on
    */
   void run(Object service, Library library) throws IOException {
-    Object result = invoke(service, arguments());
+    Object result = invoke(service, arguments(), library);
     List<String> damages = library.damages();
     if (!damages.isEmpty()) {
       wire.send(Operation.DAMAGES, new MetDamage(damages, List.of()));
@@ -94,6 +96,22 @@ final class Call {
           sending.item(Arrays.asList(items));
           return null;
         });
+  }
+
+  /** Records gc and verify in the store's history. */
+  private @Nullable Object invoke(Object service, @Nullable Object[] arguments, Library library)
+      throws IOException {
+    CommandRuns.Work<Object> work = () -> Objects.requireNonNull(invoke(service, arguments));
+    return switch (operation.name()) {
+      case "gc" ->
+          arguments[0] instanceof Boolean isDryRun && isDryRun
+              ? work.run()
+              : CommandRuns.record(library, "gc", "", work);
+      case "verify" -> CommandRuns.record(library, "verify", "", work);
+      case "verify-version" ->
+          CommandRuns.record(library, "verify", String.valueOf(arguments[0]), work);
+      default -> invoke(service, arguments);
+    };
   }
 
   private @Nullable Object invoke(Object service, @Nullable Object[] arguments) throws IOException {

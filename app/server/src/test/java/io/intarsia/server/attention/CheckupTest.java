@@ -158,7 +158,7 @@ class CheckupTest {
   private Job job(String kind, @Nullable String key, @Nullable String error) {
     Failure failure = error == null ? null : new Failure(Failure.Kind.REFUSED, error);
     return new Job(
-        "1", kind, "", "root", key, Job.State.FINISHED, now, now, now, null, 0, 0, failure);
+        "1", kind, "", "root", key, Job.State.FINISHED, now, now, now, null, 0, 0, failure, null);
   }
 
   @Test

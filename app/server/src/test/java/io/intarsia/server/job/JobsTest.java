@@ -163,9 +163,12 @@ class JobsTest {
     try (Scheduler scheduler =
         new Scheduler(jobs, ROOT, kind -> (_, _) -> '"' + kind + '"', log::add, later)) {
       scheduler.follow(hourly);
-      while (jobs.list(ROOT).size() < 2) {
+      while (jobs.schedules(ROOT).stream()
+          .noneMatch(next -> next.getValue().isAfter(later.instant()))) {
         Thread.sleep(5);
       }
+      assertThat(jobs.list(ROOT)).hasSize(2);
+      assertThat(jobs.schedules(with(AtMost.ALL))).isEmpty();
     }
     Job started = await(jobs.list(ROOT).getFirst());
     assertThat(jobs.result(ROOT, started.id())).isEqualTo("\"gc\"");

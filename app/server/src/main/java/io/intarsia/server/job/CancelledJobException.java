@@ -1,8 +1,0 @@
-package io.intarsia.server.job;
-
-/** Aborts the work of a cancelled job. */
-final class CancelledJobException extends RuntimeException {
-  CancelledJobException(String why) {
-    super(why);
-  }
-}
