@@ -109,6 +109,7 @@
     <jackson.version>3.0.3</jackson.version>
     <lucene.version>10.6.0</lucene.version>
     <jetty.version>12.1.15</jetty.version>
+    <commonmark.version>0.29.0</commonmark.version>
     <jte.version>3.2.5</jte.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -172,6 +173,8 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-unixdomain-server</artifactId><version>${jetty.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
       <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>com.github.davidmoten</groupId><artifactId>subethasmtp</artifactId><version>${subethasmtp.version}</version><exclusions><exclusion><groupId>org.eclipse.angus</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

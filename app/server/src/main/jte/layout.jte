@@ -38,5 +38,6 @@ ${heading}
 @endif
 ${content}
 </main>
+<footer>Intarsia ${frame.version()} · <a href="${Address.of("manual", "docs", "README.md").toString()}">Manual</a></footer>
 </body>
 </html>

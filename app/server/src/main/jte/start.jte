@@ -9,13 +9,14 @@
 @param List<ConcernGroup> groups
 @param List<String> failures
 @param boolean mayNotify
+@param io.intarsia.server.start.Dashboard dashboard = null
+@param String problem = null
 @template.layout(frame = frame, heading = @`
 <div class="title">
 <h1>${frame.title()}</h1>
 @if(checkup.images() > 0)
 <span class="muted"><a href="${Address.of("images").toString()}">${Shown.count(checkup.images())} ${checkup.images() == 1 ? "image" : "images"}</a>
-@if(checkup.vms() > 0) · <a href="${Address.of("backups").toString()}">backups of ${Shown.count(checkup.vms())} ${checkup.vms() == 1 ? "VM" : "VMs"}</a>@endif
-@if(checkup.room() != null) · <a href="${Address.of("store").toString()}">${checkup.room().full() == null ? Shown.size(checkup.room().freeBytes()) + " free" : "full by " + checkup.room().full()}</a>@endif
+@if(!checkup.vms().isEmpty()) · <a href="${Address.of("backups").toString()}">backups of ${Shown.count(checkup.vms().size())} ${checkup.vms().size() == 1 ? "VM" : "VMs"}</a>@endif
 </span>
 @endif
 </div>
@@ -45,5 +46,12 @@
 @if(!groups.isEmpty())
 <p class="muted">Add <code>--store</code> to each command to select this library. Run backups on the VM's host.
 @if(mayNotify)<a href="${Address.of("notifications").toString()}">Notifications</a> can deliver these alerts by webhook or e-mail.@endif</p>
+@endif
+@if(problem != null)
+<p class="problem">The dashboard is unavailable: ${problem}</p>
+@elseif(dashboard == null)
+@template.later(what = "The dashboard is being computed.")
+@elseif(checkup.images() > 0 || !checkup.vms().isEmpty())
+@template.dashboard(dashboard = dashboard)
 @endif
 `)

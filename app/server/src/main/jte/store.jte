@@ -22,29 +22,26 @@
 <p>Run <code>intarsia verify</code> for details, and <code>intarsia repair</code> to recover the data where possible.</p>
 </div>
 @endif
-<div class="tiles">
-<div class="panel"><b>${SizeText.of(store.stats().storedBytes())}</b> stored for ${store.stats().images()} ${store.stats().images() == 1 ? "image" : "images"} with ${store.stats().versions()} ${store.stats().versions() == 1 ? "version" : "versions"}</div>
-<div class="panel"><b>${store.savedPercent()} %</b> saved on ${SizeText.of(store.stats().virtualBytes())} of virtual disks</div>
-@if(store.room() != null)
-<div class="panel"><b>${SizeText.of(store.room().freeBytes())}</b> free of ${SizeText.of(store.room().totalBytes())}</div>
-@endif
-<div class="panel">
-@if(store.room() == null || store.room().full() == null)
-<b>${SizeText.of(store.growth().bytesPerDay())}</b> growth per day${store.room() == null ? "" : ": enough space for years"}
-@else
-<b>${store.room().full().toString()}</b> estimated full, at ${SizeText.of(store.growth().bytesPerDay())} per day
-@endif
-</div>
-</div>
-<h2>Space savings</h2>
-@template.bars(bars = store.saved(), label = "Sizes of disks, data and store")
-<h2>Added per week</h2>
-@template.weeks(growth = store.growth())
-<h2>Largest images</h2>
-@template.bars(bars = store.largest(), label = "Space used by each image")
+@template.usage(usage = store.usage())
+<h2>What takes the space</h2>
+!{long stored = store.usage().stats().storedBytes(); int smaller = store.space().images().size() - store.largest().size();}
 @if(store.space().estimated())
-<p class="muted">The store has changed since it was last measured. Run <code>intarsia stats</code> to update these figures.</p>
+<p class="notice" role="status">The store has changed, and its images are being measured. If this notice stays, <code>intarsia stats</code> shows the progress or the error.</p>
 @endif
+<table class="cards space">
+<thead><tr><th>Image</th><th class="number">Exclusive</th><th class="number">Shared</th><th class="number">Total</th></tr></thead>
+<tbody>
+@for(var each : store.largest())
+@template.space-row(space = each.space(), name = @`<a href="${Address.of("images", each.image()).toString()}">${each.image()}</a>`)
+@endfor
+@if(smaller > 0)
+@template.space-row(space = store.smaller(), name = @`${smaller} smaller ${smaller == 1 ? "image" : "images"}`)
+@endif
+<tr><td colspan="3">${store.space().estimated() ? "Not measured yet" : "Metadata, and data that awaits gc"}</td><td class="number">${SizeText.of(store.space().otherBytes(stored))}</td></tr>
+<tr class="total"><td colspan="3">Stored</td><td class="number">${SizeText.of(stored)}</td></tr>
+</tbody>
+</table>
+<p class="muted">Removing an image frees about its exclusive size. Shared data is divided among the images that use it.@if(!frame.isCluster()) The total matches <code>du -sb --exclude=live STORE</code>: it omits uncommitted writes to live images.@endif</p>
 <h2>Maintenance</h2>
 <table class="cards">
 <thead><tr><th>Task</th><th>Last run</th><th><span class="hidden">Actions</span></th></tr></thead>

@@ -87,6 +87,7 @@ class BrowserTest {
 
   private static String example(String page) {
     String address = page.equals("jobs/{job}") ? job.substring(1) : page;
+    address = address.replace("manual/{path...}", "manual/docs/README.md");
     for (Map.Entry<String, String> part : PARTS.entrySet()) {
       address = address.replace(part.getKey(), part.getValue());
     }
@@ -103,6 +104,15 @@ class BrowserTest {
     browser.follow("etc/", "motd");
     browser.follow("motd", "two");
     assertThat(browser.path()).isEqualTo("/images/base/2/files/etc/motd");
+  }
+
+  @Test
+  void theFooterLeadsToTheManual() {
+    browser.open("/activity");
+    browser.follow("Manual", "Monitoring");
+    browser.follow("Monitoring and notifications", "Disk space forecast");
+    assertThat(browser.path()).isEqualTo("/manual/docs/guides/monitoring.md");
+    assertThat(browser.answer("/manual/docs/../pom.xml")).startsWith("404 ");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.intarsia.cli;
 
 import io.intarsia.cli.command.HelpCommand;
+import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import java.io.IOException;

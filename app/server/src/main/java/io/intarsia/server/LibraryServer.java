@@ -3,6 +3,7 @@ package io.intarsia.server;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.remote.protocol.Failure;
@@ -177,6 +178,7 @@ public final class LibraryServer implements AutoCloseable {
     try {
       server.start();
       settings.schedules().forEach(scheduler::follow);
+      scheduler.everyMinute(((UsageHistory.Recorder) library)::recordUsage);
       started.notifier =
           new Notifier(
               new Notifications(library, new OutwardConnections(System.getenv())), jobs, log);

@@ -71,6 +71,7 @@ import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult;
 import io.intarsia.library.manifest.DirectoryEntry;
 import io.intarsia.library.overview.Overview;
+import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.patch.PatchVersions;
 import io.intarsia.library.patch.PatchVisitor;
 import io.intarsia.library.progress.Position;
@@ -155,6 +156,7 @@ final class LocalLibrary
         StableFiles.Provider,
         PublishService.Provider,
         RecoveryService.Provider,
+        UsageHistory.Recorder,
         VersionNotes {
   private final Workspaces workspaces;
   private final DiskSession openDisks = new DiskSession();
@@ -193,6 +195,15 @@ final class LocalLibrary
 
   Overview overview() throws IOException {
     return workspaces.call(Overview::of);
+  }
+
+  @Override
+  public void recordUsage() {
+    try {
+      workspaces.run(UsageHistory::record);
+    } catch (IOException e) {
+      // the next call tries again
+    }
   }
 
   Map<String, Image> images() throws IOException {
@@ -274,6 +285,7 @@ final class LocalLibrary
     for (String note : AutomaticRepair.run(workspace, manifest)) {
       noted = noted.withNote(note);
     }
+    UsageHistory.record(workspace);
     return noted;
   }
 
@@ -677,7 +689,11 @@ final class LocalLibrary
     return asAdministrator()
         .callAlone(workspace -> {
           requireWritableUnless(workspace, dryRun);
-          return new CollectGarbage(workspace, progress).run(dryRun);
+          GcResult result = new CollectGarbage(workspace, progress).run(dryRun);
+          if (!dryRun) {
+            UsageHistory.record(workspace);
+          }
+          return result;
         });
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.cli.command;
 
 import io.intarsia.cli.terminal.TerminalWidth;
+import io.intarsia.command.BuildInfo;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.Subcommand;
@@ -8,9 +9,7 @@ import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Streams;
 import io.intarsia.command.terminal.TextOutput;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine;
 
 public final class HelpCommand extends Subcommand {
@@ -82,16 +81,11 @@ public final class HelpCommand extends Subcommand {
     }
   }
 
-  /** Finds the manual relative to the launcher, in a source tree or an installed package. */
   private static String manual() {
-    Path launcher = Path.of(System.getProperty("intarsia.launcher", "/usr/bin/intarsia"));
-    for (String place : List.of("docs", "../share/doc/intarsia/docs")) {
-      Path contents = launcher.resolveSibling(place).resolve("README.md").normalize();
-      if (Files.exists(contents)) {
-        return "The manual starts at " + contents;
-      }
-    }
-    return "The manual is in the docs directory of the source tree.";
+    Path documents = BuildInfo.documents();
+    return documents == null
+        ? "The manual is in the docs directory of the source tree."
+        : "The manual starts at " + documents.resolve("docs/README.md");
   }
 
   private static void print(HelpLayout layout, Streams streams) throws IOException {

@@ -347,7 +347,8 @@ class AddressRightsTest {
                 .body()
                 .matches(
                     "(?s).*(there is no live image|token \\S+ not found|belongs to another image).*");
-    if (isRefused == may) {
+    boolean lacksManual = answer.body().contains("not part of the manual");
+    if ((isRefused && !lacksManual) == may) {
       wrong.add(caller + ": " + address + ": " + answer.statusCode() + text(answer));
     }
   }

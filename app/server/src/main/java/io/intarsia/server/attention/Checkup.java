@@ -14,6 +14,8 @@ import io.intarsia.server.attention.Concern.Kind;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,15 +30,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param seen the kinds of concern that could be checked
  * @param images the number of images that the user can read
- * @param vms how many of those hold VM backups
- * @param room the space on the store's disk; null in a cluster, or if the user cannot see it
+ * @param vms the VMs whose backups the user can read
+ * @param use null if the user cannot see the whole store
  */
 public record Checkup(
-    List<Concern> concerns, Set<Kind> seen, int images, int vms, @Nullable Room room) {
+    List<Concern> concerns,
+    Set<Kind> seen,
+    int images,
+    List<BackupStatus> vms,
+    @Nullable StoreUse use) {
 
   /** The result for a library that cannot be read at all. */
   public static Checkup unreadable(IOException why) {
-    return new Checkup(List.of(Concerns.unreadable("The store", why)), Set.of(), 0, 0, null);
+    return new Checkup(
+        List.of(Concerns.unreadable("The store", why)), Set.of(), 0, List.of(), null);
   }
 
   /**
@@ -54,7 +61,7 @@ public record Checkup(
       Principal user = Libraries.principal(library);
       Overview overview = Libraries.overview(library);
       StoreUse use = overview.use();
-      Room room = use == null ? null : Room.of(use, now);
+      Room room = use == null ? null : Room.of(use, LocalDate.ofInstant(now, ZoneOffset.UTC));
       Parts parts = new Parts(new ArrayList<>(), EnumSet.of(Kind.UNREADABLE));
       parts.add(Kind.DAMAGE, Concerns.damage(overview));
       parts.look(
@@ -70,8 +77,9 @@ public record Checkup(
           parts.look(Kind.JOB, "The list of jobs", () -> Concerns.jobs(jobs.list(user)));
         }
       }
-      int backedUp = parts.seen.contains(Kind.BACKUP) ? Threads.await(vms).size() : 0;
-      return new Checkup(parts.concerns, parts.seen, overview.images().size(), backedUp, room);
+      List<BackupStatus> backedUp =
+          parts.seen.contains(Kind.BACKUP) ? Threads.await(vms) : List.of();
+      return new Checkup(parts.concerns, parts.seen, overview.images().size(), backedUp, use);
     }
   }
 

@@ -110,7 +110,7 @@ public final class Concerns {
     if (room.isFullSoon()) {
       text +=
           " At "
-              + SizeText.of(room.growth().bytesPerDay())
+              + SizeText.of(room.bytesPerDay())
               + " per day, it will be full on "
               + room.full()
               + ".";

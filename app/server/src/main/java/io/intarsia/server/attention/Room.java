@@ -1,12 +1,16 @@
 package io.intarsia.server.attention;
 
 import io.intarsia.library.overview.StoreUse;
-import java.time.Instant;
 import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
-/** The free space on a store's disk, and how long it will last. */
-public record Room(long freeBytes, long totalBytes, Growth growth) {
+/**
+ * The free space on a store's disk, and how long it will last.
+ *
+ * @param full the day on which the disk will be full; null if that is unknown or years away
+ * @param bytesPerDay the rate at which it fills
+ */
+public record Room(long freeBytes, long totalBytes, @Nullable LocalDate full, long bytesPerDay) {
   /** Enough time to order a disk. */
   private static final int SOON_DAYS = 30;
 
@@ -14,26 +18,22 @@ public record Room(long freeBytes, long totalBytes, Growth growth) {
   private static final long PLENTY_BYTES = 50L << 30;
 
   /** Returns null for a cluster. */
-  public static @Nullable Room of(StoreUse use, Instant now) {
+  public static @Nullable Room of(StoreUse use, LocalDate today) {
     StoreUse.Disk disk = use.disk();
-    return disk == null
-        ? null
-        : new Room(disk.freeBytes(), disk.totalBytes(), Growth.of(use.versions(), now));
-  }
-
-  /**
-   * The day on which the disk will be full at the current growth rate; null if that is years away.
-   */
-  public @Nullable LocalDate full() {
-    return growth.full(freeBytes);
+    if (disk == null) {
+      return null;
+    }
+    Forecast forecast = Forecast.of(use.history(), today);
+    long free = disk.freeBytes();
+    return forecast == null
+        ? new Room(free, disk.totalBytes(), null, 0)
+        : new Room(free, disk.totalBytes(), forecast.full(free), forecast.diskBytesPerDay());
   }
 
   boolean isFullSoon() {
-    LocalDate full = full();
-    return full != null && !full.isAfter(growth.today().plusDays(SOON_DAYS));
+    return full != null && freeBytes / bytesPerDay <= SOON_DAYS;
   }
 
-  /** Ignores the store's growth, because other programs also fill the disk. */
   boolean isLow() {
     return freeBytes < Math.min(PLENTY_BYTES, totalBytes / 100 * LOW_PERCENT);
   }

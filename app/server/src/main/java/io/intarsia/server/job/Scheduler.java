@@ -52,6 +52,17 @@ public final class Scheduler implements AutoCloseable {
     Thread.ofVirtual().name(schedule.text()).start(() -> run(schedule));
   }
 
+  /** Runs a chore that is not shown as a job, once a minute. */
+  public void everyMinute(Runnable chore) {
+    Thread.ofVirtual()
+        .name("chore")
+        .start(() -> {
+          while (!waits(MAX_WAIT_MILLIS)) {
+            chore.run();
+          }
+        });
+  }
+
   private void run(Schedule schedule) {
     String mark = MARK + schedule.text() + " ";
     ZonedDateTime last = last(mark);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Runs slow work for a page in the background. The page waits briefly; if the work takes longer, it
  * continues and the next request gets its result.
  */
-final class BackgroundTasks {
+public final class BackgroundTasks {
   private static final long RETENTION_NANOS = TimeUnit.MINUTES.toNanos(2);
   private static final int MAX_PER_USER = 4;
   private static final Map<Key, Work> UNDER_WAY = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ final class BackgroundTasks {
    * @param what identifies it among the user's tasks
    * @return null if it is still running
    */
-  static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
+  public static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
       throws IOException {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
     return awaitEach(visit, type, what, List.of(work), endNanos).getFirst().orElse(null);

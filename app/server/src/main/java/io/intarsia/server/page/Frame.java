@@ -9,4 +9,11 @@ import io.intarsia.library.rights.Principal;
  * @param server the server's URL as the user reached it, such as {@code https://host}
  * @param search the search query, or ""
  */
-public record Frame(String title, Principal user, String path, String server, String search) {}
+public record Frame(
+    String title,
+    Principal user,
+    String path,
+    String server,
+    String search,
+    String version,
+    boolean isCluster) {}

@@ -11,6 +11,7 @@ public final class Navigation {
           new Link("Upload", "upload", false),
           new Link("Compare", "compare", false),
           new Link("Jobs", "jobs", false),
+          new Link("Activity", "activity", false),
           new Link("Nodes", "nodes", true),
           new Link("Store", "store", true),
           new Link("Users", "users", true));
@@ -38,6 +39,7 @@ public final class Navigation {
   public static List<Link> of(Frame frame) {
     return ALL.stream()
         .filter(link -> !link.forAdministrators() || frame.user().administrator())
+        .filter(link -> !link.first().equals("nodes") || frame.isCluster())
         .toList();
   }
 }

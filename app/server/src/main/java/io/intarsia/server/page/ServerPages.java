@@ -19,6 +19,7 @@ public final class ServerPages {
           Page.get("jobs", JobPages::list),
           Page.get("jobs/{job}", JobPages::show),
           Page.post("jobs/{job}/cancel", JobPages::cancel),
+          Page.get("manual/{path...}", ManualPage::show),
           Page.get("users", UserPages::list),
           Page.post("users", UserPages::add),
           Page.get("users/{user}", UserPages::show),

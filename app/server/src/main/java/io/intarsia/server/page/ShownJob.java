@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param took the time from its start to its end, or to now
  */
 public record ShownJob(Job job, Duration took) {
-  static ShownJob of(Job job) {
+  public static ShownJob of(Job job) {
     Instant start = job.started();
     Instant end = job.finished();
     return new ShownJob(

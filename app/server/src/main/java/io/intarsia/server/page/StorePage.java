@@ -4,7 +4,6 @@ import io.intarsia.server.api.CommandWork;
 import io.intarsia.server.http.Entrance;
 import io.intarsia.server.job.Job;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +20,7 @@ final class StorePage {
         "store.jte",
         Map.of(
             "store",
-            StoreState.of(visit.library(), Instant.now()),
+            StoreState.of(visit),
             "running",
             jobs.stream().filter(job -> !job.isFinished()).limit(JOBS).map(ShownJob::of).toList(),
             "failed",

@@ -1,5 +1,7 @@
 package io.intarsia.server.page;
 
+import io.intarsia.command.BuildInfo;
+import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.rights.Principal;
@@ -103,7 +105,11 @@ public record Visit(
   public void show(String title, String template, Map<String, ?> values) throws IOException {
     Map<String, Object> all = new HashMap<>(values);
     String path = request.getHttpURI().getPath();
-    all.put("frame", new Frame(title, user, path, OwnAddress.of(request, ""), value("q")));
+    String server = OwnAddress.of(request, "");
+    boolean isCluster = Libraries.hosts(library).here() != null;
+    all.put(
+        "frame",
+        new Frame(title, user, path, server, value("q"), BuildInfo.read().version(), isCluster));
     send(response, HttpStatus.OK_200, template, all);
   }
 

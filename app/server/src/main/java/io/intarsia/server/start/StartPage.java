@@ -1,15 +1,19 @@
 package io.intarsia.server.start;
 
+import io.intarsia.library.history.LogEntry;
+import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.attention.Checkup;
+import io.intarsia.server.page.BackgroundTasks;
 import io.intarsia.server.page.ImagesPage;
 import io.intarsia.server.page.Part;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The start page: what needs the user's attention. */
+/** The start page: what needs the user's attention, the dashboard, and its full activity log. */
 final class StartPage {
   private static final int PAGE_SIZE = 100;
 
@@ -40,17 +44,22 @@ final class StartPage {
         !groups.isEmpty() || !failures.isEmpty()
             ? "Needs attention"
             : checkup.images() == 0 ? "Welcome" : "All is well";
-    visit.show(
-        title,
-        "start.jte",
-        Map.of(
-            "checkup",
-            checkup,
-            "groups",
-            groups,
-            "failures",
-            failures,
-            "mayNotify",
-            NotificationsPage.isFor(visit.user())));
+    Map<String, Object> values =
+        new HashMap<>(Map.of("checkup", checkup, "groups", groups, "failures", failures));
+    values.put("mayNotify", NotificationsPage.isFor(visit.user()));
+    try {
+      values.put(
+          "dashboard",
+          BackgroundTasks.await(
+              visit, Dashboard.class, "dashboard", () -> Dashboard.of(visit, checkup)));
+    } catch (IOException e) {
+      values.put("problem", Failure.of(e).message()); // the alerts matter most in a damaged store
+    }
+    visit.show(title, "start.jte", values);
+  }
+
+  static void showActivity(Visit visit) throws IOException {
+    List<LogEntry> log = visit.library().log(null, null).reversed();
+    visit.show("Activity", "activity.jte", Map.of("log", Part.of(visit, log, PAGE_SIZE)));
   }
 }

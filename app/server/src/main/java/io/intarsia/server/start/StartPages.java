@@ -7,6 +7,7 @@ public final class StartPages {
   public static final List<Page> ALL =
       List.of(
           Page.get("", StartPage::show),
+          Page.get("activity", StartPage::showActivity),
           Page.get("backups", BackupsPage::show),
           Page.get("findings", FindingsPage::show),
           Page.get("findings/{image}", FindingsPage::show),

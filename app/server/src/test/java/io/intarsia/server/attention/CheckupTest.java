@@ -91,7 +91,9 @@ class CheckupTest {
         Libraries.forUser(library, new Principal("anna.test", Set.of(), false))) {
       assertThat(Checkup.of(stranger, null, later))
           .matches(seen ->
-              seen.concerns().isEmpty() && seen.images() + seen.vms() == 0 && seen.room() == null);
+              seen.concerns().isEmpty()
+                  && seen.images() + seen.vms().size() == 0
+                  && seen.use() == null);
     }
   }
 
@@ -138,9 +140,9 @@ class CheckupTest {
   @CsvSource({"1000, 500, 1, ''", "1000, 500, 17, soon", "1000, 49, 0, low", "100000, 60, 0, ''"})
   void theDiskNeedsAttentionWhenItIsFullInAMonthOrNearly(
       long total, long free, long daily, String cause) {
-    Growth growth = new Growth(List.of(), LocalDate.EPOCH, daily * GIB);
+    LocalDate full = new Forecast(LocalDate.EPOCH, 0, daily * GIB).full(free * GIB);
     assertThat(
-            Concerns.disk(new Room(free * GIB, total * GIB, growth)).stream()
+            Concerns.disk(new Room(free * GIB, total * GIB, full, daily * GIB)).stream()
                 .map(Concern::cause)
                 .collect(Collectors.joining()))
         .isEqualTo(cause);

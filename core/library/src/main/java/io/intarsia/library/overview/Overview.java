@@ -42,11 +42,9 @@ public record Overview(
         images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
     OutdatedImages outdated = new OutdatedImages(images.values());
     List<ImageReference> damaged = new ArrayList<>();
-    List<StoreUse.Added> added = new ArrayList<>();
     catalog.eachVersion(version -> {
       outdated.visit(version);
       if (version.present()) {
-        added.add(StoreUse.Added.by(version));
         String name = names.get(version.id().imageId());
         if (name != null && marks.versions().containsKey(version.id())) {
           damaged.add(new ImageReference(name, (int) version.id().number()));
@@ -56,7 +54,10 @@ public record Overview(
     damaged.sort(Comparator.comparing(ImageReference::name));
     StoreUse use =
         workspace.rights().seesAll()
-            ? new StoreUse(added, StoreUse.Disk.of(workspace.location()), marks.packs().size())
+            ? new StoreUse(
+                UsageHistory.read(workspace),
+                StoreUse.Disk.of(workspace.location()),
+                marks.packs().size())
             : null;
     return new Overview(images, damaged, outdated.found(), use);
   }

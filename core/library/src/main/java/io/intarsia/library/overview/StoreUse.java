@@ -1,33 +1,21 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.catalog.Version;
-import io.intarsia.catalog.VersionSizes;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The space usage and health of a store.
  *
- * @param versions all existing versions, including those of the live directory
+ * @param history daily samples, oldest first
  * @param disk the disk that contains the store; null for a cluster, whose bucket has no known size
  * @param damagedPacks according to the last verification, including packs whose damage affects no
  *     version
  */
-public record StoreUse(List<Added> versions, @Nullable Disk disk, int damagedPacks) {
-  /** What a version has added to the store. */
-  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {
-    static Added by(Version version) {
-      VersionSizes sizes = version.sizes();
-      return new Added(
-          version.id().imageId(), version.created(), sizes.virtualBytes(), sizes.storedBytes());
-    }
-  }
-
+public record StoreUse(List<UsageSample> history, @Nullable Disk disk, int damagedPacks) {
   /** The size of a file system. */
   public record Disk(long freeBytes, long totalBytes) {
     static @Nullable Disk of(StoreLocation location) throws IOException {

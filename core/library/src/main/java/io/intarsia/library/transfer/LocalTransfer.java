@@ -6,6 +6,7 @@ import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.damage.Quarantine;
 import io.intarsia.library.derived.DerivedFacts;
 import io.intarsia.library.error.LibraryException;
+import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.repair.AutomaticRepair;
@@ -215,6 +216,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       progress.end();
       VersionSoftware.prepare(workspace, manifest);
       AutomaticRepair.run(workspace, manifest).forEach(progress::note);
+      UsageHistory.record(workspace);
       return received;
     });
   }

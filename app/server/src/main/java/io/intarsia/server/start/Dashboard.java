@@ -1,0 +1,62 @@
+package io.intarsia.server.start;
+
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.history.LogEntry;
+import io.intarsia.library.overview.StoreUse;
+import io.intarsia.server.attention.Checkup;
+import io.intarsia.server.page.Bar;
+import io.intarsia.server.page.ShownJob;
+import io.intarsia.server.page.Usage;
+import io.intarsia.server.page.Visit;
+import io.intarsia.server.start.Nights.Outcome;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The figures below the alerts of the start page.
+ *
+ * @param usage null unless the user is an administrator
+ */
+public record Dashboard(
+    @Nullable Usage usage, List<Bar> nights, List<ShownJob> running, List<LogEntry> activity) {
+  private static final int ROWS = 7;
+
+  static Dashboard of(Visit visit, Checkup checkup) throws IOException {
+    StoreUse use = checkup.use();
+    return new Dashboard(
+        use == null || visit.user().isLimited() ? null : Usage.of(visit.library().stats(), use),
+        nights(visit, checkup.vms()),
+        visit.jobs().list(visit.user()).stream()
+            .filter(job -> !job.isFinished())
+            .limit(ROWS)
+            .map(ShownJob::of)
+            .toList(),
+        visit.library().log(null, null).reversed().stream().limit(ROWS).toList());
+  }
+
+  /** For each of the last nights, newest first, how many VMs were backed up. */
+  private static List<Bar> nights(Visit visit, List<BackupStatus> vms) throws IOException {
+    Nights nights = Nights.of(visit.library(), vms, Instant.now());
+    List<List<Outcome>> strips = vms.stream().map(nights::of).toList();
+    List<Bar> bars = new ArrayList<>();
+    for (int i = nights.dates().size() - 1; i >= 0 && bars.size() < ROWS; i--) {
+      int night = i;
+      List<Outcome> all = strips.stream().map(strip -> strip.get(night)).toList();
+      int due = all.size() - Collections.frequency(all, Outcome.NONE);
+      int failed = Collections.frequency(all, Outcome.FAILED);
+      int missed = Collections.frequency(all, Outcome.MISSED);
+      int good = due - failed - missed;
+      String text =
+          (failed == 0 ? "" : failed + " failed, ") + (missed == 0 ? "" : missed + " missed, ");
+      if (due > 0) {
+        bars.add(
+            new Bar(nights.dates().get(i).toString(), null, good, due, text + good + " succeeded"));
+      }
+    }
+    return bars;
+  }
+}

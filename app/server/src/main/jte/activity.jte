@@ -1,0 +1,9 @@
+@import io.intarsia.library.history.LogEntry
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.Part
+@param Frame frame
+@param Part<LogEntry> log
+@template.layout(frame = frame, content = @`
+@template.activity-table(entries = log.items())
+@template.pager(part = log)
+`)
