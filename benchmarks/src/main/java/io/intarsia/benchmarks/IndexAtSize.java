@@ -125,7 +125,7 @@ public final class IndexAtSize {
         frames.add(frame);
       }
       pack.seal();
-      return new PackFile(pack.id(), pack.kind(), pack.length(), frames);
+      return new PackFile(pack.id(), PackLayout.CHUNKS, pack.length(), frames);
     }
   }
 

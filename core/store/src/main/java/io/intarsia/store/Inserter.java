@@ -118,8 +118,7 @@ public final class Inserter implements AutoCloseable {
     Base base = located == null ? null : located.base;
     if (length == chunkSize && (located == null ? inSmallFrame : located.isInSmallFrame)) {
       pipeline.addSmallFrame(fingerprint, bytes, offset, length, base);
-    } else if (base == null) {
-      pipeline.addChunk(fingerprint, bytes, offset, length);
+
     } else {
       pipeline.addChunk(fingerprint, bytes, offset, length, base);
     }
@@ -167,7 +166,7 @@ public final class Inserter implements AutoCloseable {
       place = view.locateBase(chunk);
     }
     if (place == null
-        || view.condemned().state(place.frame().pack()) != 0
+        || !view.isLive(place.frame().pack())
         || place.length() > store.settings().options().frameSize()) {
       return null;
     }
@@ -301,7 +300,7 @@ public final class Inserter implements AutoCloseable {
   @Nullable PackId firstCondemned() throws IOException {
     Condemned condemned = Condemned.read(parts.blobs());
     for (PackId pack : referenced) {
-      if (condemned.state(pack) != 0) {
+      if (!condemned.isLive(pack)) {
         return pack;
       }
     }

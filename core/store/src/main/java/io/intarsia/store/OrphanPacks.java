@@ -1,7 +1,5 @@
 package io.intarsia.store;
 
-import io.intarsia.store.blob.Blob;
-import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.index.PackIndexer;
@@ -9,13 +7,10 @@ import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Coordination;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Packs that a dead session sealed but did not publish. Chunk packs are published so that a retried
@@ -41,7 +36,7 @@ final class OrphanPacks {
       uncovered.retainAll(uncovered(parts, parts.index().refresh()));
       PendingIndex found = new PendingIndex();
       for (PackId id : uncovered) {
-        PackFile pack = open(parts, id);
+        PackFile pack = PackFile.readIfIntact(parts.blobs(), id);
         if (pack != null) {
           PackIndexer.add(found, pack);
         }
@@ -65,31 +60,17 @@ final class OrphanPacks {
   /** Packs that no segment covers and gc has neither retired nor condemned. */
   private static List<PackId> uncovered(StoreParts parts, IndexView view) throws IOException {
     Set<PackId> covered = Index.covered(view);
-    List<PackId> uncovered = new ArrayList<>();
-    for (String key : parts.blobs().list(PackLayout.PREFIX)) {
-      PackId id = PackLayout.id(key);
-      if (id != null && !covered.contains(id) && view.condemned().state(id) == 0) {
-        uncovered.add(id);
-      }
-    }
+    List<PackId> uncovered = new ArrayList<>(PackLayout.list(parts.blobs()));
+    uncovered.removeIf(id -> covered.contains(id) || !view.isLive(id));
     return uncovered;
   }
 
   private static boolean isPackOfChunks(StoreParts parts, PackId id) {
     try {
-      PackFile pack = open(parts, id);
+      PackFile pack = PackFile.readIfIntact(parts.blobs(), id);
       return pack != null && pack.kind() == PackLayout.CHUNKS;
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  /** Returns null if the pack was deleted or is damaged (which verify reports). */
-  private static @Nullable PackFile open(StoreParts parts, PackId id) throws IOException {
-    try (Blob blob = parts.blobs().open(PackLayout.key(id))) {
-      return PackFile.open(id, blob);
-    } catch (NoSuchFileException | EOFException | StoreException e) {
-      return null;
     }
   }
 }

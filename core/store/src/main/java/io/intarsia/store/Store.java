@@ -146,7 +146,7 @@ public final class Store implements AutoCloseable {
   private Consumer<PackId> suspects(Index index, BlobStore raw) {
     SuspectPacks suspects = new SuspectPacks(raw);
     return pack -> {
-      if (access == Access.WRITE && index.view().condemned().state(pack) != Condemned.CONDEMNED) {
+      if (access == Access.WRITE && !index.view().isCondemned(pack)) {
         suspects.add(pack);
       }
     };

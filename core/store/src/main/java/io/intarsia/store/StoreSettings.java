@@ -27,12 +27,7 @@ public record StoreSettings(
     this(options, gc, checksFrames, heals, 0);
   }
 
-  /** Enables parity. */
-  public StoreSettings(StoreOptions options, GcPolicy gc, boolean checksFrames) {
-    this(options, gc, checksFrames, true);
-  }
-
-  /** Enables frame checks. */
+  /** Enables frame checks and parity. */
   public StoreSettings(StoreOptions options, GcPolicy gc) {
     this(options, gc, true, true);
   }

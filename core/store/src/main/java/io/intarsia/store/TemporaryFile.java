@@ -11,19 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A temporary file with its own session, so that it survives reopening the store. If this process
  * dies, gc deletes it.
+ *
+ * @param cipher all contents must pass through it; null unless the store is encrypted
  */
-public final class TemporaryFile implements AutoCloseable {
-  private final Session session;
-  private final Path path;
-  private final @Nullable ScratchCipher cipher;
-
-  private TemporaryFile(Session session, Path path, @Nullable ScratchCipher cipher) {
-    this.session = session;
-    this.path = path;
-    this.cipher = cipher;
-  }
-
-  /** The file name ends in {@code purpose}; {@code cipher} is for encrypted stores. */
+public record TemporaryFile(Session session, Path path, @Nullable ScratchCipher cipher)
+    implements AutoCloseable {
+  /** The file name ends in {@code purpose}. */
   static TemporaryFile begin(
       Path directory, Coordination coordination, String purpose, @Nullable ScratchCipher cipher)
       throws IOException {
@@ -36,15 +29,6 @@ public final class TemporaryFile implements AutoCloseable {
     }
     Path path = directory.resolve("tmp").resolve(session.name() + "-" + purpose);
     return new TemporaryFile(session, path, cipher);
-  }
-
-  public Path path() {
-    return path;
-  }
-
-  /** The cipher that all file contents must pass through, if the store is encrypted. */
-  public @Nullable ScratchCipher cipher() {
-    return cipher;
   }
 
   /** Deletes the file, if there is one. */

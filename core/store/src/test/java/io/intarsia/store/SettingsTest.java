@@ -41,7 +41,10 @@ class SettingsTest {
     assertThat(settings()).isEqualTo(new StoreSettings(Samples.SMALL, GcPolicy.DEFAULT));
     StoreSettings changed =
         new StoreSettings(
-            new StoreOptions(4 << 10, 64 << 10, 1 << 20, 7), new GcPolicy(70, 200, 25), false);
+            new StoreOptions(4 << 10, 64 << 10, 1 << 20, 7),
+            new GcPolicy(70, 200, 25, 14),
+            false,
+            true);
     change(changed);
     assertThat(settings()).isEqualTo(changed);
     assertThat(Store.header(StoreLocation.of(directory)).options()).isEqualTo(Samples.SMALL);
@@ -55,8 +58,7 @@ class SettingsTest {
 
   @Test
   void theFilesBytes() throws IOException {
-    change(
-        new StoreSettings(new StoreOptions(4 << 10, 1 << 20, 64 << 20, 3), new GcPolicy(50, 3, 0)));
+    change(new StoreSettings(new StoreOptions(4 << 10, 1 << 20, 64 << 20, 3), GcPolicy.DEFAULT));
     byte[] bytes = Files.readAllBytes(directory.resolve("settings"));
     assertThat(bytes)
         .hasSize(48)

@@ -210,7 +210,7 @@ class StoreTest {
     assertThat(Store.exists(directory)).isTrue();
     StoreHeader header = Store.header(StoreLocation.of(directory));
     assertThat(header.chunkSize()).isEqualTo(4 << 20);
-    assertThat(header.frameSize()).isEqualTo(4 << 20);
+    assertThat(header.options().frameSize()).isEqualTo(4 << 20);
     assertThat(Files.getPosixFilePermissions(directory))
         .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     assertThat(Files.size(directory.resolve("reserve"))).isEqualTo(Reserve.LENGTH);

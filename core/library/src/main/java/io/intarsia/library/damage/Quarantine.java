@@ -12,7 +12,6 @@ import io.intarsia.store.heal.StoreHealing;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.repair.Restoration;
-import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import io.intarsia.store.verify.LossWalk;
 import java.io.IOException;
@@ -77,8 +76,7 @@ public final class Quarantine {
     workspace.store().requireWritable();
     IndexView view = workspace.store().parts().index().refresh();
     boolean isNew =
-        !marks.packs().containsAll(packs)
-            || inUse(view, packs).stream().anyMatch(pack -> view.condemned().state(pack) == 0);
+        !marks.packs().containsAll(packs) || inUse(view, packs).stream().anyMatch(view::isLive);
     if (isNew) {
       new StoreHealing(workspace.location()).heal(packs::contains, (_, _) -> {});
       KnownDamage.assess(workspace);
@@ -137,7 +135,7 @@ public final class Quarantine {
   private static Set<PackId> inUse(IndexView view, Set<PackId> packs) {
     Set<PackId> used = new HashSet<>(packs);
     used.retainAll(Index.covered(view));
-    used.removeIf(pack -> view.condemned().state(pack) == Condemned.CONDEMNED);
+    used.removeIf(view::isCondemned);
     return used;
   }
 

@@ -2,6 +2,7 @@ package io.intarsia.store.blob;
 
 import io.intarsia.store.error.DamagedException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 
 /** Reads and writes small blobs in one piece. */
 public final class Blobs {
@@ -17,6 +18,24 @@ public final class Blobs {
       byte[] bytes = new byte[(int) size];
       blob.read(0, bytes, 0, bytes.length);
       return bytes;
+    }
+  }
+
+  /** The length of a blob, or 0 if it has been deleted. */
+  public static long sizeIfPresent(BlobStore blobs, String key) throws IOException {
+    try {
+      return blobs.size(key);
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
+  }
+
+  /** The stamp of a value, or {@link BlobStore#ABSENT}. */
+  public static long stampIfPresent(BlobStore blobs, String key) throws IOException {
+    try {
+      return blobs.stamp(key);
+    } catch (NoSuchFileException e) {
+      return BlobStore.ABSENT;
     }
   }
 

@@ -7,17 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 
-final class FileBlob implements Blob {
+record FileBlob(String key, FileChannel channel) implements Blob {
   /** A process's first mapping takes 50 ms; reading this many bytes takes 1 ms. */
   private static final int MAX_HEAP = 2 << 20;
-
-  private final String key;
-  private final FileChannel channel;
-
-  FileBlob(String key, FileChannel channel) {
-    this.key = key;
-    this.channel = channel;
-  }
 
   @Override
   public long size() throws IOException {
@@ -60,9 +52,7 @@ final class FileBlob implements Blob {
       }
       return channel.map(FileChannel.MapMode.READ_ONLY, position, length);
     }
-    byte[] bytes = new byte[length];
-    read(position, bytes, 0, length);
-    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+    return Blob.super.map(position, length);
   }
 
   @Override

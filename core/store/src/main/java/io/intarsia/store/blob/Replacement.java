@@ -2,33 +2,16 @@ package io.intarsia.store.blob;
 
 import io.intarsia.store.error.ChangedException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A read-modify-write of a small value. It is begun before the value is read, so it never
  * overwrites a newer value, even if the process has lost its lock without noticing.
  */
-public final class Replacement {
-  private final BlobStore blobs;
-  private final String key;
-  private final long before;
-
-  private Replacement(BlobStore blobs, String key, long before) {
-    this.blobs = blobs;
-    this.key = key;
-    this.before = before;
-  }
-
+public record Replacement(BlobStore blobs, String key, long before) {
   /** Call this before reading the value. */
   public static Replacement begin(BlobStore blobs, String key) throws IOException {
-    long before;
-    try {
-      before = blobs.stamp(key);
-    } catch (NoSuchFileException e) {
-      before = BlobStore.ABSENT;
-    }
-    return new Replacement(blobs, key, before);
+    return new Replacement(blobs, key, Blobs.stampIfPresent(blobs, key));
   }
 
   /**

@@ -16,19 +16,10 @@ import java.util.Locale;
 /**
  * Changes the keys of a store. Each change atomically replaces the key file under the commit lock,
  * so a crash leaves either the old keys or the new ones. No data is rewritten.
+ *
+ * @param raw the files of the store, which need a session to be written
  */
-public final class KeyChanges {
-  private final KeyRing keys;
-  private final BlobStore raw;
-  private final Coordination coordination;
-
-  /** Writing to {@code raw} requires a session. */
-  public KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination) {
-    this.keys = keys;
-    this.raw = raw;
-    this.coordination = coordination;
-  }
-
+public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination) {
   /** The keys of a new store and its recovery key. */
   public record Created(KeyRing keys, String recoveryKey) {}
 

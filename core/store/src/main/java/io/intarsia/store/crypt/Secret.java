@@ -94,7 +94,8 @@ public final class Secret {
       throw new KeyException("the key is empty");
     }
     String digits = text.strip().replace("-", "");
-    return digits.length() == 2 * Primitives.KEY_LENGTH && isHex(digits)
+    return digits.length() == 2 * Primitives.KEY_LENGTH
+            && digits.chars().allMatch(HexFormat::isHexDigit)
         ? new Secret(HexFormat.of().parseHex(digits), true)
         : new Secret(text.getBytes(StandardCharsets.UTF_8), false);
   }
@@ -116,15 +117,6 @@ public final class Secret {
   /** Whether this is a random key, which needs no stretching. */
   boolean isRandom() {
     return random;
-  }
-
-  private static boolean isHex(String digits) {
-    for (int i = 0; i < digits.length(); i++) {
-      if (!HexFormat.isHexDigit(digits.charAt(i))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static boolean isText(byte[] bytes) {

@@ -4,6 +4,7 @@ import com.github.luben.zstd.ZstdCompressCtx;
 import com.github.luben.zstd.ZstdDecompressCtx;
 import com.github.luben.zstd.ZstdException;
 import java.util.ArrayDeque;
+import java.util.function.Supplier;
 
 /** Compresses and decompresses frames with pooled zstd contexts. Thread-safe. */
 public class FrameCodec implements AutoCloseable {
@@ -47,7 +48,7 @@ public class FrameCodec implements AutoCloseable {
 
   /** Needs {@code Zstd.compressBound} bytes; returns the length, or -1 if it saves too little. */
   public int compress(byte[] plain, int length, byte[] into) {
-    ZstdCompressCtx context = takeCompressor(compressors);
+    ZstdCompressCtx context = take(compressors, this::newCompressor);
     try {
       int stored = context.compressByteArray(into, 0, into.length, plain, 0, length);
       return stored <= length - length / MIN_SAVING - 1 ? stored : -1;
@@ -58,7 +59,7 @@ public class FrameCodec implements AutoCloseable {
 
   /** Returns the length, or -1 if the data is invalid or exceeds {@code plainLength}. */
   public int decompress(byte[] stored, int offset, int length, byte[] into, int plainLength) {
-    ZstdDecompressCtx context = takeDecompressor();
+    ZstdDecompressCtx context = take(decompressors, ZstdDecompressCtx::new);
     try {
       return context.decompressByteArray(into, 0, plainLength, stored, offset, length);
     } catch (ZstdException e) {
@@ -76,7 +77,8 @@ public class FrameCodec implements AutoCloseable {
    */
   public int compress(byte[] prefix, byte[] plain, int length, byte[] into, int offset) {
     boolean isShort = prefix.length <= MAX_SHORT_PREFIX;
-    ZstdCompressCtx context = isShort ? takeCompressor(afterShortPrefix) : newCompressor();
+    ZstdCompressCtx context =
+        isShort ? take(afterShortPrefix, this::newCompressor) : newCompressor();
     try {
       if (level <= LAST_LOW_LEVEL) {
         int table =
@@ -116,28 +118,18 @@ public class FrameCodec implements AutoCloseable {
     }
   }
 
-  private ZstdCompressCtx takeCompressor(ArrayDeque<ZstdCompressCtx> pool) {
+  private <T> T take(ArrayDeque<T> pool, Supplier<T> maker) {
     synchronized (this) {
-      ZstdCompressCtx idle = pool.poll();
+      T idle = pool.poll();
       if (idle != null) {
         return idle;
       }
     }
-    return newCompressor();
+    return maker.get();
   }
 
   private ZstdCompressCtx newCompressor() {
     return new ZstdCompressCtx().setLevel(level).setWindowLog(WINDOW_LOG);
-  }
-
-  private ZstdDecompressCtx takeDecompressor() {
-    synchronized (this) {
-      ZstdDecompressCtx idle = decompressors.poll();
-      if (idle != null) {
-        return idle;
-      }
-    }
-    return new ZstdDecompressCtx();
   }
 
   private synchronized void give(ZstdCompressCtx context, ArrayDeque<ZstdCompressCtx> pool) {

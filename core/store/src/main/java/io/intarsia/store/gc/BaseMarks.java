@@ -72,7 +72,7 @@ final class BaseMarks implements AutoCloseable {
     for (int number = 0; number < segment.frameCount(); number++) {
       if (chosen[segment.packOfFrame(number)]) {
         FrameId frame = segment.frame(number);
-        boolean mayBeGone = condemned.state(frame.pack()) == Condemned.CONDEMNED;
+        boolean mayBeGone = condemned.isCondemned(frame.pack());
         mark(frame, bases(frame, mayBeGone));
       }
     }

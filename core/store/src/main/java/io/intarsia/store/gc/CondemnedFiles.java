@@ -2,11 +2,11 @@ package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
@@ -114,10 +114,6 @@ final class CondemnedFiles {
   }
 
   private long size(PackId pack) throws IOException {
-    try {
-      return blobs.size(PackLayout.key(pack));
-    } catch (NoSuchFileException e) {
-      return 0;
-    }
+    return Blobs.sizeIfPresent(blobs, PackLayout.key(pack));
   }
 }

@@ -2,7 +2,6 @@ package io.intarsia.store.gc;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.session.Condemned;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,15 +19,5 @@ public record GcPlan(
   public GcPlan {
     changes = Map.copyOf(changes);
     rewritten = Set.copyOf(rewritten);
-  }
-
-  Set<PackId> condemned() {
-    Set<PackId> condemned = new HashSet<>();
-    changes.forEach((pack, state) -> {
-      if (state == Condemned.CONDEMNED) {
-        condemned.add(pack);
-      }
-    });
-    return condemned;
   }
 }

@@ -43,7 +43,7 @@ final class GcPlanning implements AutoCloseable {
     this.parts = store.parts();
     this.roots = roots;
     IndexView before = parts.index().refresh();
-    this.listed = listed();
+    this.listed = new HashSet<>(PackLayout.list(parts.blobs()));
     // after listing: a session that is dead by now cannot add to the listed packs
     this.busy = new HashSet<>(parts.coordination().sweep().keySet());
     busy.add(parts.sessionId());
@@ -68,17 +68,6 @@ final class GcPlanning implements AutoCloseable {
     }
   }
 
-  private Set<PackId> listed() throws IOException {
-    Set<PackId> packs = new HashSet<>();
-    for (String key : parts.blobs().list(PackLayout.PREFIX)) {
-      PackId id = PackLayout.id(key);
-      if (id != null) {
-        packs.add(id);
-      }
-    }
-    return packs;
-  }
-
   private void mark() throws IOException {
     for (Fingerprint root : roots.roots().objects()) {
       walk.walk(root, new Marking(marks));
@@ -90,7 +79,7 @@ final class GcPlanning implements AutoCloseable {
         view,
         pack -> {
           PackUse use = uses.get(pack);
-          boolean condemned = view.condemned().state(pack) == Condemned.CONDEMNED;
+          boolean condemned = view.isCondemned(pack);
           return use == null ? condemned : use.isDead() && !busy.contains(pack.session());
         });
   }
@@ -174,15 +163,14 @@ final class GcPlanning implements AutoCloseable {
   private Set<PackId> orphans(IndexView now) {
     Set<PackId> orphans = new HashSet<>(isIndexLacking ? Set.of() : listed);
     orphans.removeAll(Index.covered(now));
-    orphans.removeIf(pack -> now.condemned().state(pack) == Condemned.CONDEMNED);
+    orphans.removeIf(now::isCondemned);
     return orphans;
   }
 
   /** A condemned pack whose file is gone stays condemned: its live data was stored again. */
   private Predicate<PackId> candidates(Condemned condemned) {
     return pack ->
-        !busy.contains(pack.session())
-            && (listed.contains(pack) || condemned.state(pack) != Condemned.CONDEMNED);
+        !busy.contains(pack.session()) && (listed.contains(pack) || !condemned.isCondemned(pack));
   }
 
   /** Excludes packs pending deletion, since another gc would not free them sooner. */
@@ -190,7 +178,7 @@ final class GcPlanning implements AutoCloseable {
     double dead = savedBytes;
     double all = 0;
     for (PackUse use : uses) {
-      if (condemned.state(use.pack().id()) != Condemned.CONDEMNED) {
+      if (!condemned.isCondemned(use.pack().id())) {
         dead += use.deadStoredBytes();
         all += use.pack().length();
       }

@@ -12,6 +12,7 @@ import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Coordination;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,7 +77,7 @@ final class GcRun {
     }
     plan.changes()
         .forEach((pack, state) -> {
-          if (state == Condemned.RETIRED && before.state(pack) == 0) {
+          if (state == Condemned.RETIRED && before.isLive(pack)) {
             newlyRetired.add(pack);
           }
         });
@@ -102,7 +103,8 @@ final class GcRun {
     DeletedPacks.forget(parts, files.deleted());
     compact();
     long blockedBytes = blocked.stream().mapToLong(use -> use.pack().length()).sum();
-    return result(plan, layout, blockedBytes, plan.condemned().size());
+    int condemned = Collections.frequency(plan.changes().values(), Condemned.CONDEMNED);
+    return result(plan, layout, blockedBytes, condemned);
   }
 
   private OptimizeResult result(GcPlan plan, Layout layout, long blockedBytes, int condemned)

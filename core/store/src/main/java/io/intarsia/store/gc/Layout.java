@@ -14,37 +14,23 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the read amplification of some versions, caused by whole frames. Not thread-safe. */
-final class Layout {
+/**
+ * Measures the read amplification of some versions, caused by whole frames. Not thread-safe.
+ *
+ * @param neededBytes plain bytes that the versions need
+ * @param first the layout of the chunks that are read first; null if that does not matter
+ */
+record Layout(
+    Marks wanted,
+    Map<PackId, Long> inVain,
+    long neededBytes,
+    @Nullable Layout first,
+    Reframing reframing) {
   /** The tolerated excess reading, as a fraction of the needed bytes. */
   private static final double SLACK = 0.1;
 
   static final Layout NONE =
       new Layout(new Marks(IndexView.empty()), Map.of(), 0, null, Reframing.NONE);
-
-  private final Marks wanted;
-  private final Map<PackId, Long> inVain;
-  private final long neededBytes;
-  private final long inVainBytes;
-
-  /** The layout of the chunks that are read first; null if that does not matter. */
-  private final @Nullable Layout first;
-
-  private final Reframing reframing;
-
-  private Layout(
-      Marks wanted,
-      Map<PackId, Long> inVain,
-      long neededBytes,
-      @Nullable Layout first,
-      Reframing reframing) {
-    this.reframing = reframing;
-    this.wanted = wanted;
-    this.inVain = inVain;
-    this.neededBytes = neededBytes;
-    this.inVainBytes = inVain.values().stream().mapToLong(Long::longValue).sum();
-    this.first = first;
-  }
 
   /** Measures the {@code wanted} chunks; {@code readFirst} are to be grouped separately. */
   static Layout of(Marks wanted, List<Fingerprint> readFirst) throws DamagedException {
@@ -86,18 +72,14 @@ final class Layout {
     return new Layout(wanted, inVain, neededBytes, first, small);
   }
 
-  Reframing reframing() {
-    return reframing;
-  }
-
-  /** Plain bytes that the versions need. */
-  long neededBytes() {
-    return neededBytes;
+  /** Plain bytes that are read only because they share a frame with needed ones. */
+  private long inVainBytes() {
+    return inVain.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Plain bytes of the frames that contain needed chunks. */
   long readBytes() {
-    return neededBytes + inVainBytes;
+    return neededBytes + inVainBytes();
   }
 
   /** The value of {@link #readBytes} after these packs are rewritten. */
@@ -125,7 +107,7 @@ final class Layout {
         chosen.add(use.pack().id());
       }
     }
-    double left = inVainBytes;
+    double left = inVainBytes();
     for (PackUse use : costly) {
       if (left <= neededBytes * SLACK) {
         break;

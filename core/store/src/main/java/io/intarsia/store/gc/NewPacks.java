@@ -97,10 +97,8 @@ final class NewPacks {
       Place below = base == null ? null : place(base.fingerprint());
       boolean isCheap = below != null && below.frame().plainLength() <= chunkSize;
       to.addSmallFrame(fingerprint, plain, offset, length, isCheap ? base : null);
-    } else if (base != null) {
-      to.addChunk(fingerprint, plain, offset, length, base);
     } else {
-      to.addChunk(fingerprint, plain, offset, length);
+      to.addChunk(fingerprint, plain, offset, length, base);
     }
   }
 
@@ -135,7 +133,7 @@ final class NewPacks {
   boolean hasLiveBase(Fingerprint chunk) {
     IndexView view = parts.index().view();
     Place place = view.locateBase(chunk);
-    return place != null && view.condemned().state(place.frame().pack()) == 0;
+    return place != null && view.isLive(place.frame().pack());
   }
 
   /** Locates a chunk, preferring a copy that needs no base. */

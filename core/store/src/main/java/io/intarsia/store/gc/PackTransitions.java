@@ -99,12 +99,12 @@ final class PackTransitions {
     for (PackUse use : uses.values()) {
       PackId id = use.pack().id();
       liveBytes += use.liveStoredBytes();
-      if (!changes.containsKey(id) && condemned.state(id) == 0 && isCandidate.test(id)) {
+      if (!changes.containsKey(id) && condemned.isLive(id) && isCandidate.test(id)) {
         candidates.add(use);
       }
     }
     Set<PackId> anyway = new HashSet<>(release.released());
-    anyway.removeIf(id -> condemned.state(id) != 0);
+    anyway.removeIf(id -> !condemned.isLive(id));
     Set<PackId> chosen =
         RewriteChoice.of(
             candidates,
@@ -121,7 +121,7 @@ final class PackTransitions {
   private void retireObjects(SegmentPack pack) {
     PackUse use = uses.get(pack.id());
     boolean allLive = use != null && !use.hasDeadEntry();
-    if (pack.kind() == PackLayout.OBJECTS && condemned.state(pack.id()) == 0 && !allLive) {
+    if (pack.kind() == PackLayout.OBJECTS && condemned.isLive(pack.id()) && !allLive) {
       changes.putIfAbsent(pack.id(), Condemned.RETIRED);
     }
   }

@@ -8,6 +8,7 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.object.StoredObject;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -37,15 +38,6 @@ public final class ReferenceWalk {
     boolean add(Fingerprint object) throws IOException;
   }
 
-  private static final class Level {
-    private final List<Fingerprint> references;
-    private int next;
-
-    Level(List<Fingerprint> references) {
-      this.references = references;
-    }
-  }
-
   public ReferenceWalk(ChunkReader reader) {
     this(reader, new FingerprintSet()::add);
   }
@@ -62,15 +54,14 @@ public final class ReferenceWalk {
    *     StoredObject#MAX_DEPTH}
    */
   public void walk(Fingerprint root, Visitor visitor) throws IOException {
-    ArrayDeque<Level> levels = new ArrayDeque<>();
-    levels.push(new Level(List.of(root)));
+    ArrayDeque<Iterator<Fingerprint>> levels = new ArrayDeque<>();
+    levels.push(List.of(root).iterator());
     while (!levels.isEmpty()) {
-      Level level = levels.getFirst();
-      if (level.next == level.references.size()) {
+      if (!levels.getFirst().hasNext()) {
         levels.pop();
         continue;
       }
-      Fingerprint next = level.references.get(level.next++);
+      Fingerprint next = levels.getFirst().next();
       if (visited.add(next)) {
         List<Fingerprint> below = visit(next, levels.size() - 1, visitor);
         if (!below.isEmpty()) {
@@ -78,7 +69,7 @@ public final class ReferenceWalk {
             throw new InvalidObjectException(
                 "references from " + root + " are nested deeper than " + StoredObject.MAX_DEPTH);
           }
-          levels.push(new Level(below));
+          levels.push(below.iterator());
         }
       }
     }

@@ -6,7 +6,6 @@ import io.intarsia.store.Place;
 import io.intarsia.store.Progress;
 import io.intarsia.store.Store;
 import io.intarsia.store.StoreParts;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
 import io.intarsia.store.error.DamagedException;
@@ -201,12 +200,10 @@ final class Rewriting {
 
   /** False if something in the pack is damaged: it then stays as it is. */
   private boolean forEachFrame(PackId id, FrameVisitor visitor) throws IOException {
-    try (Blob blob = parts.blobs().open(PackLayout.key(id))) {
-      PackFile pack = PackFile.open(id, blob);
-      long at = PackLayout.HEADER_LENGTH;
-      for (int i = 0; i < pack.frames().size(); i++) {
-        visitor.frame(pack, pack.frameId(i, at), pack.frames().get(i));
-        at += pack.frames().get(i).storedLength();
+    try {
+      PackFile pack = PackFile.read(parts.blobs(), id);
+      for (var frame : pack.locateFrames().entrySet()) {
+        visitor.frame(pack, frame.getKey(), frame.getValue());
       }
       return true;
     } catch (DamagedException | EOFException | NoSuchFileException e) {
@@ -217,10 +214,8 @@ final class Rewriting {
 
   private void move(PackFile pack, FrameId id, PackFrame frame) throws IOException {
     byte[] plain = null;
-    int offset = 0;
-    for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
-      int length = frame.chunkLengths()[chunk];
-      Fingerprint fingerprint = frame.fingerprint(chunk);
+    for (PackFrame.Chunk chunk : frame.chunks()) {
+      Fingerprint fingerprint = chunk.fingerprint();
       boolean isNeeded =
           marks.isMarked(fingerprint, pack.id())
               || (keepsReleased && marks.isReleased(fingerprint));
@@ -233,9 +228,8 @@ final class Rewriting {
           plain = new byte[id.plainLength()];
           reader.read(id, plain);
         }
-        target.add(id, pack.kind(), fingerprint, plain, offset, length, null);
+        target.add(id, pack.kind(), fingerprint, plain, chunk.offset(), chunk.length(), null);
       }
-      offset += length;
     }
   }
 }

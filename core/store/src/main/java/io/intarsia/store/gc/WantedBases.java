@@ -3,17 +3,14 @@ package io.intarsia.store.gc;
 import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackFrame;
-import io.intarsia.store.pack.PackLayout;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 
 /** Estimates which bases of a frame are needed by live chunks. */
@@ -23,7 +20,8 @@ final class WantedBases {
 
   private final Marks marks;
   private final BlobStore blobs;
-  private final RecentlyUsed<PackId, Map<Long, PackFrame>> tables = new RecentlyUsed<>(MAX_TABLES);
+  private final RecentlyUsed<PackId, Map<FrameId, PackFrame>> tables =
+      new RecentlyUsed<>(MAX_TABLES);
 
   WantedBases(Marks marks, BlobStore blobs) {
     this.marks = marks;
@@ -33,7 +31,7 @@ final class WantedBases {
   /** Whether a live chunk needs each base of a frame; true for all where that is unknown. */
   boolean[] of(FrameId id, int bases) throws IOException {
     boolean[] wanted = new boolean[bases];
-    PackFrame frame = tables.get(id.pack(), () -> table(id.pack())).get(id.offset());
+    PackFrame frame = tables.get(id.pack(), () -> table(id.pack())).get(id);
     if (frame == null) {
       Arrays.fill(wanted, true);
       return wanted;
@@ -46,16 +44,10 @@ final class WantedBases {
     return wanted;
   }
 
-  /** The frames of a pack by their offsets; empty if its table of contents cannot be read. */
-  private Map<Long, PackFrame> table(PackId id) throws IOException {
-    Map<Long, PackFrame> frames = new HashMap<>();
-    try (Blob blob = blobs.open(PackLayout.key(id))) {
-      long at = PackLayout.HEADER_LENGTH;
-      for (PackFrame frame : PackFile.open(id, blob).frames()) {
-        frames.put(at, frame);
-        at += frame.storedLength();
-      }
-      return frames;
+  /** The frames of a pack by their locations; empty if its table of contents cannot be read. */
+  private Map<FrameId, PackFrame> table(PackId id) throws IOException {
+    try {
+      return PackFile.read(blobs, id).locateFrames();
     } catch (DamagedException | EOFException | NoSuchFileException e) {
       return Map.of();
     }

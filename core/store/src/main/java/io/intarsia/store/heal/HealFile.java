@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * An open parity file. Specified in docs/internals/formats/heal.md. The header and table are stored
  * twice; one intact copy of each is enough.
  */
-final class HealFile implements Closeable {
+record HealFile(Blob blob, long packLength, StripeLayout deal, byte[] table) implements Closeable {
   private static final String MAGIC = "INTHEAL\n";
   private static final int VERSION = 1;
   private static final int HEADER_LENGTH = 64;
@@ -36,18 +36,6 @@ final class HealFile implements Closeable {
 
   /** More than a pack has, encrypted or not. */
   private static final long MAX_LENGTH = 5L << 30;
-
-  private final Blob blob;
-  private final long length;
-  private final StripeLayout deal;
-  private final byte[] table;
-
-  private HealFile(Blob blob, long length, StripeLayout deal, byte[] table) {
-    this.blob = blob;
-    this.length = length;
-    this.deal = deal;
-    this.table = table;
-  }
 
   /** The key of a pack's parity file. */
   static String key(String pack) {
@@ -186,14 +174,6 @@ final class HealFile implements Closeable {
     }
   }
 
-  long packLength() {
-    return length;
-  }
-
-  StripeLayout deal() {
-    return deal;
-  }
-
   /** Whether the bytes match the checksum of a zero-padded block of the pack. */
   boolean isBlock(int block, byte[] bytes, int offset) {
     return checksum(bytes, offset) == LittleEndian.i32(table, 4 * block);
@@ -209,7 +189,7 @@ final class HealFile implements Closeable {
 
   /** Whether nothing of the file is damaged, the copies included. */
   boolean isIntact() throws IOException {
-    byte[] header = header(length, deal, table);
+    byte[] header = header(packLength, deal, table);
     long end = length(deal);
     boolean sound =
         blob.size() == end

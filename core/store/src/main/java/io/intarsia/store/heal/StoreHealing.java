@@ -4,6 +4,7 @@ import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.heal.PackHealing.Outcome;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Coordination;
@@ -46,12 +47,12 @@ public record StoreHealing(StoreLocation location) {
         PackId id = pack(file);
         if (id != null && chosen.test(id)) {
           files.add(file);
-          all += size(raw, file);
+          all += Blobs.sizeIfPresent(raw, file);
         }
       }
       long done = 0;
       for (String file : files) {
-        long size = size(raw, file);
+        long size = Blobs.sizeIfPresent(raw, file);
         try {
           work.run(raw, file);
         } catch (NoSuchFileException e) {
@@ -60,14 +61,6 @@ public record StoreHealing(StoreLocation location) {
         done += size;
         progress.reached(done, Math.max(done, all));
       }
-    }
-  }
-
-  private static long size(BlobStore raw, String file) throws IOException {
-    try {
-      return raw.size(file);
-    } catch (NoSuchFileException e) {
-      return 0;
     }
   }
 

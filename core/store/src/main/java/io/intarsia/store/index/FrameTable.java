@@ -19,21 +19,14 @@ public final class FrameTable {
     return count++;
   }
 
-  public void set(
-      int frame,
-      int packOrdinal,
-      long offset,
-      int storedLength,
-      int plainLength,
-      byte codec,
-      long checksum) {
+  public void set(int frame, int packOrdinal, FrameId id) {
     int at = frame * IndexLayout.FRAME_LENGTH;
     LittleEndian.put32(bytes, at, packOrdinal);
-    LittleEndian.put64(bytes, at + IndexLayout.FRAME_OFFSET, offset);
-    LittleEndian.put32(bytes, at + IndexLayout.FRAME_STORED, storedLength);
-    LittleEndian.put32(bytes, at + IndexLayout.FRAME_PLAIN, plainLength);
-    bytes[at + IndexLayout.FRAME_CODEC] = codec;
-    LittleEndian.put64(bytes, at + IndexLayout.FRAME_CHECKSUM, checksum);
+    LittleEndian.put64(bytes, at + IndexLayout.FRAME_OFFSET, id.offset());
+    LittleEndian.put32(bytes, at + IndexLayout.FRAME_STORED, id.storedLength());
+    LittleEndian.put32(bytes, at + IndexLayout.FRAME_PLAIN, id.plainLength());
+    bytes[at + IndexLayout.FRAME_CODEC] = id.codec();
+    LittleEndian.put64(bytes, at + IndexLayout.FRAME_CHECKSUM, id.checksum());
   }
 
   public int packOrdinal(int frame) {

@@ -63,10 +63,6 @@ public final class IndexSegment {
     return new IndexSegment(pages, counts);
   }
 
-  static IndexSegment open(String key, ByteBuffer bytes) throws StoreException {
-    return new IndexSegment(new SegmentPages(key, bytes.limit(), bytes), new LookupCounts());
-  }
-
   public String key() {
     return key;
   }

@@ -1,9 +1,9 @@
 package io.intarsia.store.index;
 
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.session.Condemned;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
@@ -18,10 +18,6 @@ public record IndexTrace(long condemned, List<String> segments) {
 
   /** Only the stamp, which changes when a pack changes state. */
   public static long condemned(BlobStore files) throws IOException {
-    try {
-      return files.stamp(Condemned.KEY);
-    } catch (NoSuchFileException e) {
-      return BlobStore.ABSENT;
-    }
+    return Blobs.stampIfPresent(files, Condemned.KEY);
   }
 }

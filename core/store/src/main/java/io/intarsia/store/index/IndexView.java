@@ -55,6 +55,14 @@ public final class IndexView {
     return condemned;
   }
 
+  public boolean isLive(PackId pack) {
+    return condemned.isLive(pack);
+  }
+
+  public boolean isCondemned(PackId pack) {
+    return condemned.isCondemned(pack);
+  }
+
   /** State of a pack of a segment: 0 or one of {@link Condemned}. */
   public byte state(int segment, int packOrdinal) {
     return states[segment][packOrdinal];
@@ -142,8 +150,8 @@ public final class IndexView {
   /** Finds a copy that needs no base in a live or else retired pack, ignoring damaged pages. */
   public @Nullable Place locateBase(Fingerprint fingerprint) {
     for (Place place : places(fingerprint)) {
-      byte state = condemned.state(place.frame().pack());
-      if (place.frame().codec() != PackLayout.PREFIXED && state != Condemned.CONDEMNED) {
+
+      if (place.frame().codec() != PackLayout.PREFIXED && !isCondemned(place.frame().pack())) {
         return place;
       }
     }

@@ -1,6 +1,7 @@
 package io.intarsia.store.index;
 
 import io.intarsia.bytes.LittleEndian;
+import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.blob.BlobStore;
@@ -74,9 +75,8 @@ public final class PendingIndex {
   }
 
   /** Records the location of a frame. */
-  public synchronized void placeFrame(
-      int frame, int pack, long offset, int stored, int plain, byte codec, long checksum) {
-    frames.set(frame, pack, offset, stored, plain, codec, checksum);
+  public synchronized void placeFrame(int frame, int pack, FrameId location) {
+    frames.set(frame, pack, location);
   }
 
   /** Adds an entry; a fingerprint may be added again from another pack. */

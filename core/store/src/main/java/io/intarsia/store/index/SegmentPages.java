@@ -29,13 +29,7 @@ final class SegmentPages {
   // a bit lost to a race only means that a page is checked twice
   private final long[] checked;
 
-  /**
-   * @param windows all bytes, in pieces of 1 GiB
-   */
-  SegmentPages(String key, long length, ByteBuffer... windows) {
-    this(key, length, null, windows);
-  }
-
+  /** The windows hold all bytes, in pieces of 1 GiB, unless there are {@code groups}. */
   private SegmentPages(
       String key, long length, @Nullable PageGroups groups, ByteBuffer... windows) {
     this.key = key;
@@ -68,7 +62,7 @@ final class SegmentPages {
       long position = (long) i << WINDOW_BITS;
       windows[i] = blob.map(position, (int) Math.min(window, length - position));
     }
-    return new SegmentPages(key, length, windows);
+    return new SegmentPages(key, length, null, windows);
   }
 
   String key() {

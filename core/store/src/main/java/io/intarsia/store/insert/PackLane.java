@@ -112,11 +112,8 @@ final class PackLane {
       flush();
     }
     FrameJob job = new FrameJob(pending.addFrame(), kind, stored, isSmall);
-    int at = 0;
-    for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
-      int length = frame.chunkLengths()[chunk];
-      pending.add(frame.fingerprint(chunk), job.frameNumber(), at, length);
-      at += length;
+    for (PackFrame.Chunk chunk : frame.chunks()) {
+      pending.add(chunk.fingerprint(), job.frameNumber(), chunk.offset(), chunk.length());
     }
     job.finish(frame, stored);
     enqueue(job);
@@ -202,14 +199,7 @@ final class PackLane {
       packNumber = pending.addPack(open.id(), kind);
     }
     long offset = open.append(result.frame(), result.stored());
-    pending.placeFrame(
-        job.frameNumber(),
-        packNumber,
-        offset,
-        result.frame().storedLength(),
-        result.frame().plainLength(),
-        result.frame().codec(),
-        result.frame().checksum());
+    pending.placeFrame(job.frameNumber(), packNumber, result.frame().at(open.id(), offset));
     for (long anchor : result.frame().anchors()) {
       pending.addAnchor(anchor, job.frameNumber());
     }

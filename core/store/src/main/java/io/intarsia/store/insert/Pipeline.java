@@ -116,11 +116,12 @@ public final class Pipeline {
     return Math.min(2 * processors + 2, MAX_IN_FLIGHT_BYTES / (2 * frameSize));
   }
 
-  /** Adds a chunk that is not pending. Writer thread. */
-  public void addChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
+  /** Adds a chunk that is not pending; a base must be no longer than a frame. Writer thread. */
+  public void addChunk(
+      Fingerprint fingerprint, byte[] bytes, int offset, int length, @Nullable Base base)
       throws IOException {
     throwFailure();
-    chunks.add(fingerprint, bytes, offset, length, null);
+    (base == null ? chunks : dependents).add(fingerprint, bytes, offset, length, base);
   }
 
   /** Adds a chunk to frames that are kept separate from ordinary chunks. Writer thread. */
@@ -142,13 +143,6 @@ public final class Pipeline {
 
   private BaseTrust trust(boolean inDense) {
     return inDense ? trustInDense : trust;
-  }
-
-  /** Adds a chunk that is not pending, with a base no longer than a frame. Writer thread. */
-  public void addChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length, Base base)
-      throws IOException {
-    throwFailure();
-    dependents.add(fingerprint, bytes, offset, length, base);
   }
 
   /** Adds a full chunk that is not pending in a frame of its own. Writer thread. */

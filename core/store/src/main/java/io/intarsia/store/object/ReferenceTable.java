@@ -1,8 +1,7 @@
 package io.intarsia.store.object;
 
 import io.intarsia.store.chunk.Fingerprint;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -12,19 +11,17 @@ import java.util.Map;
  * each from 0. Not thread-safe.
  */
 public final class ReferenceTable {
-  private final Map<Fingerprint, Integer> objectNumbers = new HashMap<>();
-  private final Map<Fingerprint, Integer> chunkNumbers = new HashMap<>();
-  private final List<Fingerprint> objects = new ArrayList<>();
-  private final List<Fingerprint> chunks = new ArrayList<>();
+  private final Map<Fingerprint, Integer> objects = new LinkedHashMap<>();
+  private final Map<Fingerprint, Integer> chunks = new LinkedHashMap<>();
 
   /** The number of the object in {@link #objects}. */
   public int object(Fingerprint fingerprint) {
-    return number(objectNumbers, objects, fingerprint);
+    return objects.computeIfAbsent(fingerprint, _ -> objects.size());
   }
 
   /** The number of the chunk in {@link #chunks}. */
   public int chunk(Fingerprint fingerprint) {
-    return number(chunkNumbers, chunks, fingerprint);
+    return chunks.computeIfAbsent(fingerprint, _ -> chunks.size());
   }
 
   /** References so far, of both kinds. */
@@ -33,20 +30,10 @@ public final class ReferenceTable {
   }
 
   public List<Fingerprint> objects() {
-    return List.copyOf(objects);
+    return List.copyOf(objects.keySet());
   }
 
   public List<Fingerprint> chunks() {
-    return List.copyOf(chunks);
-  }
-
-  private static int number(
-      Map<Fingerprint, Integer> numbers, List<Fingerprint> list, Fingerprint fingerprint) {
-    Integer known = numbers.putIfAbsent(fingerprint, list.size());
-    if (known != null) {
-      return known;
-    }
-    list.add(fingerprint);
-    return list.size() - 1;
+    return List.copyOf(chunks.keySet());
   }
 }

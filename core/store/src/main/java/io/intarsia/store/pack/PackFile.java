@@ -6,14 +6,20 @@ import io.intarsia.bytes.LittleEndian;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.Blob;
+import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.InvalidObjectException;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.error.UnreadableException;
 import io.intarsia.store.frame.Magic;
 import io.intarsia.store.frame.TwinCrc;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A pack's table of contents, for indexing, verifying and rewriting. Reads do not need it.
@@ -37,11 +43,31 @@ public record PackFile(PackId id, byte kind, long length, List<PackFrame> frames
     }
   }
 
-  /** Where the frame of that number lies, its stored bytes beginning at {@code offset}. */
-  public FrameId frameId(int number, long offset) {
-    PackFrame frame = frames.get(number);
-    return new FrameId(
-        id, offset, frame.storedLength(), frame.plainLength(), frame.codec(), frame.checksum());
+  /** Like {@link #open}, for the pack's file in a store. */
+  public static PackFile read(BlobStore blobs, PackId id) throws IOException {
+    try (Blob blob = blobs.open(PackLayout.key(id))) {
+      return open(id, blob);
+    }
+  }
+
+  /** Returns null if the pack was deleted or is damaged, which verify reports. */
+  public static @Nullable PackFile readIfIntact(BlobStore blobs, PackId id) throws IOException {
+    try {
+      return read(blobs, id);
+    } catch (NoSuchFileException | EOFException | StoreException e) {
+      return null;
+    }
+  }
+
+  /** The frames by their locations, in the order of the file. */
+  public Map<FrameId, PackFrame> locateFrames() {
+    Map<FrameId, PackFrame> located = new LinkedHashMap<>();
+    long at = PackLayout.HEADER_LENGTH;
+    for (PackFrame frame : frames) {
+      located.put(frame.at(id, at), frame);
+      at += frame.storedLength();
+    }
+    return located;
   }
 
   public long chunkCount() {

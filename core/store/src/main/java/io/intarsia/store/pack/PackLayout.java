@@ -1,7 +1,11 @@
 package io.intarsia.store.pack;
 
 import io.intarsia.store.PackId;
+import io.intarsia.store.blob.BlobStore;
+import java.io.IOException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Offsets, lengths and limits of docs/internals/formats/pack.md, and the names of packs. */
@@ -70,6 +74,11 @@ public final class PackLayout {
   /** What the blob key of a pack begins with, up to the last slash. */
   public static String directory(PackId id) {
     return PREFIX + id.toString().substring(0, 2) + "/";
+  }
+
+  /** The packs that have a file in a store. */
+  public static List<PackId> list(BlobStore blobs) throws IOException {
+    return blobs.list(PREFIX).stream().map(PackLayout::id).filter(Objects::nonNull).toList();
   }
 
   /** The pack of a blob key; null if it is not the key of a pack. */

@@ -41,10 +41,6 @@ public final class PackWriter implements Closeable {
     return id;
   }
 
-  public byte kind() {
-    return kind;
-  }
-
   public long length() {
     return out.length();
   }

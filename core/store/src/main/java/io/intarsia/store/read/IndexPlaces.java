@@ -2,11 +2,9 @@ package io.intarsia.store.read;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
-import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexLayout;
 import io.intarsia.store.index.IndexSegment;
@@ -15,10 +13,7 @@ import io.intarsia.store.index.PackIndexer;
 import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackLayout;
-import io.intarsia.store.session.Condemned;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -73,11 +68,7 @@ public final class IndexPlaces implements PlaceSource {
   }
 
   boolean isLive(PackId pack) {
-    return index.view().condemned().state(pack) == 0;
-  }
-
-  private boolean isCondemned(PackId pack) {
-    return index.view().condemned().state(pack) == Condemned.CONDEMNED;
+    return index.view().isLive(pack);
   }
 
   /** Throws if the chunk exists only in unindexed packs. */
@@ -96,15 +87,13 @@ public final class IndexPlaces implements PlaceSource {
   private void searchPacks(IndexView view) throws IOException {
     unindexed.clear();
     Set<PackId> covered = Index.covered(view);
-    for (String key : blobs.list(PackLayout.PREFIX)) {
-      PackId id = PackLayout.id(key);
-      if (id == null || covered.contains(id) || isCondemned(id)) {
+    for (PackId id : PackLayout.list(blobs)) {
+      if (covered.contains(id) || index.view().isCondemned(id)) {
         continue;
       }
-      try (Blob blob = blobs.open(key)) {
-        PackIndexer.add(unindexed, PackFile.open(id, blob));
-      } catch (EOFException | NoSuchFileException | StoreException e) {
-        continue; // deleted meanwhile, or damaged itself: nothing in it can be indexed
+      PackFile pack = PackFile.readIfIntact(blobs, id);
+      if (pack != null) {
+        PackIndexer.add(unindexed, pack);
       }
       if (unindexed.size() > MAX_UNINDEXED) {
         return;

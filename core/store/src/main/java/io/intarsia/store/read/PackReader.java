@@ -95,50 +95,46 @@ public final class PackReader implements AutoCloseable {
   /** Refreshes a pack's cached copies; false if there are none or parity is already in use. */
   private boolean reopen(PackId pack) throws IOException {
     synchronized (open) {
-      if (healed.contains(pack) && open.containsKey(pack)) {
-        return false;
-      }
-      Blob blob;
-      try {
-        blob = blobs.openAnew(PackLayout.key(pack));
-      } catch (NoSuchFileException | StoreException e) {
-        return false;
-      }
-      if (blob == null) {
-        return false;
-      }
-      Blob before = open.put(pack, blob);
-      if (before != null) {
-        before.close();
-      }
-      closeEldest();
-      return true;
+      return !usesParity(pack) && replace(pack, blobs::openAnew, false);
     }
   }
 
   /** Makes further reads of a pack use parity; false if that is not possible. */
   private boolean openHealed(PackId pack) throws IOException {
     synchronized (open) {
-      if (healed.contains(pack) && open.containsKey(pack)) {
-        return true; // possibly only since this read began
-      }
-      Blob blob;
-      try {
-        blob = blobs.openHealed(PackLayout.key(pack));
-      } catch (NoSuchFileException | StoreException e) {
-        return false;
-      }
-      if (blob == null) {
-        return false;
-      }
-      Blob damaged = open.put(pack, blob);
-      healed.add(pack);
-      if (damaged != null) {
-        damaged.close();
-      }
-      closeEldest();
-      return true;
+      // it may use parity only since this read began
+      return usesParity(pack) || replace(pack, blobs::openHealed, true);
     }
+  }
+
+  private boolean usesParity(PackId pack) {
+    return healed.contains(pack) && open.containsKey(pack);
+  }
+
+  private interface Opening {
+    @Nullable Blob open(String key) throws IOException;
+  }
+
+  /** Reads a pack from another blob from now on; false if that cannot be opened. */
+  private boolean replace(PackId pack, Opening opening, boolean isHealed) throws IOException {
+    Blob blob;
+    try {
+      blob = opening.open(PackLayout.key(pack));
+    } catch (NoSuchFileException | StoreException e) {
+      return false;
+    }
+    if (blob == null) {
+      return false;
+    }
+    Blob before = open.put(pack, blob);
+    if (isHealed) {
+      healed.add(pack);
+    }
+    if (before != null) {
+      before.close();
+    }
+    closeEldest();
+    return true;
   }
 
   private int readOnce(FrameId frame, byte[] into) throws IOException {

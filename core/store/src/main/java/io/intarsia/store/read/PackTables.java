@@ -2,17 +2,12 @@ package io.intarsia.store.read;
 
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
-import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.PackIndexer;
 import io.intarsia.store.index.PendingIndex;
 import io.intarsia.store.pack.PackFile;
-import io.intarsia.store.pack.PackLayout;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +48,9 @@ final class PackTables {
       known.clear();
     }
     known.add(id);
-    try (Blob blob = blobs.open(PackLayout.key(id))) {
-      PackIndexer.add(places, PackFile.open(id, blob));
-    } catch (StoreException | NoSuchFileException | EOFException e) {
-      // the index has its chunks; verify reports other damage of this pack
-      return;
+    PackFile pack = PackFile.readIfIntact(blobs, id);
+    if (pack != null) { // otherwise the index has its chunks
+      PackIndexer.add(places, pack);
     }
   }
 }

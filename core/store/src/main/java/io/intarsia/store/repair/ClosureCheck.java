@@ -3,7 +3,6 @@ package io.intarsia.store.repair;
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.chunk.FingerprintSet;
@@ -55,7 +54,7 @@ final class ClosureCheck {
         before = incomplete.size();
         for (IndexSegment segment : view.segments()) {
           for (SegmentPack pack : segment.packs()) {
-            boolean isUsed = condemned.state(pack.id()) != Condemned.CONDEMNED;
+            boolean isUsed = !condemned.isCondemned(pack.id());
             if (isUsed && pack.kind() == PackLayout.OBJECTS) {
               check(pack.id(), reader);
             }
@@ -70,7 +69,7 @@ final class ClosureCheck {
     for (int number = 0; number < segment.frameCount(); number++) {
       FrameId frame = segment.frame(number);
       if (frame.codec() == PackLayout.PREFIXED
-          && condemned.state(frame.pack()) != Condemned.CONDEMNED
+          && !condemned.isCondemned(frame.pack())
           && !hasBases(frame, reader)) {
         packs.add(frame.pack());
       }
@@ -95,12 +94,9 @@ final class ClosureCheck {
   }
 
   private void check(PackId id, PackReader reader) throws IOException {
-    try (Blob blob = blobs.open(PackLayout.key(id))) {
-      PackFile pack = PackFile.open(id, blob);
-      long at = PackLayout.HEADER_LENGTH;
-      for (int i = 0; i < pack.frames().size(); i++) {
-        checkFrame(pack.frameId(i, at), pack.frames().get(i), reader);
-        at += pack.frames().get(i).storedLength();
+    try {
+      for (var frame : PackFile.read(blobs, id).locateFrames().entrySet()) {
+        checkFrame(frame.getKey(), frame.getValue(), reader);
       }
     } catch (EOFException | StoreException e) {
       packs.add(id); // its table of contents is damaged: check-ins must not use it
@@ -115,14 +111,12 @@ final class ClosureCheck {
     } catch (StoreException e) {
       readable = false;
     }
-    int offset = 0;
-    for (int i = 0; i < frame.chunkCount(); i++) {
-      int end = offset + frame.chunkLengths()[i];
-      if (!readable || !isComplete(Arrays.copyOfRange(plain, offset, end))) {
-        incomplete.add(frame.fingerprint(i));
+    for (PackFrame.Chunk object : frame.chunks()) {
+      int end = object.offset() + object.length();
+      if (!readable || !isComplete(Arrays.copyOfRange(plain, object.offset(), end))) {
+        incomplete.add(object.fingerprint());
         packs.add(id.pack());
       }
-      offset = end;
     }
   }
 
@@ -140,7 +134,7 @@ final class ClosureCheck {
     for (Fingerprint reference : references) {
       Place place = view.locate(reference);
       if (place == null
-          || condemned.state(place.frame().pack()) == Condemned.CONDEMNED
+          || condemned.isCondemned(place.frame().pack())
           || isWithoutBases(place.frame())
           || incomplete.contains(reference)) {
         return false;

@@ -3,7 +3,6 @@ package io.intarsia.store.repair;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Progress;
 import io.intarsia.store.StoreLocation;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
@@ -25,10 +24,8 @@ import io.intarsia.store.session.Session;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -98,14 +95,14 @@ public final class RebuildIndex {
     Set<PackId> needy = index(packs, Set.of(PackLayout.CHUNKS));
     needy.addAll(unreadableIds);
     // check-ins must not use objects before everything below them has been found
-    Condemned retired = retire(needy);
+    Condemned retired = condemned.retire(needy, blobs);
     index(packs, Set.of(PackLayout.OBJECTS, PackLayout.DEPENDENT));
     salvage(old);
     for (String key : old) {
       blobs.delete(key);
     }
     needy.removeAll(new ClosureCheck(blobs, new Index(blobs).refresh()).incomplete());
-    needy.removeIf(pack -> condemned.state(pack) != 0);
+    needy.removeIf(pack -> !condemned.isLive(pack));
     if (!needy.isEmpty()) {
       retired.replaceBy(retired.without(needy), blobs);
     }
@@ -119,11 +116,11 @@ public final class RebuildIndex {
     PendingIndex pending = new PendingIndex();
     for (String key : packs) {
       PackId id = PackLayout.id(key);
-      if (id == null || condemned.state(id) == Condemned.CONDEMNED || indexed.contains(id)) {
+      if (id == null || condemned.isCondemned(id) || indexed.contains(id)) {
         continue;
       }
-      try (Blob blob = blobs.open(key)) {
-        PackFile pack = PackFile.open(id, blob);
+      try {
+        PackFile pack = PackFile.read(blobs, id);
         if (kinds.contains(pack.kind())) {
           PackIndexer.add(pending, pack);
           indexed.add(id);
@@ -180,15 +177,5 @@ public final class RebuildIndex {
       }
     }
     SegmentMerger.merge(blobs, names.next(), sound, others);
-  }
-
-  private Condemned retire(Set<PackId> packs) throws IOException {
-    Map<PackId, Byte> changes = new HashMap<>();
-    for (PackId pack : packs) {
-      if (condemned.state(pack) == 0) {
-        changes.put(pack, Condemned.RETIRED);
-      }
-    }
-    return condemned.change(changes, blobs);
   }
 }

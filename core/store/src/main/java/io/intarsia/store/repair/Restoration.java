@@ -83,14 +83,7 @@ public final class Restoration implements AutoCloseable {
 
   private void retire() throws IOException {
     try (var _ = parts.coordination().lock(Coordination.Lock.COMMIT)) {
-      Condemned now = Condemned.read(parts.blobs());
-      Map<PackId, Byte> changes = new HashMap<>();
-      for (PackId pack : damaged) {
-        if (now.state(pack) == 0) {
-          changes.put(pack, Condemned.RETIRED);
-        }
-      }
-      now.change(changes, parts.blobs());
+      Condemned.read(parts.blobs()).retire(damaged, parts.blobs());
     }
     view = parts.index().refresh();
   }
@@ -138,9 +131,7 @@ public final class Restoration implements AutoCloseable {
     }
     for (Place place : view.places(fingerprint)) {
       PackId pack = place.frame().pack();
-      if (!damaged.contains(pack)
-          && view.condemned().state(pack) != Condemned.CONDEMNED
-          && test.test(place)) {
+      if (!damaged.contains(pack) && !view.isCondemned(pack) && test.test(place)) {
         return true;
       }
     }
@@ -202,7 +193,7 @@ public final class Restoration implements AutoCloseable {
       throws IOException {
     if (!hasAlone(fingerprint)) {
       publishIfFull();
-      pipeline.addChunk(fingerprint, bytes, offset, length);
+      pipeline.addChunk(fingerprint, bytes, offset, length, null);
     }
   }
 
@@ -274,7 +265,7 @@ public final class Restoration implements AutoCloseable {
       if (!complete) {
         IndexView then = view.with(now.next(changes));
         for (PackId pack : new ClosureCheck(parts.blobs(), then).incomplete()) {
-          if (then.condemned().state(pack) == 0) {
+          if (then.isLive(pack)) {
             changes.put(pack, Condemned.RETIRED);
           }
         }

@@ -4,7 +4,6 @@ import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.Place;
 import io.intarsia.store.StoreParts;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.DamagedException;
 import io.intarsia.store.error.StoreException;
@@ -13,11 +12,10 @@ import io.intarsia.store.index.IndexSegment;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.pack.PackFile;
 import io.intarsia.store.pack.PackFrame;
+import io.intarsia.store.pack.PackFrame.Chunk;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.pack.PackedFingerprint;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers every chunk of a damaged pack that matches its fingerprint, even in frames with a bad
@@ -44,25 +41,20 @@ final class Salvage {
   }
 
   /** A partly unreadable frame and its bases. */
-  private record Dependent(FrameId id, List<Entry> entries, List<Fingerprint> bases) {}
-
-  private record Entry(Fingerprint fingerprint, int offset, int length, long anchor) {}
+  private record Dependent(FrameId id, List<Chunk> entries, List<Fingerprint> bases) {}
 
   void salvage(PackId id) throws IOException {
-    PackFile pack = open(id);
+    PackFile pack = PackFile.readIfIntact(parts.blobs(), id);
     if (pack == null) {
       salvageByIndex(id);
       return;
     }
-    long at = PackLayout.HEADER_LENGTH;
-    for (int i = 0; i < pack.frames().size(); i++) {
-      PackFrame frame = pack.frames().get(i);
-      salvageFirst(pack.frameId(i, at), entries(frame), pack.kind());
-      at += frame.storedLength();
+    for (var frame : pack.locateFrames().entrySet()) {
+      salvageFirst(frame.getKey(), frame.getValue().chunks(), pack.kind());
     }
   }
 
-  private void salvageFirst(FrameId frame, List<Entry> entries, byte kind) throws IOException {
+  private void salvageFirst(FrameId frame, List<Chunk> entries, byte kind) throws IOException {
     salvage(frame, entries, kind);
     if (frame.codec() == PackLayout.PREFIXED && !isRestored(entries)) {
       try {
@@ -73,15 +65,15 @@ final class Salvage {
     }
   }
 
-  private boolean isRestored(List<Entry> entries) {
-    return entries.stream().allMatch(entry -> restoration.has(entry.fingerprint));
+  private boolean isRestored(List<Chunk> entries) {
+    return entries.stream().allMatch(entry -> restoration.has(entry.fingerprint()));
   }
 
   /** The bases that these lost chunks need. */
   Set<Fingerprint> missingBases(Set<Fingerprint> lost) {
     Set<Fingerprint> missing = new HashSet<>();
     for (Dependent dependent : dependents) {
-      if (dependent.entries.stream().anyMatch(entry -> lost.contains(entry.fingerprint))) {
+      if (dependent.entries.stream().anyMatch(entry -> lost.contains(entry.fingerprint()))) {
         missing.addAll(dependent.bases);
       }
     }
@@ -132,14 +124,14 @@ final class Salvage {
     long[] anchors = new long[count];
     int offset = 0;
     for (int i = 0; i < count; i++) {
-      Entry entry = dependent.entries.get(i);
-      if (entry.offset != offset) {
+      Chunk entry = dependent.entries.get(i);
+      if (entry.offset() != offset) {
         break; // a damaged index may lack some of them
       }
-      lengths[i] = entry.length;
-      entry.fingerprint.write(fingerprints, i * Fingerprint.LENGTH);
-      anchors[i] = entry.anchor;
-      offset += entry.length;
+      lengths[i] = entry.length();
+      entry.fingerprint().write(fingerprints, i * Fingerprint.LENGTH);
+      anchors[i] = entry.anchor();
+      offset += entry.length();
     }
     if (offset != id.plainLength()) {
       throw new DamagedException(
@@ -155,25 +147,6 @@ final class Salvage {
         anchors);
   }
 
-  private @Nullable PackFile open(PackId id) throws IOException {
-    try (Blob blob = parts.blobs().open(PackLayout.key(id))) {
-      return PackFile.open(id, blob);
-    } catch (StoreException | EOFException | NoSuchFileException e) {
-      return null;
-    }
-  }
-
-  private static List<Entry> entries(PackFrame frame) {
-    List<Entry> entries = new ArrayList<>();
-    int offset = 0;
-    for (int i = 0; i < frame.chunkCount(); i++) {
-      int length = frame.chunkLengths()[i];
-      entries.add(new Entry(frame.fingerprint(i), offset, length, frame.anchors()[i]));
-      offset += length;
-    }
-    return entries;
-  }
-
   private void salvageByIndex(PackId id) throws IOException {
     IndexView view = parts.index().view();
     for (IndexSegment segment : view.segments()) {
@@ -181,7 +154,7 @@ final class Salvage {
         if (segment.packs().get(ordinal).id().equals(id)) {
           byte kind = segment.packs().get(ordinal).kind();
           for (var frame : frames(segment, ordinal).entrySet()) {
-            frame.getValue().sort(Comparator.comparingInt(Entry::offset));
+            frame.getValue().sort(Comparator.comparingInt(Chunk::offset));
             salvageFirst(frame.getKey(), frame.getValue(), kind);
           }
           return;
@@ -190,39 +163,42 @@ final class Salvage {
     }
   }
 
-  private static Map<FrameId, List<Entry>> frames(IndexSegment segment, int pack)
+  private static Map<FrameId, List<Chunk>> frames(IndexSegment segment, int pack)
       throws IOException {
-    Map<FrameId, List<Entry>> frames = new TreeMap<>();
+    Map<FrameId, List<Chunk>> frames = new TreeMap<>();
     for (long entry = 0; entry < segment.entryCount(); entry++) {
       if (segment.packOrdinal(entry) == pack) {
         Place place = IndexView.place(segment, entry);
         frames
             .computeIfAbsent(place.frame(), _ -> new ArrayList<>())
             .add(
-                new Entry(segment.fingerprint(entry), place.offset(), place.length(), Anchor.NONE));
+                new Chunk(segment.fingerprint(entry), place.offset(), place.length(), Anchor.NONE));
       }
     }
     return frames;
   }
 
-  private void salvage(FrameId frame, List<Entry> entries, byte kind) throws IOException {
+  private void salvage(FrameId frame, List<Chunk> entries, byte kind) throws IOException {
     byte[] plain = null;
-    for (Entry entry : entries) {
-      if (restoration.hasAsIn(kind, entry.fingerprint)) {
+    for (Chunk entry : entries) {
+      if (restoration.hasAsIn(kind, entry.fingerprint())) {
         continue;
       }
       if (plain == null) {
         plain = new byte[frame.plainLength()];
         parts.packs().readDamaged(frame, plain);
       }
-      if (!entry.fingerprint.equals(
-          PackedFingerprint.of(parts.fingerprints(), kind, plain, entry.offset, entry.length))) {
-        restoration.noteLost(entry.fingerprint, entry.length, entry.anchor);
+      if (!entry
+          .fingerprint()
+          .equals(
+              PackedFingerprint.of(
+                  parts.fingerprints(), kind, plain, entry.offset(), entry.length()))) {
+        restoration.noteLost(entry.fingerprint(), entry.length(), entry.anchor());
       } else if (kind == PackLayout.OBJECTS) {
-        int end = entry.offset + entry.length;
-        restoration.putObject(entry.fingerprint, Arrays.copyOfRange(plain, entry.offset, end));
+        int end = entry.offset() + entry.length();
+        restoration.putObject(entry.fingerprint(), Arrays.copyOfRange(plain, entry.offset(), end));
       } else {
-        restoration.putChunk(entry.fingerprint, plain, entry.offset, entry.length);
+        restoration.putChunk(entry.fingerprint(), plain, entry.offset(), entry.length());
       }
     }
   }

@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The packs that gc has retired or condemned. Immutable. Specified in
@@ -55,6 +56,14 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     return state == null ? 0 : state.state();
   }
 
+  public boolean isLive(PackId pack) {
+    return state(pack) == 0;
+  }
+
+  public boolean isCondemned(PackId pack) {
+    return state(pack) == CONDEMNED;
+  }
+
   /** A copy with the next epoch and these state changes. */
   public Condemned next(Map<PackId, Byte> changes) {
     Map<PackId, State> changed = new HashMap<>(packs);
@@ -70,6 +79,13 @@ public record Condemned(long epoch, Map<PackId, State> packs) {
     Condemned next = next(changes);
     replaceBy(next, blobs);
     return next;
+  }
+
+  /** Like {@link #change}, retiring those of the packs that are live. */
+  public Condemned retire(Set<PackId> chosen, BlobStore blobs) throws IOException {
+    Map<PackId, Byte> changes = new HashMap<>();
+    chosen.stream().filter(this::isLive).forEach(pack -> changes.put(pack, RETIRED));
+    return change(changes, blobs);
   }
 
   /** A copy with the same epoch, without packs that were deleted or revived. */

@@ -68,15 +68,12 @@ final class FrameCheck {
       return;
     }
     List<Fingerprint> wrong = new ArrayList<>();
-    int offset = 0;
-    for (int chunk = 0; chunk < stored.frame.chunkCount(); chunk++) {
-      int length = stored.frame.chunkLengths()[chunk];
-      Fingerprint fingerprint = stored.frame.fingerprint(chunk);
-      if (!fingerprint.equals(
-          PackedFingerprint.of(fingerprints, stored.kind, plain, offset, length))) {
-        wrong.add(fingerprint);
+    for (PackFrame.Chunk chunk : stored.frame.chunks()) {
+      Fingerprint found =
+          PackedFingerprint.of(fingerprints, stored.kind, plain, chunk.offset(), chunk.length());
+      if (!found.equals(chunk.fingerprint())) {
+        wrong.add(chunk.fingerprint());
       }
-      offset += length;
     }
     checkedChunks.addAndGet(stored.frame.chunkCount());
     if (!wrong.isEmpty()) {
@@ -101,7 +98,7 @@ final class FrameCheck {
   private boolean canBeRead(Stored stored) throws IOException {
     FrameId id = stored.id;
     boolean needsBases =
-        index.isComplete() && index.covers(id.pack()) && condemned.state(id.pack()) == 0;
+        index.isComplete() && index.covers(id.pack()) && condemned.isLive(id.pack());
     if (id.codec() != PackLayout.PREFIXED || needsBases) {
       return true;
     }
@@ -119,17 +116,13 @@ final class FrameCheck {
   }
 
   private boolean isBase(FrameId frame) {
-    return frame.codec() != PackLayout.PREFIXED
-        && condemned.state(frame.pack()) != Condemned.CONDEMNED;
+    return frame.codec() != PackLayout.PREFIXED && !condemned.isCondemned(frame.pack());
   }
 
   /** Notes that nothing of a frame can be read. */
   void unreadable(FrameId id, PackFrame frame, String what, PackFindings findings) {
     damagedFrames.add(id);
-    List<Fingerprint> all = new ArrayList<>();
-    for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
-      all.add(frame.fingerprint(chunk));
-    }
+    List<Fingerprint> all = frame.chunks().stream().map(PackFrame.Chunk::fingerprint).toList();
     findings.problem(id.offset(), what + at(id), all);
   }
 

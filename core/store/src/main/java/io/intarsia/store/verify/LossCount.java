@@ -2,18 +2,14 @@ package io.intarsia.store.verify;
 
 import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
-import io.intarsia.store.blob.Blob;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.error.StoreException;
 import io.intarsia.store.pack.PackFile;
-import io.intarsia.store.pack.PackFrame;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.read.PackReader;
 import io.intarsia.store.session.Condemned;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +71,7 @@ record LossCount(
   /** Adds frames of retired packs whose bases are gone. */
   private void addLeftBehind(Damages damages) throws IOException {
     addDependents(
-        frame -> now.state(frame.pack()) != 0 && !hasBases(frame, this::isThere),
+        frame -> !now.isLive(frame.pack()) && !hasBases(frame, this::isThere),
         (pack, chunks) -> {
           String what = "delta bases are missing (chunks: " + chunks.size() + ")";
           damages.add(new Damages.Found(PackLayout.key(pack), what, chunks, true));
@@ -98,7 +94,7 @@ record LossCount(
     Map<PackId, List<FrameId>> byPack = new TreeMap<>();
     for (FrameId frame : index.dependentFrames()) {
       if (!damagedFrames.contains(frame)
-          && condemned.state(frame.pack()) != Condemned.CONDEMNED
+          && !condemned.isCondemned(frame.pack())
           && isUnreadable.test(frame)) {
         damagedFrames.add(frame);
         byPack.computeIfAbsent(frame.pack(), _ -> new ArrayList<>()).add(frame);
@@ -121,7 +117,7 @@ record LossCount(
   }
 
   private boolean isThere(FrameId frame) {
-    return now.state(frame.pack()) != Condemned.CONDEMNED;
+    return !now.isCondemned(frame.pack());
   }
 
   /** Ignores condemned packs, which may be deleted at any time. */
@@ -130,26 +126,19 @@ record LossCount(
   }
 
   private boolean isIntact(FrameId frame) {
-    return !damagedFrames.contains(frame) && condemned.state(frame.pack()) != Condemned.CONDEMNED;
+    return !damagedFrames.contains(frame) && !condemned.isCondemned(frame.pack());
   }
 
   /** A pack that no intact segment covers may also hold a copy. */
   private void removeIntact(Set<Fingerprint> lost, PackId id) throws IOException {
-    PackFile pack;
-    try (Blob blob = blobs.open(PackLayout.key(id))) {
-      pack = PackFile.open(id, blob);
-    } catch (NoSuchFileException | EOFException | StoreException e) {
+    PackFile pack = PackFile.readIfIntact(blobs, id);
+    if (pack == null) {
       return; // reported already
     }
-    long at = PackLayout.HEADER_LENGTH;
-    for (int i = 0; i < pack.frames().size(); i++) {
-      PackFrame frame = pack.frames().get(i);
-      if (!damagedFrames.contains(pack.frameId(i, at))) {
-        for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
-          lost.remove(frame.fingerprint(chunk));
-        }
+    for (var frame : pack.locateFrames().entrySet()) {
+      if (!damagedFrames.contains(frame.getKey())) {
+        frame.getValue().chunks().forEach(chunk -> lost.remove(chunk.fingerprint()));
       }
-      at += frame.storedLength();
     }
   }
 }

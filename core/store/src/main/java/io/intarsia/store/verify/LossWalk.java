@@ -11,11 +11,11 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.index.Index;
 import io.intarsia.store.index.IndexView;
 import io.intarsia.store.object.StoredObject;
-import io.intarsia.store.session.Condemned;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,16 +33,7 @@ public final class LossWalk {
   private final Set<Fingerprint> lostObjects = new HashSet<>();
   private final Set<Fingerprint> lostChunks = new HashSet<>();
 
-  private static final class Level {
-    private final Fingerprint fingerprint;
-    private final List<Fingerprint> references;
-    private int next;
-
-    Level(Fingerprint fingerprint, List<Fingerprint> references) {
-      this.fingerprint = fingerprint;
-      this.references = references;
-    }
-  }
+  private record Level(Fingerprint fingerprint, Iterator<Fingerprint> references) {}
 
   @FunctionalInterface
   public interface Losses {
@@ -79,8 +70,7 @@ public final class LossWalk {
         fingerprint ->
             view.places(fingerprint).stream()
                 .map(place -> place.frame().pack())
-                .allMatch(pack ->
-                    damaged.contains(pack) || view.condemned().state(pack) == Condemned.CONDEMNED));
+                .allMatch(pack -> damaged.contains(pack) || view.isCondemned(pack)));
   }
 
   /** Whether something is lost at a root or below. */
@@ -89,7 +79,7 @@ public final class LossWalk {
     enter(root, levels);
     while (!levels.isEmpty()) {
       Level level = levels.getFirst();
-      if (level.next == level.references.size()) {
+      if (!level.references.hasNext()) {
         levels.pop();
         Level above = levels.peek();
         if (above != null && touched.contains(level.fingerprint)) {
@@ -97,7 +87,7 @@ public final class LossWalk {
         }
         continue;
       }
-      Fingerprint next = level.references.get(level.next++);
+      Fingerprint next = level.references.next();
       if (!enter(next, levels) && touched.contains(next)) {
         touched.add(level.fingerprint);
       }
@@ -164,7 +154,7 @@ public final class LossWalk {
     if (levels.size() > StoredObject.MAX_DEPTH) {
       throw new InvalidObjectException("references are nested deeper than " + levels.size());
     }
-    levels.push(new Level(fingerprint, object.objectRefs()));
+    levels.push(new Level(fingerprint, object.objectRefs().iterator()));
     return true;
   }
 
@@ -182,7 +172,7 @@ public final class LossWalk {
     try {
       Place place = store.reader().locate(fingerprint);
       IndexView view = store.parts().index().view();
-      return place != null && view.condemned().state(place.frame().pack()) != Condemned.CONDEMNED;
+      return place != null && !view.isCondemned(place.frame().pack());
     } catch (StoreException e) {
       requireIndex(e);
       return false;

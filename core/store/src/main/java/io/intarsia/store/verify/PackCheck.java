@@ -199,8 +199,8 @@ final class PackCheck implements AutoCloseable {
     queue.submit(() -> {
       int offset = 0;
       for (int i = step.first; i < step.end; i++) {
-        FrameId id = pack.frameId(i, step.at + offset);
         PackFrame frame = pack.frames().get(i);
+        FrameId id = frame.at(pack.id(), step.at + offset);
         frames.check(new FrameCheck.Stored(id, frame, pack.kind(), buffer, offset), findings);
         offset += frame.storedLength();
       }
@@ -217,7 +217,7 @@ final class PackCheck implements AutoCloseable {
     long at = step.at;
     for (int i = step.first; i < step.end; i++) {
       PackFrame frame = pack.frames().get(i);
-      FrameId id = pack.frameId(i, at);
+      FrameId id = frame.at(pack.id(), at);
       try {
         blob.read(at, buffer, 0, frame.storedLength());
         frames.check(new FrameCheck.Stored(id, frame, pack.kind(), buffer, 0), findings);

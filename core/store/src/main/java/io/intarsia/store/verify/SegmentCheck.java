@@ -129,20 +129,13 @@ final class SegmentCheck {
   }
 
   private static boolean agree(IndexSegment segment, PackFile pack) throws DamagedException {
-    long at = PackLayout.HEADER_LENGTH;
-    for (int i = 0; i < pack.frames().size(); i++) {
-      PackFrame frame = pack.frames().get(i);
-      FrameId id = pack.frameId(i, at);
-      int offset = 0;
-      for (int chunk = 0; chunk < frame.chunkCount(); chunk++) {
-        int length = frame.chunkLengths()[chunk];
-        if (!names(segment, frame.fingerprint(chunk), id, offset, length)
-            || !hasAnchor(segment, frame.anchors()[chunk], id)) {
+    for (var frame : pack.locateFrames().entrySet()) {
+      for (PackFrame.Chunk chunk : frame.getValue().chunks()) {
+        if (!names(segment, chunk, frame.getKey())
+            || !hasAnchor(segment, chunk.anchor(), frame.getKey())) {
           return false;
         }
-        offset += length;
       }
-      at += frame.storedLength();
     }
     return true;
   }
@@ -161,9 +154,9 @@ final class SegmentCheck {
     return false;
   }
 
-  private static boolean names(
-      IndexSegment segment, Fingerprint fingerprint, FrameId frame, int offset, int length)
+  private static boolean names(IndexSegment segment, PackFrame.Chunk chunk, FrameId frame)
       throws DamagedException {
+    Fingerprint fingerprint = chunk.fingerprint();
     for (long entry = segment.find(fingerprint); entry >= 0; entry = segment.nextSame(entry)) {
       FrameId said = segment.frame(segment.frameOrdinal(entry));
       if (said.equals(frame)
@@ -171,8 +164,8 @@ final class SegmentCheck {
           && said.plainLength() == frame.plainLength()
           && said.codec() == frame.codec()
           && said.checksum() == frame.checksum()
-          && segment.offset(entry) == offset
-          && segment.length(entry) == length) {
+          && segment.offset(entry) == chunk.offset()
+          && segment.length(entry) == chunk.length()) {
         return true;
       }
     }

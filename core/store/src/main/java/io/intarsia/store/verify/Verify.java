@@ -8,6 +8,7 @@ import io.intarsia.store.StoreHeaderCopies;
 import io.intarsia.store.StoreLocation;
 import io.intarsia.store.StoreSettings;
 import io.intarsia.store.blob.BlobStore;
+import io.intarsia.store.blob.Blobs;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.StoreKeys;
 import io.intarsia.store.error.DamagedException;
@@ -23,7 +24,6 @@ import io.intarsia.store.session.Condemned;
 import io.intarsia.store.session.Session;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -99,11 +99,11 @@ public final class Verify {
   private VerifyResult run(Condemned condemned, VerifyState state) throws IOException {
     checkRecords();
     List<PackId> packs = listPacks();
-    packs.removeIf(pack -> condemned.state(pack) == Condemned.CONDEMNED);
+    packs.removeIf(condemned::isCondemned);
     SegmentCheck index = SegmentCheck.run(blobs, packs, damages);
     Set<PackId> all = new HashSet<>(packs);
     index.packs().forEach(all::add);
-    all.removeIf(pack -> condemned.state(pack) == Condemned.CONDEMNED);
+    all.removeIf(condemned::isCondemned);
     checked(index.bytes());
     Condemned now = readAgain(condemned);
     FrameChoice choice =
@@ -241,18 +241,10 @@ public final class Verify {
         damages.add(key, "it is not a pack");
       } else {
         packs.add(id);
-        allBytes += (long) (size(key) * options.percent() / 100);
+        allBytes += (long) (Blobs.sizeIfPresent(blobs, key) * options.percent() / 100);
       }
     }
     return packs;
-  }
-
-  private long size(String key) throws IOException {
-    try {
-      return blobs.size(key);
-    } catch (NoSuchFileException e) {
-      return 0;
-    }
   }
 
   private void checked(long bytes) {

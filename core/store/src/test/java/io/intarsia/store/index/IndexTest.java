@@ -15,7 +15,6 @@ import io.intarsia.store.error.StoreException;
 import io.intarsia.store.pack.PackLayout;
 import io.intarsia.store.session.Condemned;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,8 @@ class IndexTest {
     for (int i = 0; i < fingerprints.size(); i++) {
       if (i % 10 == 0) {
         frame = pending.addFrame();
-        pending.placeFrame(frame, pack, 32 + i, 7, 1 << 20, PackLayout.ZSTD, i);
+        pending.placeFrame(
+            frame, pack, new FrameId(pack(packNumber), 32 + i, 7, 1 << 20, PackLayout.ZSTD, i));
         at = 0;
       }
       pending.add(fingerprints.get(i), frame, at, i + 1);
@@ -343,9 +343,11 @@ class IndexTest {
   }
 
   @FuzzTest(maxDuration = "3h")
-  void anyBytesAreASegmentOrRefused(byte[] bytes) {
+  void anyBytesAreASegmentOrRefused(byte[] bytes) throws IOException {
     try {
-      IndexSegment segment = IndexSegment.open("index/x.idx", ByteBuffer.wrap(bytes));
+      MemoryBlobs blobs = new MemoryBlobs();
+      Blobs.write(blobs, "index/x.idx", bytes);
+      IndexSegment segment = IndexSegment.open(blobs, "index/x.idx");
       segment.find(Fingerprint.ofWords(1, 2, 3, 4));
       segment.anchors().find(7);
       segment.checkAll();

@@ -3,6 +3,7 @@ package io.intarsia.store.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.intarsia.store.FrameId;
 import io.intarsia.store.PackId;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.Blobs;
@@ -34,7 +35,8 @@ class SealedSegmentTest {
     for (int i = 0; i < ENTRIES; i++) {
       if (i % 100 == 0) {
         frame = pending.addFrame();
-        pending.placeFrame(frame, pack, 32 + i, 7, 1 << 20, PackLayout.ZSTD, i);
+        PackId id = pending.packs().get(pack).id();
+        pending.placeFrame(frame, pack, new FrameId(id, 32 + i, 7, 1 << 20, PackLayout.ZSTD, i));
       }
       long word = random.nextLong();
       Fingerprint fingerprint = Fingerprint.ofWords(word, word * 3, word * 5, word * 7);

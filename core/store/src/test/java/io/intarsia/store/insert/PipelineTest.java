@@ -25,7 +25,7 @@ class PipelineTest {
     return new Pipeline(
         blobs,
         () -> new PackId(1, 1),
-        new StoreSettings(StoreOptions.ofChunkSize(4096), GcPolicy.DEFAULT, checksFrames),
+        new StoreSettings(StoreOptions.ofChunkSize(4096), GcPolicy.DEFAULT, checksFrames, true),
         codec,
         Fingerprints.plain(),
         _ -> new byte[1],
@@ -35,7 +35,7 @@ class PipelineTest {
   }
 
   private static void write(Pipeline pipeline, byte[] chunk) throws IOException {
-    pipeline.addChunk(Fingerprint.ofChunk(chunk, 0, chunk.length), chunk, 0, chunk.length);
+    pipeline.addChunk(Fingerprint.ofChunk(chunk, 0, chunk.length), chunk, 0, chunk.length, null);
     pipeline.seal();
   }
 

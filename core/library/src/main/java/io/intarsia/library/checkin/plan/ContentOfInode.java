@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.LongIntMap;
 import io.intarsia.formats.filesystem.Absence;
 import org.jspecify.annotations.Nullable;
 

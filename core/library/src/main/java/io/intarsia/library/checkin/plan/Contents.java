@@ -2,6 +2,7 @@ package io.intarsia.library.checkin.plan;
 
 import io.intarsia.bytes.BinarySearch;
 import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.bytes.Ranges;
 import io.intarsia.formats.MalformedException;

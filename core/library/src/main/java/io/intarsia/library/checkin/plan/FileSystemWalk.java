@@ -1,5 +1,6 @@
 package io.intarsia.library.checkin.plan;
 
+import io.intarsia.bytes.LongIntMap;
 import io.intarsia.bytes.OutOfRangeException;
 import io.intarsia.formats.MalformedException;
 import io.intarsia.formats.UnsupportedException;

@@ -1,8 +1,7 @@
-package io.intarsia.library.checkin.plan;
+package io.intarsia.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.intarsia.library.fixture.Seeded;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LongIntMapTest {
   @Test
   void isAMap() {
-    Random random = Seeded.random();
+    Random random = new Random(1);
     for (int shift : new int[] {0, 3, 24, 40}) {
       LongIntMap map = new LongIntMap();
       Map<Long, Integer> model = new HashMap<>();

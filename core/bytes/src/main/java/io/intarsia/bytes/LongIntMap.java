@@ -1,6 +1,7 @@
-package io.intarsia.library.checkin.plan;
+package io.intarsia.bytes;
 
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
  * A map from non-negative longs to ints without boxing. It uses open addressing and is at most two
@@ -40,7 +41,7 @@ public final class LongIntMap {
   }
 
   /** Returns whether the key was absent; a present key keeps its value. */
-  boolean putIfAbsent(long key, int value) {
+  public boolean putIfAbsent(long key, int value) {
     if (size * 3 >= keys.length * 2) {
       grow();
     }
@@ -59,6 +60,11 @@ public final class LongIntMap {
 
   public int size() {
     return size;
+  }
+
+  /** The keys, in no particular order. */
+  public LongStream keys() {
+    return Arrays.stream(keys).filter(key -> key != EMPTY);
   }
 
   private void grow() {
