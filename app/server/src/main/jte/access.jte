@@ -1,9 +1,7 @@
-@import io.intarsia.catalog.AccessRight
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHead
 @import java.util.Locale
-@import java.util.Map
 @param Frame frame
 @param ImageHead head
 !{String name = head.image().name();}
@@ -12,7 +10,7 @@
 <thead><tr><th scope="col">User or group</th><th scope="col">Permission</th><th scope="col"><span class="hidden">Actions</span></th></tr></thead>
 <tbody>
 <tr><th scope="row">${head.image().owner()}</th><td>owner</td><td></td></tr>
-@for(Map.Entry<String, AccessRight> grant : head.image().details().access().entrySet())
+@for(var grant : head.image().details().access().entrySet())
 <tr><th scope="row" class="name">${grant.getKey()}</th><td>${grant.getValue().name().toLowerCase(Locale.ROOT)}</td>
 <td class="number">
 @if(head.mayAdminister())

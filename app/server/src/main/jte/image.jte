@@ -3,7 +3,6 @@
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHead
 @import io.intarsia.server.page.Shown
-@import java.util.Map
 @param Frame frame
 @param ImageHead head
 @param Content content
@@ -16,7 +15,7 @@
 @if(!head.image().damagedVersions().isEmpty())
 <span class="badge problem">damaged</span>
 @endif
-@for(Map.Entry<String, String> label : head.image().details().labels().entrySet())
+@for(var label : head.image().details().labels().entrySet())
 <a class="badge" href="${Address.of("images").with("label", label.getKey() + "=" + label.getValue()).toString()}">${Shown.name(label.getKey())}@if(!label.getValue().isEmpty())=${Shown.name(label.getValue())}@endif</a>
 @endfor
 <span class="muted">owned by ${head.image().owner()}@if(head.base() != null), derived from <a href="${Address.version(head.base()).toString()}">${head.base()}</a>@endif</span>

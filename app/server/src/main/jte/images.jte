@@ -1,30 +1,31 @@
-@import io.intarsia.library.history.ImageSummary
+@import io.intarsia.library.space.SpaceReport
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.ImageRow
 @import io.intarsia.server.page.Part
 @import io.intarsia.server.page.Shown
 @param Frame frame
-@param Part<ImageSummary> images
+@param Part<ImageRow> rows
 @param String label
-@param boolean isEmpty
-@param boolean isByTime
+@param String sort
+@param SpaceReport space
 @template.layout(frame = frame, heading = @`
 <div class="title">
 <h1>Images</h1>
 @if(!label.isEmpty())
 <a class="badge strong" href="${Address.of("images").toString()}">${Shown.name(label)} <span aria-hidden="true">×</span><span class="hidden">: show all images</span></a>
 @endif
-@if(!isEmpty)
-<span class="muted">${Shown.count(images.total())}, sorted by @if(isByTime)<a href="${Address.of("images").toString()}">name</a> or time@else name or <a href="${Address.of("images").with("sort", "changed").toString()}">time</a>@endif</span>
-@endif
+@if(rows.total() > 0)<span class="muted">${Shown.count(rows.total())} in all</span>@endif
+<a class="end" href="${Address.of("removed").toString()}">Removed versions</a>
 </div>
 `, content = @`
-@if(isEmpty)
+@if(rows.total() == 0 && label.isEmpty())
 @template.first-image(frame = frame)
-@elseif(images.items().isEmpty())
+@elseif(rows.total() == 0)
 <p>No image has this label.</p>
 @else
-@template.imagetable(images = images.items())
-@template.pager(part = images)
+@template.imagetable(rows = rows.items(), sort = sort.isEmpty() ? "name" : sort, label = label, space = space)
+@template.pager(part = rows)
+@if(!space.equals(SpaceReport.NONE))<p class="muted">Exclusive is the stored data that no other image uses.@if(space.estimated()) Run <kbd>intarsia stats</kbd> to measure sizes that are estimated (~) or missing.@endif</p>@endif
 @endif
 `)

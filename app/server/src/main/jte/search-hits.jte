@@ -1,13 +1,14 @@
 @import io.intarsia.formats.filesystem.FileType
 @import io.intarsia.library.reference.NameBytes
 @import io.intarsia.server.page.Address
+@import io.intarsia.server.page.ImageRow
 @import io.intarsia.server.page.SearchFound
 @import io.intarsia.server.page.Shown
 @import io.intarsia.server.search.Answer
 @import io.intarsia.server.search.Kind
 @param SearchFound found
 @if(found.kind() == Kind.IMAGES)
-@template.imagetable(images = found.hits(Answer.ImageHit.class).stream().map(Answer.ImageHit::image).toList())
+@template.imagetable(rows = found.hits(Answer.ImageHit.class).stream().map(hit -> new ImageRow(hit.image(), "", -1, "")).toList())
 @elseif(found.kind() == Kind.VERSIONS)
 <table class="cards">
 <thead><tr><th scope="col">Versions whose ID, disk or image file has this SHA-256</th></tr></thead>

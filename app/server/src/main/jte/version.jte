@@ -1,7 +1,8 @@
 @import io.intarsia.library.view.VersionDetails
 @import io.intarsia.packages.InstalledSoftware
-@import io.intarsia.packages.OperatingSystem
+@import io.intarsia.remote.download.Origin
 @import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Downloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHead
 @import io.intarsia.server.page.Shown
@@ -9,15 +10,14 @@
 @param ImageHead head
 @param VersionDetails details
 @param InstalledSoftware software
+@param Downloads downloads
 @param String before
 !{String reference = details.summary().image() + "@" + details.summary().version();}
-!{OperatingSystem system = software == null ? null : software.system();}
+!{var system = software == null ? null : software.system();}
 @template.image(frame = frame, head = head, content = @`
 <div class="title">
 <h2>Version ${details.summary().version()}</h2>
-@if(details.summary().isDefault())
-<span class="badge strong">default</span>
-@endif
+@if(details.summary().isDefault())<span class="badge strong">default</span>@endif
 <span class="muted"><time datetime="${details.summary().created()}">${Shown.time(details.summary().created())}</time>@if(details.summary().author() != null) by ${details.summary().author()}@endif</span>
 </div>
 @if(details.summary().lost() > 0)
@@ -27,7 +27,6 @@
 <p class="said">${details.summary().message()}</p>
 @endif
 <div class="bar">
-<a class="button" href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", 0).toString()}" download="${details.summary().image() + "-" + details.summary().version() + ".raw"}">Download disk</a>
 <a class="button quiet" href="${head.of("files").toString()}">Browse files</a>
 @if(head.mayClone())
 <a class="button quiet" href="${Address.of("clone").with("from", reference).toString()}">Create a live image…</a>
@@ -43,6 +42,7 @@
 <a class="button danger" href="${head.of("remove").toString()}">Remove…</a>
 @endif
 </div>
+@if(downloads != null)@template.downloads(downloads = downloads)@endif
 <dl class="facts">
 @if(system != null)
 <dt>Operating system</dt><dd>${Shown.name(system.name())}@if(system.architecture() != null), ${Shown.name(system.architecture())}@endif</dd>
@@ -59,14 +59,14 @@
 <dt>Source format</dt><dd>${details.format()}</dd>
 @if(details.droppedBytes() > 0)<dt>Stored as zeros</dt><dd>${Shown.size(details.droppedBytes())}, as requested at check-in</dd>@endif
 </dl>
-@for(String note : details.notes())<p class="notice">${Shown.name(note)}</p>@endfor
+@for(String note : Origin.otherNotes(details.notes()))<p class="notice">${Shown.name(note)}</p>@endfor
 @for(String part : details.leftOut())<p class="notice">Not stored: ${Shown.name(part)}</p>@endfor
 
 <h2>Disks</h2>
 @for(VersionDetails.DiskDetails disk : details.disks())
 <div class="scroll">
 <table>
-<caption>${disk.label()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))no partition table@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif@if(details.disks().size() > 1) · <a href="${Address.of("api", "images", details.summary().image(), details.summary().version(), "disks", disk.name().substring(1)).toString()}" download="${details.summary().image() + "-" + details.summary().version() + "-" + disk.name() + ".raw"}">download</a>@endif</caption>
+<caption>${disk.label()}: ${Shown.size(disk.virtualBytes())}, @if(disk.scheme().equals("none"))no partition table@else${disk.scheme().toUpperCase(java.util.Locale.ROOT)}@endif</caption>
 <thead><tr><th scope="col">Partition</th><th scope="col">File system</th><th scope="col">Label</th><th scope="col" class="number">Size</th><th scope="col" class="number">Files</th></tr></thead>
 <tbody>
 @for(VersionDetails.PartitionDetails part : disk.partitions())

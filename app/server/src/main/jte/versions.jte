@@ -1,5 +1,6 @@
 @import io.intarsia.library.history.VersionSummary
 @import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Downloads
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.ImageHead
 @import io.intarsia.server.page.Part
@@ -7,7 +8,9 @@
 @param Frame frame
 @param ImageHead head
 @param Part<VersionSummary> versions
+@param Downloads downloads
 @template.image(frame = frame, head = head, content = @`
+@if(downloads != null)@template.downloads(downloads = downloads)@endif
 <table class="cards">
 <thead><tr><th scope="col">Version</th><th scope="col">Message</th><th scope="col">Checked in</th><th scope="col">Author</th><th scope="col" class="number">Size</th><th scope="col" class="number">New data</th><th scope="col">Derived from</th></tr></thead>
 <tbody>
@@ -28,4 +31,5 @@
 </tbody>
 </table>
 @template.pager(part = versions)
+<p><a href="${Address.of("removed").with("image", head.image().name()).toString()}">Removed versions</a></p>
 `)

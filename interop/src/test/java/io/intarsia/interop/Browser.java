@@ -129,7 +129,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  private boolean isSaid(String text) {
+  boolean isSaid(String text) {
     try {
       return text().contains(text);
     } catch (StaleElementReferenceException | NoSuchElementException e) {

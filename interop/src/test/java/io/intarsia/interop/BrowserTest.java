@@ -97,8 +97,11 @@ class BrowserTest {
 
   @Test
   void theKeyboardLeadsFromAnImageToItsFiles() {
+    do {
+      browser.open("/images"); // it reloads, and loses the focus, until all systems are known
+    } while (browser.isSaid("detecting"));
     browser.open("/");
-    browser.follow("Images", "sorted by");
+    browser.follow("Images", "in all");
     browser.follow("base", "Versions");
     browser.follow("Files", "etc/");
     browser.follow("etc/", "motd");
@@ -113,6 +116,23 @@ class BrowserTest {
     browser.follow("Monitoring and notifications", "Disk space forecast");
     assertThat(browser.path()).isEqualTo("/manual/docs/guides/monitoring.md");
     assertThat(browser.answer("/manual/docs/../pom.xml")).startsWith("404 ");
+  }
+
+  @Test
+  void aSecretLinkIsShownOnceAndCanBeRevoked() {
+    browser.open("/images/web");
+    browser.click("Publishing");
+    browser.await("not published");
+    browser.click("Publish");
+    browser.await("Copy your secret link");
+    assertThat(browser.problems()).isEmpty();
+    String link = browser.text().replaceFirst("(?s).*?(/files/link-\\S+).*", "$1");
+    assertThat(browser.answer(link)).startsWith("200 ");
+
+    browser.open(browser.path());
+    assertThat(browser.text()).doesNotContain("link-");
+    browser.click("Revoke");
+    browser.await("not published");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.intarsia.command;
 
+import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
@@ -30,6 +31,7 @@ final class UndeleteCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     ImageReference back = RecoveryService.of(library).undelete(image.get(), program.progress());
     int number = Objects.requireNonNull(back.version());
+    program.achieved(new JobResult("undeleted", back.toString()));
     printReport(
         json -> json.object().put("image", back.name()).put("version", number).endObject(),
         text -> text.line("undeleted " + back));

@@ -51,25 +51,14 @@ final class FilesPage {
           parts.addAll(version.inFiles());
           String name = version.name();
           int number = Integer.parseInt(name.substring(name.indexOf('@') + 1));
-          FilesHead head =
-              new FilesHead(
-                  ImageHead.of(visit, ImageHead.FILES, number),
-                  visit.value("part"),
-                  parts,
-                  path.names());
+          ImageHead image = ImageHead.of(visit, ImageHead.FILES, number);
+          FilesHead head = new FilesHead(image, visit.value("part"), parts, path.names());
           if (path.entry().type() == FileType.DIRECTORY) {
             showDirectory(visit, head, path);
           } else {
-            visit.show(
-                title(head),
-                "file.jte",
-                Map.of(
-                    "head",
-                    head,
-                    "file",
-                    new FileRow(path.names().getLast(), path.entry()),
-                    "preview",
-                    FilePreview.of(path)));
+            FileRow file = new FileRow(path.names().getLast(), path.entry());
+            var values = Map.of("head", head, "file", file, "preview", FilePreview.of(path));
+            visit.show(title(head), "file.jte", values);
           }
         });
   }
@@ -90,7 +79,7 @@ final class FilesPage {
               entries.add(entry);
               return entries.size() <= PAGE_SIZE;
             });
-    String next = null;
+    String next = "";
     if (entries.size() > PAGE_SIZE) {
       next = visit.addressWith("from", entries.removeLast().position());
     }
@@ -105,22 +94,11 @@ final class FilesPage {
         rows.add(System.nanoTime() < end ? row.joined(path.tree()) : row);
       }
     }
-    if (from == 0 && next == null) {
+    if (from == 0 && next.isEmpty()) {
       rows.sort(Comparator.comparing(row -> !row.isDirectory()));
     }
-    visit.show(
-        title(head),
-        "directory.jte",
-        Map.of(
-            "head",
-            head,
-            "rows",
-            rows,
-            "from",
-            from,
-            "next",
-            next == null ? "" : next,
-            "problem",
-            Objects.requireNonNullElse(path.mounted().problem(), "")));
+    String problem = Objects.requireNonNullElse(path.mounted().problem(), "");
+    var values = Map.of("head", head, "rows", rows, "from", from, "next", next, "problem", problem);
+    visit.show(title(head), "directory.jte", values);
   }
 }

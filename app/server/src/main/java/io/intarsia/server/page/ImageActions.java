@@ -3,9 +3,6 @@ package io.intarsia.server.page;
 import io.intarsia.catalog.AccessGrant;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.ImageLabel;
-import io.intarsia.library.Library;
-import io.intarsia.library.history.ImageSummary;
-import io.intarsia.library.history.RemoveResult;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.remote.protocol.MalformedMessageException;
 import java.io.IOException;
@@ -13,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles the forms on an image's pages. The library checks permissions. */
@@ -37,16 +35,13 @@ final class ImageActions {
     before.keySet().forEach(key -> labels.put(key, null));
     for (String line : visit.form("labels").lines().toList()) {
       if (!line.isBlank()) {
-        int equals = line.indexOf('=');
-        labels.put(
-            (equals < 0 ? line : line.substring(0, equals)).strip(),
-            equals < 0 ? "" : line.substring(equals + 1).strip());
+        String[] pair = line.split("=", 2);
+        labels.put(pair[0].strip(), pair.length == 1 ? "" : pair[1].strip());
       }
     }
     List<ImageLabel> changed =
         labels.entrySet().stream()
-            .filter(label ->
-                label.getValue() == null || !label.getValue().equals(before.get(label.getKey())))
+            .filter(label -> !Objects.equals(label.getValue(), before.get(label.getKey())))
             .map(label -> new ImageLabel(label.getKey(), label.getValue()))
             .toList();
     if (!changed.isEmpty()) {
@@ -105,30 +100,26 @@ final class ImageActions {
   }
 
   static void setDefault(Visit visit) throws IOException {
-    ImageReference version = visit.version();
-    visit.library().setDefault(version.name(), number(visit));
-    visit.redirect(Address.of("images", version.name()));
+    visit.library().setDefault(visit.part("image"), number(visit));
+    visit.redirect(Address.of("images", visit.part("image")));
   }
 
   static void askRemoval(Visit visit) throws IOException {
-    ImageReference version = new ImageReference(visit.part("image"), number(visit));
-    RemoveResult ignored =
-        visit.library().remove(version, true); // fails with the reason if removal is not allowed
-    visit.show(
-        "Remove " + version + "?",
-        "remove.jte",
-        Map.of("head", ImageHead.of(visit, ImageHead.VERSIONS, ignored.versions().getFirst())));
+    int number = number(visit);
+    ImageReference version = new ImageReference(visit.part("image"), number);
+    visit.library().remove(version, true); // fails with the reason if removal is not allowed
+    ImageHead head = ImageHead.of(visit, ImageHead.VERSIONS, number);
+    visit.show("Remove " + version + "?", "remove.jte", Map.of("head", head));
   }
 
   static void remove(Visit visit) throws IOException {
-    Library library = visit.library();
     String image = visit.part("image");
-    library.remove(new ImageReference(image, number(visit)), false);
-    boolean isThere = library.list().stream().map(ImageSummary::name).anyMatch(image::equals);
-    visit.redirect(isThere ? Address.of("images", image) : Address.of("images"));
+    boolean isLast = visit.library().image(image).versions() == 1;
+    visit.library().remove(new ImageReference(image, number(visit)), false);
+    visit.redirect(isLast ? Address.of("images") : Address.of("images", image));
   }
 
-  private static int number(Visit visit) throws IOException {
+  static int number(Visit visit) throws IOException {
     return visit.library().show(visit.version()).summary().version();
   }
 }

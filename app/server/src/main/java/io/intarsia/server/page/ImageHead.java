@@ -30,14 +30,11 @@ public record ImageHead(
   static final String FILES = "Files";
   static final String PACKAGES = "Packages";
   static final String DERIVED = "Derived";
+  static final String PUBLISH = "Publishing";
   static final String ACCESS = "Permissions";
   static final String SETTINGS = "Settings";
 
-  /**
-   * A tab.
-   *
-   * @param count the number of items; null if counting is slow
-   */
+  /** A tab, with the number of its items unless counting them is slow. */
   public record Tab(String label, @Nullable Integer count, Address address) {}
 
   /** The header for an image's default version. */
@@ -45,27 +42,17 @@ public record ImageHead(
     return of(visit, tab, 0);
   }
 
-  /**
-   * The header for a version.
-   *
-   * @param version 0 for the default version
-   */
+  /** The header for a version, or for the default version if it is 0. */
   static ImageHead of(Visit visit, String tab, int version) throws IOException {
     ImageSummary image = visit.library().image(visit.part("image"));
-    return new ImageHead(
-        image,
-        visit.user(),
-        base(visit, image),
-        version == 0 ? image.defaultVersion() : version,
-        visit.library().derived(image.name()).size(),
-        tab);
+    int shown = version == 0 ? image.defaultVersion() : version;
+    int derived = visit.library().derived(image.name()).size();
+    return new ImageHead(image, visit.user(), base(visit, image), shown, derived, tab);
   }
 
   private static @Nullable String base(Visit visit, ImageSummary image) throws IOException {
-    return visit
-        .library()
-        .ancestors(new ImageReference(image.name(), image.defaultVersion()))
-        .stream()
+    var version = new ImageReference(image.name(), image.defaultVersion());
+    return visit.library().ancestors(version).stream()
         .filter(ancestor -> !ancestor.image().equals(image.name()))
         .findFirst()
         .map(Ancestor::toString)
@@ -79,6 +66,7 @@ public record ImageHead(
     tabs.add(new Tab(FILES, null, Address.of("images", name, version, "files")));
     tabs.add(new Tab(PACKAGES, null, Address.of("images", name, version, "packages")));
     tabs.add(new Tab(DERIVED, derived, Address.of("images", name, "derived")));
+    tabs.add(new Tab(PUBLISH, null, of("publish")));
     if (mayAdminister()) {
       tabs.add(
           new Tab(ACCESS, image.details().access().size(), Address.of("images", name, "access")));
@@ -97,6 +85,10 @@ public record ImageHead(
     return has(AccessRight.ADMIN);
   }
 
+  public boolean mayPublish() {
+    return mayAdminister() && (user.administrator() || user.name().equals(image.owner()));
+  }
+
   public boolean mayClone() {
     return new ImageRights(user).mayUse(user.name());
   }
@@ -107,10 +99,6 @@ public record ImageHead(
 
   /** A URL under the version shown. */
   public Address of(String... parts) {
-    Address address = Address.of("images", image.name(), version);
-    for (String part : parts) {
-      address.path(part);
-    }
-    return address;
+    return Address.of("images", image.name(), version).path(String.join("/", parts));
   }
 }

@@ -6,6 +6,7 @@ public final class ImagePages {
   public static final List<Page> ALL =
       List.of(
           Page.get("images", ImagesPage::show),
+          Page.get("removed", RemovedPage::show),
           Page.get("search", SearchPage::show),
           Page.get("images/{image}", VersionsPage::show),
           Page.get("images/{image}/derived", VersionsPage::derived),
@@ -17,6 +18,10 @@ public final class ImagePages {
           Page.post("images/{image}/lock", ImageActions::lock),
           Page.post("images/{image}/unlock", ImageActions::unlock),
           Page.post("images/{image}/rename", ImageActions::rename),
+          Page.post("images/{image}/unpublish", PublishPage::unpublish),
+          Page.get("images/{image}/{version}/publish", PublishPage::show),
+          Page.post("images/{image}/{version}/publish", PublishPage::publish),
+          Page.post("images/{image}/{version}/undelete", RemovedPage::undelete),
           Page.get("images/{image}/{version}", VersionPage::show),
           Page.post("images/{image}/{version}/default", ImageActions::setDefault),
           Page.get("images/{image}/{version}/remove", ImageActions::askRemoval),

@@ -2,41 +2,34 @@ package io.intarsia.server.page;
 
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.history.ImageSummary;
+import io.intarsia.library.space.SpaceReport;
+import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
-/** All images that the user may read. */
+/** All images that the user may read, sorted by {@code ?sort=KEY}, or in reverse by -KEY. */
 public final class ImagesPage {
   private static final int PAGE_SIZE = 100;
 
   private ImagesPage() {}
 
   public static void show(Visit visit) throws IOException {
-    List<ImageSummary> images = visit.library().list();
     String label = visit.value("label");
-    boolean byTime = visit.value("sort").equals("changed");
-    List<ImageSummary> chosen =
-        images.stream()
+    List<ImageSummary> images =
+        visit.library().list().stream()
             .filter(image -> label.isEmpty() || ImageText.hasLabel(image, label))
-            .sorted(
-                byTime
-                    ? Comparator.comparing(ImageSummary::created).reversed()
-                    : Comparator.comparing(image -> image.name().toLowerCase(Locale.ROOT)))
             .toList();
+    SpaceReport space;
+    try {
+      space = SpaceService.of(visit.library()).estimate();
+    } catch (IOException e) {
+      space = SpaceReport.NONE; // the list must also work if the index is damaged
+    }
+    String sort = visit.value("sort");
+    var rows = ImageRow.of(visit, images, space).stream().sorted(ImageRow.order(sort)).toList();
+    var page = Part.of(visit, rows, PAGE_SIZE);
     visit.show(
-        "Images",
-        "images.jte",
-        Map.of(
-            "images",
-            Part.of(visit, chosen, PAGE_SIZE),
-            "label",
-            label,
-            "isEmpty",
-            images.isEmpty(),
-            "isByTime",
-            byTime));
+        "Images", "images.jte", Map.of("rows", page, "label", label, "sort", sort, "space", space));
   }
 }

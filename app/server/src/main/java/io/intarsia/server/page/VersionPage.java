@@ -21,9 +21,9 @@ final class VersionPage {
   static void show(Visit visit) throws IOException {
     VersionDetails details = visit.library().show(visit.version());
     VersionSummary version = details.summary();
-    Map<String, Object> values = new HashMap<>();
-    values.put("head", ImageHead.of(visit, ImageHead.VERSIONS, version.version()));
-    values.put("details", details);
+    ImageHead head = ImageHead.of(visit, ImageHead.VERSIONS, version.version());
+    Map<String, Object> values = new HashMap<>(Map.of("head", head, "details", details));
+    values.put("downloads", Downloads.of(visit.library(), head));
     values.put("software", software(visit, version));
     values.put("before", before(visit, version));
     visit.show(version.image() + " " + version.version(), "version.jte", values);
@@ -41,13 +41,11 @@ final class VersionPage {
     if (version.derivedFrom() != null) {
       return version.derivedFrom();
     }
-    String before = null;
-    for (VersionSummary other : visit.library().versions(version.image())) {
-      if (other.version() < version.version()) {
-        before = other.image() + "@" + other.version();
-      }
-    }
-    return before;
+    return visit.library().versions(version.image()).reversed().stream()
+        .filter(other -> other.version() < version.version())
+        .findFirst()
+        .map(other -> other.image() + "@" + other.version())
+        .orElse(null);
   }
 
   static void packages(Visit visit) throws IOException {
@@ -58,10 +56,9 @@ final class VersionPage {
         software == null
             ? List.of()
             : software.packages().stream().filter(each -> isMeant(each, filter)).toList();
-    Map<String, Object> values = new HashMap<>();
-    values.put("head", ImageHead.of(visit, ImageHead.PACKAGES, version.version()));
+    ImageHead head = ImageHead.of(visit, ImageHead.PACKAGES, version.version());
+    Map<String, Object> values = new HashMap<>(Map.of("head", head, "filter", filter));
     values.put("software", software);
-    values.put("filter", filter);
     values.put("packages", Part.of(visit, chosen, PAGE_SIZE));
     visit.show("Packages of " + version.image(), "packages.jte", values);
   }

@@ -2,6 +2,7 @@ package io.intarsia.server.page;
 
 import io.intarsia.library.history.VersionSummary;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -14,19 +15,17 @@ final class VersionsPage {
   static void show(Visit visit) throws IOException {
     List<VersionSummary> versions = visit.library().versions(visit.part("image"));
     ImageHead head = ImageHead.of(visit, ImageHead.VERSIONS);
-    visit.show(
-        head.image().name(),
-        "versions.jte",
-        Map.of("head", head, "versions", Part.of(visit, versions.reversed(), PAGE_SIZE)));
+    Map<String, Object> values = new HashMap<>(Map.of("head", head));
+    values.put("versions", Part.of(visit, versions.reversed(), PAGE_SIZE));
+    values.put("downloads", Downloads.of(visit.library(), head));
+    visit.show(head.image().name(), "versions.jte", values);
   }
 
   /** Versions of other images that are derived from it. */
   static void derived(Visit visit) throws IOException {
     ImageHead head = ImageHead.of(visit, ImageHead.DERIVED);
     List<VersionSummary> versions = visit.library().derived(head.image().name());
-    visit.show(
-        "Images derived from " + head.image().name(),
-        "derived.jte",
-        Map.of("head", head, "versions", Part.of(visit, versions, PAGE_SIZE)));
+    var values = Map.of("head", head, "versions", Part.of(visit, versions, PAGE_SIZE));
+    visit.show("Images derived from " + head.image().name(), "derived.jte", values);
   }
 }

@@ -203,6 +203,7 @@ class HostileImageTest {
             "/images/odd/access",
             "/images/odd/derived",
             "/images/odd/1",
+            "/images/odd/1/publish",
             "/images/odd/1/remove",
             "/images/odd/1/packages?filter=%22%3E%3Cscript%3E",
             "/images/odd/1/files",

@@ -1,0 +1,57 @@
+@import io.intarsia.command.report.PublishReport
+@import io.intarsia.library.publish.PublishService
+@import io.intarsia.library.view.VersionDetails
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.ImageHead
+@import io.intarsia.server.page.Shown
+@import io.intarsia.server.page.ShownJob
+@import java.util.List
+@param Frame frame
+@param ImageHead head
+@param VersionDetails details
+@param List<PublishService.Publication> publications
+@param PublishService.Published secret
+@param PublishService.Published open
+@param ShownJob job
+!{String unpublish = Address.of("images", head.image().name(), "unpublish").toString();}
+!{var shown = secret != null ? secret : open;}
+@template.image(frame = frame, head = head, content = @`
+@if(job != null && (!job.job().isFinished() || job.job().error() != null))<p class="notice" role="status"><a href="${job.address().toString()}">Publishing</a> @template.job-state(job = job)</p>@endif
+@if(secret != null)<div class="notice" role="status">Copy your secret link now. It will not be shown again.<pre class="command">${PublishReport.url(frame.server(), secret)}</pre></div>@endif
+@if(publications.isEmpty())
+<p>This image is not published. Its owner can let anyone download it without a login, also with Proxmox VE, OpenTofu, Packer and KubeVirt.</p>
+@else
+<table class="cards">
+<thead><tr><th scope="col">Access</th><th scope="col">Versions</th><th scope="col">Expires</th><th scope="col"><span class="hidden">Action</span></th></tr></thead>
+<tbody>
+@for(var each : publications)
+<tr>
+<th scope="row">@if(each.link() == null)Public@else Secret link <code>${each.link()}</code>@endif</th>
+<td data-label="versions">@for(int number : each.versions())<a href="${Address.of("images", each.image(), number, "publish").toString()}">${number}</a> @endfor@if(each.followsDefault())and later defaults@endif</td>
+<td data-label="expires">${each.expires() == null ? "never" : Shown.time(each.expires().getEpochSecond())}</td>
+<td>@if(each.link() != null && head.mayPublish())<form method="post" action="${unpublish}"><button class="danger" name="link" value="${each.link()}">Revoke</button></form>@endif</td>
+</tr>
+@endfor
+</tbody>
+</table>
+@if(head.mayPublish())<form class="bar" method="post" action="${unpublish}"><button class="danger">Unpublish</button> <span class="muted">Ends all publications and links of this image.</span></form>@endif
+@endif
+@if(shown != null)
+<h2>Use version ${shown.version()}</h2>
+@if(shown.sha256().equals("CHECKSUM"))<p>Replace CHECKSUM with the value in <a href="${Address.of("files", shown.name(), shown.version(), "SHA256SUMS").toString()}">SHA256SUMS</a>, which is computed on first use.</p>@endif
+@for(String tool : ("\n" + PublishReport.lines(frame.server(), shown)).split("\n# "))
+@if(!tool.isEmpty())<h3>${tool.split("\n", 2)[0]}</h3><pre class="command">${tool.split("\n", 2)[1]}</pre>@endif
+@endfor
+@endif
+@if(head.mayPublish() && (job == null || job.job().isFinished()))
+<h2>Publish version ${head.version()}</h2>
+<form class="fields" method="post" action="${head.of("publish").toString()}">
+<p>A published disk reveals everything on it, including keys and deleted files.@if(details.file() != null) The original file is published too, and may hold more than the disk.@endif</p>
+<label>Who can download <select name="days"><option value="public">Anyone</option><option value="1">Secret link for 1 day</option><option value="7" selected>Secret link for 7 days</option><option value="30">Secret link for 30 days</option><option value="0">Secret link that never expires</option></select></label>
+@if(details.summary().isDefault())<label class="check"><input type="checkbox" name="follow" value="1"> Include all later default versions</label>@endif
+@if(details.disks().getFirst().target() != null)<label class="check"><input type="checkbox" name="backups" value="1" required> This is a VM backup. I understand that it may hold passwords, keys and personal data.</label>@endif
+<button>Publish</button>
+</form>
+@endif
+`)

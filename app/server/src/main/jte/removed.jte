@@ -1,0 +1,27 @@
+@import io.intarsia.library.history.VersionSummary
+@import io.intarsia.server.page.Address
+@import io.intarsia.server.page.Frame
+@import io.intarsia.server.page.Part
+@import io.intarsia.server.page.Shown
+@param Frame frame
+@param Part<VersionSummary> versions
+@template.layout(frame = frame, content = @`
+<p class="muted">@if(versions.total() == 0)No version has been removed. @endif Undelete verifies a removed version and brings it back. It needs admin permission on the image, and works until gc frees the data.</p>
+@if(versions.total() > 0)
+<table class="cards">
+<thead><tr><th scope="col">Version</th><th scope="col">Message</th><th scope="col">Checked in</th><th scope="col">Removed</th><th scope="col"><span class="hidden">Action</span></th></tr></thead>
+<tbody>
+@for(VersionSummary version : versions.items())
+<tr>
+<th scope="row" class="name">${version.image() + "@" + version.version()}</th>
+<td class="said wide">${version.message()}</td>
+<td class="nowrap" data-label="checked in">${Shown.time(version.created())}</td>
+<td class="nowrap" data-label="removed">${Shown.time(version.removed())}</td>
+<td class="wide"><form method="post" action="${Address.of("images", version.image(), version.version(), "undelete").toString()}"><button class="quiet" aria-label="Undelete ${version.image() + "@" + version.version()}">Undelete</button></form></td>
+</tr>
+@endfor
+</tbody>
+</table>
+@template.pager(part = versions)
+@endif
+`)
