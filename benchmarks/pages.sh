@@ -36,7 +36,7 @@ sleep 5 # the server reads the text of the versions meanwhile
 
 echo '| page | first view, s | median of the next five, s |'
 echo '|---|--:|--:|'
-for page in /health / /images /backups /backups/image0 /findings /outdated /store /live '/search?q=motd' /images/base /images/base/derived /provenance/base/1; do
+for page in /health / /activity /images /backups /backups/image0 /findings /outdated /store /live '/search?q=motd' /images/base /images/base/derived /provenance/base/1; do
   for _ in 1 2 3 4 5 6; do
     curl --silent --show-error --fail --unix-socket "$work/socket" --output /dev/null --write-out '%{time_total}\n' "http://localhost$page"
   done >"$work/times"

@@ -5,16 +5,16 @@
 @endif
 <div class="columns">
 <section class="panel">
-<h2><a href="${Address.of("activity").toString()}">Recent activity</a></h2>
-@template.activity-table(entries = dashboard.activity())
-</section>
-<section class="panel">
 <h2><a href="${Address.of("backups").toString()}">Nightly backups</a></h2>
 @if(dashboard.nights().isEmpty())
 <p class="muted">No recent backups. Run <code>intarsia backup</code> on a VM's host.</p>
 @else
 @template.bars(bars = dashboard.nights(), label = "VMs backed up in each of the last nights")
 @endif
+</section>
+<section class="panel">
+<h2><a href="${Address.of("activity").toString()}">Recent activity</a></h2>
+@template.activity-table(entries = dashboard.activity())
 </section>
 </div>
 <section class="panel">

@@ -2,13 +2,10 @@
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.MaintenanceTask
 @import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.ShownJob
 @import io.intarsia.server.page.StoreState
 @import java.util.List
 @param Frame frame
 @param StoreState store
-@param List<ShownJob> running
-@param List<ShownJob> failed
 @param List<MaintenanceTask> care
 @param String key
 @template.layout(frame = frame, content = @`
@@ -41,7 +38,7 @@
 <tr class="total"><td colspan="3">Stored</td><td class="number">${SizeText.of(stored)}</td></tr>
 </tbody>
 </table>
-<p class="muted">Removing an image frees about its exclusive size. Shared data is divided among the images that use it.@if(!frame.isCluster()) The total matches <code>du -sb --exclude=live STORE</code>: it omits uncommitted writes to live images.@endif</p>
+<p class="muted">Removing an image frees about its exclusive size. Shared data is divided among the images that use it.@if(!frame.isCluster()) The total is the size of the store's files, without uncommitted writes to live images. <code>du</code> also counts directories and rounds each file up to whole blocks.@endif</p>
 <h2>Maintenance</h2>
 <table class="cards">
 <thead><tr><th>Task</th><th>Last run</th><th><span class="hidden">Actions</span></th></tr></thead>
@@ -61,13 +58,5 @@
 @endfor
 </tbody>
 </table>
-@if(!running.isEmpty())
-<h2>Running jobs</h2>
-@template.job-table(jobs = running)
-@endif
-@if(!failed.isEmpty())
-<h2>Failed jobs</h2>
-@template.job-table(jobs = failed)
-@endif
 <p><a href="${Address.of("jobs").toString()}">All jobs</a> · <a href="${Address.of("findings").toString()}">Scan findings</a> · <a href="${Address.of("notifications").toString()}">Notifications</a></p>
 `)

@@ -158,6 +158,7 @@ final class ServeCommand extends LibraryCommand {
     System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect all clients
     library.list(); // asks for the key, if one is needed
     Checkup.of(library, null, Instant.now()); // warms up the JIT for the start page
+    library.log(null, null); // and for the activity page
     ListenAddress address = network();
     OutwardConnections outward = new OutwardConnections(program.streams().environment());
     Path path = socket.isAbsent() ? null : socket.get().toAbsolutePath();

@@ -43,14 +43,15 @@ public final class BackgroundTasks {
   }
 
   /**
-   * Starts the work or joins it, and waits up to a second.
+   * Starts the work or joins it, and waits up to the given time.
    *
    * @param what identifies it among the user's tasks
    * @return null if it is still running
    */
-  public static <T> @Nullable T await(Visit visit, Class<T> type, Object what, Callable<T> work)
+  public static <T> @Nullable T await(
+      Visit visit, Class<T> type, Object what, int waitSeconds, Callable<T> work)
       throws IOException {
-    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
     return awaitEach(visit, type, what, List.of(work), endNanos).getFirst().orElse(null);
   }
 

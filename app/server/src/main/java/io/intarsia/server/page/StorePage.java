@@ -9,8 +9,6 @@ import java.util.Map;
 
 /** The store's usage and health, for administrators. */
 final class StorePage {
-  private static final int JOBS = 5;
-
   private StorePage() {}
 
   static void show(Visit visit) throws IOException {
@@ -21,10 +19,6 @@ final class StorePage {
         Map.of(
             "store",
             StoreState.of(visit),
-            "running",
-            jobs.stream().filter(job -> !job.isFinished()).limit(JOBS).map(ShownJob::of).toList(),
-            "failed",
-            jobs.stream().filter(job -> job.error() != null).limit(JOBS).map(ShownJob::of).toList(),
             "care",
             List.of(last(jobs, "gc"), last(jobs, "verify"), last(jobs, "optimize")),
             "key",

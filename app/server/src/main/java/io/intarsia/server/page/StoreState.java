@@ -12,6 +12,7 @@ import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 
 /**
  * The view model of the store page.
@@ -36,16 +37,12 @@ public record StoreState(
     SpaceService service = SpaceService.of(visit.library());
     SpaceReport known = service.estimate();
     try {
-      return !known.estimated()
-          ? known
-          : BackgroundTasks.awaitEach(
-                  visit,
-                  SpaceReport.class,
-                  "space",
-                  List.of(() -> service.measure(Progress.none())),
-                  System.nanoTime())
-              .getFirst()
-              .orElse(known);
+      Callable<SpaceReport> measure = () -> service.measure(Progress.none());
+      SpaceReport measured =
+          known.estimated()
+              ? BackgroundTasks.await(visit, SpaceReport.class, "space", 0, measure)
+              : null;
+      return measured == null ? known : measured;
     } catch (IOException e) {
       return known;
     }

@@ -33,7 +33,11 @@ final class VersionPage {
       throws IOException {
     ImageReference image = new ImageReference(version.image(), version.version());
     return BackgroundTasks.await(
-        visit, InstalledSoftware.class, "software " + image, () -> visit.library().software(image));
+        visit,
+        InstalledSoftware.class,
+        "software " + image,
+        1,
+        () -> visit.library().software(image));
   }
 
   /** The version to compare with: its parent, or else the previous version. */

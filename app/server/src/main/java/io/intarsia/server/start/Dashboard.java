@@ -4,6 +4,7 @@ import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.overview.StoreUse;
 import io.intarsia.server.attention.Checkup;
+import io.intarsia.server.page.BackgroundTasks;
 import io.intarsia.server.page.Bar;
 import io.intarsia.server.page.ShownJob;
 import io.intarsia.server.page.Usage;
@@ -24,8 +25,15 @@ import org.jspecify.annotations.Nullable;
 public record Dashboard(
     @Nullable Usage usage, List<Bar> nights, List<ShownJob> running, List<LogEntry> activity) {
   private static final int ROWS = 7;
+  private static final int MANY_IMAGES = 200;
 
-  static Dashboard of(Visit visit, Checkup checkup) throws IOException {
+  /** Null while it is being computed. With many images, the alerts do not wait for it. */
+  static @Nullable Dashboard await(Visit visit, Checkup checkup) throws IOException {
+    int wait = checkup.images() < MANY_IMAGES ? 1 : 0;
+    return BackgroundTasks.await(visit, Dashboard.class, "figures", wait, () -> of(visit, checkup));
+  }
+
+  private static Dashboard of(Visit visit, Checkup checkup) throws IOException {
     StoreUse use = checkup.use();
     return new Dashboard(
         use == null || visit.user().isLimited() ? null : Usage.of(visit.library().stats(), use),

@@ -3,7 +3,6 @@ package io.intarsia.server.start;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.server.attention.Checkup;
-import io.intarsia.server.page.BackgroundTasks;
 import io.intarsia.server.page.ImagesPage;
 import io.intarsia.server.page.Part;
 import io.intarsia.server.page.Visit;
@@ -48,10 +47,7 @@ final class StartPage {
         new HashMap<>(Map.of("checkup", checkup, "groups", groups, "failures", failures));
     values.put("mayNotify", NotificationsPage.isFor(visit.user()));
     try {
-      values.put(
-          "dashboard",
-          BackgroundTasks.await(
-              visit, Dashboard.class, "dashboard", () -> Dashboard.of(visit, checkup)));
+      values.put("dashboard", Dashboard.await(visit, checkup));
     } catch (IOException e) {
       values.put("problem", Failure.of(e).message()); // the alerts matter most in a damaged store
     }
