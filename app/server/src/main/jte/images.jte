@@ -26,6 +26,6 @@
 @else
 @template.imagetable(rows = rows.items(), sort = sort.isEmpty() ? "name" : sort, label = label, space = space)
 @template.pager(part = rows)
-@if(!space.equals(SpaceReport.NONE))<p class="muted">Exclusive is the stored data that no other image uses.@if(space.estimated()) Run <kbd>intarsia stats</kbd> to measure sizes that are estimated (~) or missing.@endif</p>@endif
+@if(!space.equals(SpaceReport.NONE))<p class="muted">Exclusive is the stored data that no other image uses.@if(space.estimated()) Open the <a href="${Address.of("store").toString()}">Store page</a> to measure sizes that are estimated (~) or missing.@endif</p>@endif
 @endif
 `)
