@@ -1,10 +1,13 @@
 @import io.intarsia.server.notify.Notifications
+@import io.intarsia.server.notify.NotifySettings
 @import io.intarsia.server.page.Address
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Shown
 @import java.util.List
 @param Frame frame
 @param List<Notifications.State> channels
+@param NotifySettings settings
+!{var mail = settings.mail();}
 @template.layout(frame = frame, content = @`
 <p>The server can send the alerts on the <a href="${Address.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) Neither is configured.@endif</p>
 @if(!channels.isEmpty())
@@ -20,10 +23,19 @@
 @endfor
 </tbody>
 </table>
-<form class="bar" method="post" action="${Address.of("notifications", "test").toString()}"><button>Send a test message</button></form>
+<form class="bar" method="post" action="${Address.of("notifications", "test").toString()}"><button class="quiet">Send a test message</button></form>
 @endif
-<h2>Configure a recipient</h2>
-<p>Run one of these commands on the server's host. The change takes effect within a minute.</p>
-<pre class="command">intarsia --store DIR notify --link ${frame.server()} --test --webhook URL</pre>
-<pre class="command">intarsia --store DIR notify --link ${frame.server()} --test --smtp smtp://HOST --mail ADDRESS</pre>
+<form class="fields" method="post" action="${Address.of("notifications").toString()}" autocomplete="off">
+<h2>Webhook</h2>
+<label>URL <input type="url" name="webhook" placeholder="${settings.webhook() == null ? "https://chat.example.org/hooks/abc" : "unchanged"}"></label>
+@if(settings.webhook() != null)<label class="check"><input type="checkbox" name="remove-webhook" value="yes"> Remove the saved webhook</label>@endif
+<h2>E-mail</h2>
+<label>Recipients (one per line; none turns e-mail off) <textarea name="to" placeholder="ops@example.org">${mail == null ? "" : String.join("\n", mail.to())}</textarea></label>
+<label>Mail server <input name="smtp" autocomplete="off" value="${mail == null ? "" : mail.server()}" placeholder="smtp://USER@mail.example.org:587"></label>
+<label>Password (enter it again if you change the server) <input type="password" name="password" autocomplete="new-password" placeholder="${mail == null || mail.password() == null ? "only with a user" : "unchanged"}"></label>
+<label>Sender <input name="from" value="${mail == null || mail.hasDefaultSender() ? "" : mail.from()}" placeholder="the first recipient"></label>
+<h2>Links in messages</h2>
+<label>URL of this web UI <input type="url" name="link" value="${settings.link()}" placeholder="${frame.server()}"></label>
+<button>Save</button>
+</form>
 `)

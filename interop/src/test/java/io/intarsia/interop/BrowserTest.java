@@ -136,6 +136,17 @@ class BrowserTest {
   }
 
   @Test
+  void aWebhookIsSavedAndTested() {
+    browser.open("/notifications");
+    browser.fill("webhook", server.said("url").replaceFirst("/$", "") + "/no-such-hook");
+    browser.click("Save");
+    browser.await("none yet");
+    browser.click("Send a test message");
+    browser.await("returned status 404");
+    assertThat(browser.text()).doesNotContain("no-such-hook");
+  }
+
+  @Test
   void anUploadBecomesAnImageToBrowse() {
     browser.open("/upload");
     browser.fill("image", "uploaded");

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutwardConnections;
+import io.intarsia.server.notify.Mail;
 import io.intarsia.server.notify.Notifications;
+import io.intarsia.server.notify.NotifySettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -32,5 +36,32 @@ class NotifyCommandTest {
     Run.good(home, "notify", "--from", "chosen@example.org");
     Run.good(home, "notify", "--mail", "third@example.org");
     assertThat(sender()).isEqualTo("chosen@example.org");
+  }
+
+  @Test
+  void theFormKeepsSecretsToItselfAndToTheirServer() throws Exception {
+    try (Library library = Libraries.create(home.resolve(".intarsia"), 1 << 16);
+        PageVisitor root = new PageVisitor(library, new Principal("root.test"))) {
+      Notifications notifications = new Notifications(library, new OutwardConnections(Map.of()));
+      String mail = "to=a@example.org%0D%0A+b@example.org%0D%0A&smtp=smtp://me@127.0.0.1:1";
+      root.post("/notifications", mail + "&password=hunter2&webhook=http://127.0.0.1:1/hunter2");
+      NotifySettings saved = notifications.settings();
+      assertThat(saved.mail())
+          .isEqualTo(
+              new Mail(
+                  List.of("a@example.org", "b@example.org"),
+                  "a@example.org",
+                  "smtp://me@127.0.0.1:1",
+                  "hunter2"));
+      assertThat(root.page("/notifications")).contains("b@example.org").doesNotContain("hunter2");
+      assertThat(root.post("/notifications", mail)).isEqualTo("/notifications");
+      assertThat(root.post("/notifications", mail + "2")).contains("and a password");
+      assertThat(root.post("/notifications", mail + "&webhook=ftp://127.0.0.1/hunter2"))
+          .contains("invalid URL")
+          .doesNotContain("hunter2");
+      assertThat(notifications.settings()).isEqualTo(saved);
+      root.post("/notifications", "remove-webhook=yes");
+      assertThat(notifications.settings().channels()).isEmpty();
+    }
   }
 }

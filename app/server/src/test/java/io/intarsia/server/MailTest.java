@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +37,8 @@ class MailTest {
                   "has no good backup.",
                   List.of(),
                   "intarsia backup")),
-          "https://images.example.org");
+          "https://images.example.org",
+          Set.of());
 
   @TempDir static Path home = Path.of("");
   private static TlsFiles tls;
@@ -96,6 +98,7 @@ class MailTest {
     MimeMessage mail =
         new MimeMessage(
             Session.getInstance(new Properties()), new ByteArrayInputStream(received.getFirst()));
+    assertThat(mail.getSentDate()).isNotNull();
     assertThat(mail.getSubject()).isEqualTo("Intarsia: 1 VM has no good backup");
     assertThat(mail.getContent().toString())
         .contains("- Büro; .; Bcc: x has no good backup.", "https://images.example.org/");

@@ -107,16 +107,12 @@ final class NotifyCommand extends LibraryCommand {
   }
 
   private @Nullable String link(@Nullable String before) throws IOException {
-    if (link.isAbsent() || link.get().equals(OFF)) {
-      return link.isAbsent() ? before : null;
-    }
-    return NotifySettings.address(link.get(), "https://images.example.org", "http", "https")
-        .toString();
+    return link.isAbsent()
+        ? before
+        : link.get().equals(OFF) ? null : NotifySettings.checkedLink(link.get());
   }
 
-  /**
-   * Keeps settings that are not specified, except that a password is dropped if the server changes.
-   */
+  /** Keeps the settings that are not specified. */
   private @Nullable Mail mail(@Nullable Mail before) throws IOException {
     if (!changesMail() || to.get().equals(List.of(OFF))) {
       return changesMail() ? null : before;
@@ -126,14 +122,14 @@ final class NotifyCommand extends LibraryCommand {
     }
     Mail old = before == null ? new Mail(to.get(), to.get().getFirst(), smtp.get(), null) : before;
     String server = smtp.orElse(old.server());
-    String kept = server.equals(old.server()) ? old.password() : null;
     List<String> recipients = to.get().isEmpty() ? old.to() : to.get();
-    boolean hadDefaultSender = old.from().equals(old.to().getFirst());
     return Mail.of(
         recipients,
-        from.orElse(hadDefaultSender ? recipients.getFirst() : old.from()),
+        from.orElse(old.hasDefaultSender() ? recipients.getFirst() : old.from()),
         server,
-        passwordFile.isAbsent() ? kept : PasswordInput.choose(passwordFile.get()));
+        passwordFile.isAbsent()
+            ? old.passwordFor(server)
+            : PasswordInput.choose(passwordFile.get()));
   }
 
   private static void json(JsonOutput json, State state) {

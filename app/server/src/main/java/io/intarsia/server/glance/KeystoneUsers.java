@@ -79,9 +79,8 @@ public final class KeystoneUsers implements Users {
     Known user = known(decode(sent), isForUser ? byService : null);
     if (!isForUser && !user.rules.allow(request)) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.UNKNOWN_USER,
-              "the access rules of your application credential do not permit this request"));
+          Failure.Kind.UNKNOWN_USER,
+          "the access rules of your application credential do not permit this request");
     }
     return user.user;
   }
@@ -137,12 +136,11 @@ public final class KeystoneUsers implements Users {
       throw e;
     } catch (IOException e) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.BUSY,
-              "the identity service at "
-                  + tokens.getAuthority()
-                  + " could not validate your token: "
-                  + OutwardConnections.reason(address, e)));
+          Failure.Kind.BUSY,
+          "the identity service at "
+              + tokens.getAuthority()
+              + " could not validate your token: "
+              + OutwardConnections.reason(address, e));
     }
   }
 
@@ -150,9 +148,8 @@ public final class KeystoneUsers implements Users {
     if (!(token.get("project") instanceof Map<?, ?> project)
         || !(project.get("id") instanceof String id)) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.UNKNOWN_USER,
-              "the token is not scoped to a project: request a project-scoped token"));
+          Failure.Kind.UNKNOWN_USER,
+          "the token is not scoped to a project: request a project-scoped token");
     }
     Set<String> roles = new HashSet<>();
     if (token.get("roles") instanceof List<?> all) {
@@ -178,6 +175,6 @@ public final class KeystoneUsers implements Users {
 
   private static RefusedException unknown() {
     return new RefusedException(
-        new Failure(Failure.Kind.UNKNOWN_USER, "the identity service rejected the token"));
+        Failure.Kind.UNKNOWN_USER, "the identity service rejected the token");
   }
 }

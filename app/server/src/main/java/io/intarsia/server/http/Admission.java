@@ -55,8 +55,7 @@ public final class Admission {
    */
   public synchronized Place enter(Principal user) throws RefusedException {
     if (!rate.take(user.name(), System.nanoTime())) {
-      throw new RefusedException(
-          new Failure(Failure.Kind.TOO_MANY, "too many requests: try again in a moment"));
+      throw new RefusedException(Failure.Kind.TOO_MANY, "too many requests: try again in a moment");
     }
     int before = requests.getOrDefault(user.name(), 0);
     if (before >= MAX_PER_USER) {
@@ -111,6 +110,6 @@ public final class Admission {
   }
 
   private static RefusedException busy(String why) {
-    return new RefusedException(new Failure(Failure.Kind.BUSY, why + ": try again later"));
+    return new RefusedException(Failure.Kind.BUSY, why + ": try again later");
   }
 }

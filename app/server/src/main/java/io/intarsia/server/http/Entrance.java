@@ -61,8 +61,7 @@ public final class Entrance {
     Principal user = optionalUser(request);
     if (user == null) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.UNKNOWN_USER, "authentication required: provide a token or a password"));
+          Failure.Kind.UNKNOWN_USER, "authentication required: provide a token or a password");
     }
     return user;
   }
@@ -100,12 +99,8 @@ public final class Entrance {
   /** The error for an unknown endpoint. */
   public static IOException nothingAt(Request request) {
     return new RefusedException(
-        new Failure(
-            Failure.Kind.MISSING,
-            "no such endpoint: "
-                + RequestMethod.of(request)
-                + " "
-                + request.getHttpURI().getPath()));
+        Failure.Kind.MISSING,
+        "no such endpoint: " + RequestMethod.of(request) + " " + request.getHttpURI().getPath());
   }
 
   /**

@@ -12,6 +12,10 @@ public final class RefusedException extends IOException {
     this.failure = failure;
   }
 
+  public RefusedException(Failure.Kind kind, String message) {
+    this(new Failure(kind, message));
+  }
+
   public static Failure failure(Throwable e) {
     return e instanceof RefusedException refused ? refused.failure : Failure.of(e);
   }

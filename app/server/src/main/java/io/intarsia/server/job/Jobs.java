@@ -137,19 +137,16 @@ public final class Jobs implements AutoCloseable {
           && now.kind().equals(job.kind())
           && now.object().equals(job.object())) {
         throw new RefusedException(
-            new Failure(
-                Failure.Kind.REFUSED,
-                "'"
-                    + (job.kind() + " " + job.object()).strip()
-                    + "' is already running; wait until it finishes"));
+            Failure.Kind.REFUSED,
+            "'"
+                + (job.kind() + " " + job.object()).strip()
+                + "' is already running; wait until it finishes");
       }
       own += isOwn ? 1 : 0;
     }
     if (own >= MAX_PER_USER) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.BUSY,
-              "you already have " + own + " active jobs: wait until one finishes"));
+          Failure.Kind.BUSY, "you already have " + own + " active jobs: wait until one finishes");
     }
   }
 
@@ -193,7 +190,7 @@ public final class Jobs implements AutoCloseable {
     JobRecord ended = files.read(id);
     if (ended == null || !maySee(user, ended.job())) {
       throw new RefusedException(
-          new Failure(Failure.Kind.MISSING, "job '" + id + "' not found; it may have expired"));
+          Failure.Kind.MISSING, "job '" + id + "' not found; it may have expired");
     }
     return ended;
   }

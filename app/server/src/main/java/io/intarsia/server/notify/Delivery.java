@@ -19,19 +19,34 @@ import org.jspecify.annotations.Nullable;
  * @param ended notified concerns that have ended, with the time at which to forget them
  * @param time of the last attempt, or null
  * @param error of the last attempt, or null
+ * @param pending the causes whose delivery failed, each with the recipients that it did reach
+ * @param failures the number of attempts that failed in a row
  */
 public record Delivery(
     Set<String> causes,
     Map<String, Instant> ended,
     @Nullable Instant time,
-    @Nullable String error) {
-  static final Delivery NONE = new Delivery(Set.of(), Map.of(), null, null);
+    @Nullable String error,
+    Map<String, Set<String>> pending,
+    int failures) {
+  static final Delivery NONE = new Delivery(Set.of(), Map.of(), null, null, Map.of(), 0);
 
   /** A cause that recurs within this time is not notified again, as with a flapping node. */
   private static final Duration REPEAT_WINDOW = Duration.ofMinutes(15);
 
   /** Free space goes up and down with each night's backups and gc. */
   private static final Duration DISK_REPEAT_WINDOW = Duration.ofDays(7);
+
+  private static final int MAX_PAUSE_MINUTES = 30;
+
+  /** Whether to postpone a retry. The pause doubles with each failure; a new concern ends it. */
+  boolean isPaused(Checkup checkup, Instant now) {
+    long minutes = (long) Math.min(MAX_PAUSE_MINUTES, Math.pow(2, failures - 1));
+    return failures > 0
+        && time != null
+        && now.isBefore(time.plus(Duration.ofMinutes(minutes)))
+        && lacking(checkup, now).stream().allMatch(each -> pending.containsKey(each.key()));
+  }
 
   /** The concerns that have not been notified. */
   List<Concern> lacking(Checkup checkup, Instant now) {
@@ -63,7 +78,9 @@ public record Delivery(
     }
     over.entrySet()
         .removeIf(each -> lasting.contains(each.getKey()) || !each.getValue().isAfter(now));
-    return new Delivery(lasting, over, time, error);
+    Map<String, Set<String>> open = new TreeMap<>(pending);
+    open.keySet().removeIf(key -> !lasting.contains(key) && seen.contains(key.split(" ", 2)[0]));
+    return new Delivery(lasting, over, time, error, open, failures);
   }
 
   /**
@@ -71,18 +88,26 @@ public record Delivery(
    *
    * @param why the error, or null. After an error, the message's concerns count as not notified
    */
-  Delivery tried(Message message, Instant now, @Nullable String why) {
+  Delivery tried(Message message, Instant now, @Nullable String why, Set<String> reached) {
     Set<String> delivered = new TreeSet<>(causes);
-    if (why != null) {
-      message.concerns().forEach(each -> delivered.remove(each.key()));
+    Map<String, Set<String>> open = new TreeMap<>(pending);
+    for (Concern each : message.concerns()) {
+      open.remove(each.key());
+      if (why != null) {
+        delivered.remove(each.key());
+        open.put(each.key(), reached);
+      }
     }
-    return new Delivery(delivered, ended, now, why);
+    // a success must not hide that another message of the same round failed
+    return why == null && !open.isEmpty() && !message.isTest()
+        ? new Delivery(delivered, ended, now, error, open, failures)
+        : new Delivery(delivered, ended, now, why, open, why == null ? 0 : failures + 1);
   }
 
   /** Merges in the causes that another server has notified. */
   Delivery with(Delivery other) {
     Set<String> all = new TreeSet<>(causes);
     all.addAll(other.causes);
-    return new Delivery(all, ended, time, error);
+    return new Delivery(all, ended, time, error, pending, failures);
   }
 }

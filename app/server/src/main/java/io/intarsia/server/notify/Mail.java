@@ -3,6 +3,7 @@ package io.intarsia.server.notify;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.OutwardConnections;
+import jakarta.mail.Address;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
@@ -14,10 +15,11 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record Mail(List<String> to, String from, String server, @Nullable String password)
     implements Channel {
-  private static final String TIMEOUT_MILLIS = "20000";
+  /** Only some recipients were accepted. */
+  static final class PartlySentException extends IOException {
+    final Set<String> reached;
+
+    PartlySentException(String message, Set<String> reached) {
+      super(message);
+      this.reached = reached;
+    }
+  }
 
   /**
    * Validates the settings entered by an administrator.
@@ -46,18 +56,26 @@ public record Mail(List<String> to, String from, String server, @Nullable String
                 "smtps")
             .getUserInfo();
     if (user != null && user.contains(":")) {
-      throw new LibraryException(
-          "do not put the password in the URL: use --smtp-password-file FILE");
+      throw new LibraryException("give the password separately, not in the mail server's URL");
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(
-          "a user name (smtp://USER@HOST:587) and --smtp-password-file must be given together");
+          "give both a user (smtp://USER@HOST) and a password (--smtp-password-file), or neither");
     }
     for (String each : to) {
       address(each);
     }
     address(from);
     return new Mail(List.copyOf(to), from, server, password);
+  }
+
+  /** The password is only ever sent to the server and user that it was entered for. */
+  public @Nullable String passwordFor(String newServer) {
+    return newServer.equals(server) ? password : null;
+  }
+
+  public boolean hasDefaultSender() {
+    return from.equals(to.getFirst());
   }
 
   private static InternetAddress address(String text) throws LibraryException {
@@ -89,30 +107,38 @@ public record Mail(List<String> to, String from, String server, @Nullable String
   public void send(Message message, OutwardConnections outward) throws IOException {
     URI relay = URI.create(server);
     try {
-      MimeMessage mail = new MimeMessage(Session.getInstance(properties(relay, outward)));
+      MimeMessage mail = new MimeMessage(Session.getInstance(properties(relay, message, outward)));
       mail.setFrom(address(from));
       for (String each : to) {
         mail.addRecipient(RecipientType.TO, address(each));
       }
-      mail.setSentDate(Date.from(Instant.now()));
       mail.setHeader("Auto-Submitted", "auto-generated");
       mail.setSubject(message.title(), "UTF-8");
       String link = message.address(List.of());
       mail.setText(message.text() + (link == null ? "" : "\n" + link + "\n"), "UTF-8");
-      Transport.send(mail, relay.getUserInfo(), password);
+      Address[] rest =
+          Stream.of(mail.getAllRecipients())
+              .filter(each -> !message.reached().contains(each.toString()))
+              .toArray(Address[]::new);
+      Transport.send(mail, rest, relay.getUserInfo(), password);
     } catch (MessagingException e) {
-      // A retry would repeat the message to the recipients who already have it.
-      boolean isPartial =
-          e instanceof SendFailedException failed
-              && failed.getValidSentAddresses() != null
-              && failed.getValidSentAddresses().length > 0;
-      if (!isPartial || message.isTest()) {
-        throw new LibraryException("the mail server did not accept the message: " + reason(e), e);
+      Address[] sent = e instanceof SendFailedException part ? part.getValidSentAddresses() : null;
+      if (sent != null && sent.length > 0) {
+        Set<String> reached = new TreeSet<>(message.reached());
+        Stream.of(sent).forEach(each -> reached.add(each.toString()));
+        throw new PartlySentException(
+            "the mail server accepted the message only for "
+                + String.join(", ", reached)
+                + ": "
+                + reason(e),
+            reached);
       }
+      throw new LibraryException("the mail server did not accept the message: " + reason(e), e);
     }
   }
 
-  private Properties properties(URI relay, OutwardConnections outward) throws IOException {
+  private Properties properties(URI relay, Message message, OutwardConnections outward)
+      throws IOException {
     boolean isTls = relay.getScheme().equals("smtps");
     boolean hasLogin = password != null;
     int defaultPort = isTls ? 465 : hasLogin ? 587 : 25;
@@ -123,8 +149,10 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     all.put("mail.smtp.host", relay.getHost().replaceAll("[\\[\\]]", ""));
     all.put(
         "mail.smtp.port", Integer.toString(relay.getPort() < 0 ? defaultPort : relay.getPort()));
-    all.put("mail.smtp.connectiontimeout", TIMEOUT_MILLIS);
-    all.put("mail.smtp.timeout", TIMEOUT_MILLIS);
+    all.put("mail.smtp.connectiontimeout", "20000");
+    // RFC 5321, 4.5.3.2: giving up within 10 minutes duplicates mail. But a user awaits a test
+    all.put("mail.smtp.timeout", message.isTest() ? "60000" : "600000");
+    all.put("mail.smtp.quitwait", "false");
     all.put("mail.smtp.sendpartial", "true");
     all.put("mail.smtp.auth", Boolean.toString(hasLogin));
     all.put(isTls ? "mail.smtp.ssl.enable" : "mail.smtp.starttls.enable", "true");

@@ -3,6 +3,7 @@ package io.intarsia.server.notify;
 import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.server.attention.Concern;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param concerns the new concerns; empty for a test
  * @param link the URL of the web UI, or null
+ * @param reached the e-mail addresses that already have this message
  */
-public record Message(List<Concern> concerns, @Nullable String link) {
+public record Message(List<Concern> concerns, @Nullable String link, Set<String> reached) {
   /** The limit for each kind; the start page shows the rest. */
   private static final int MAX_PER_KIND = 10;
 

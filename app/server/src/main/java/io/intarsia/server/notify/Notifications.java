@@ -7,12 +7,14 @@ import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.remote.protocol.Failure;
 import io.intarsia.remote.protocol.JsonText;
 import io.intarsia.server.attention.Checkup;
-import io.intarsia.server.attention.Concern;
 import io.intarsia.server.job.Jobs;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +95,7 @@ public final class Notifications {
   /** Sends a test message on each channel and returns the results. */
   public List<State> test(Instant now) throws IOException {
     NotifySettings settings = settings();
-    Message test = new Message(List.of(), settings.link());
+    Message test = new Message(List.of(), settings.link(), Set.of());
     return settings.channels().stream().map(channel -> deliver(channel, test, true, now)).toList();
   }
 
@@ -101,7 +103,7 @@ public final class Notifications {
    * Checks the library and sends the concerns that have not been notified. Once the settings have
    * been read, an unavailable store is such a concern.
    *
-   * @param jobs the server's jobs; null outside a server
+   * @param jobs the server's jobs; null outside a server, where retries are never postponed
    * @return the channels that had something to send
    */
   public List<State> send(@Nullable Jobs jobs, Instant now) throws IOException {
@@ -117,37 +119,42 @@ public final class Notifications {
       }
       checkup = Checkup.unreadable(e);
     }
-    return send(checkup, now);
+    return send(checkup, jobs != null, now);
   }
 
   /** Causes are recorded before their message is sent, so two servers never both send it. */
-  private List<State> send(Checkup checkup, Instant now) {
+  private List<State> send(Checkup checkup, boolean mayPause, Instant now) {
     boolean isStoreThere = !checkup.seen().isEmpty();
     List<State> tries = new ArrayList<>();
     for (Channel channel : lastRead.channels()) {
-      List<Concern> fresh =
-          deliveries
-              .change(channel, isStoreThere, before -> before.after(checkup, now))
-              .lacking(checkup, now);
-      if (!fresh.isEmpty()) {
-        tries.add(deliver(channel, new Message(fresh, lastRead.link()), isStoreThere, now));
+      Predicate<Delivery> isPaused = state -> mayPause && state.isPaused(checkup, now);
+      Delivery before =
+          deliveries.change(
+              channel, isStoreThere, old -> isPaused.test(old) ? old : old.after(checkup, now));
+      if (!isPaused.test(before)) {
+        before.lacking(checkup, now).stream()
+            .collect(
+                Collectors.groupingBy(each -> before.pending().getOrDefault(each.key(), Set.of())))
+            .forEach((reached, fresh) ->
+                tries.add(
+                    deliver(
+                        channel, new Message(fresh, lastRead.link(), reached), isStoreThere, now)));
       }
     }
     return tries;
   }
 
   private State deliver(Channel channel, Message message, boolean isStoreThere, Instant now) {
-    State state = attempt(channel, message, now);
-    deliveries.change(channel, isStoreThere, before -> before.tried(message, now, state.error()));
-    return state;
-  }
-
-  private State attempt(Channel channel, Message message, Instant now) {
     try {
       channel.send(message, outward);
+      deliveries.change(channel, isStoreThere, old -> old.tried(message, now, null, Set.of()));
       return new State(channel, now, null);
     } catch (IOException | RuntimeException e) {
-      return new State(channel, now, Failure.of(e).message());
+      String why = Failure.of(e).message();
+      Set<String> reached =
+          e instanceof Mail.PartlySentException part ? part.reached : message.reached();
+      deliveries.change(channel, isStoreThere, old -> old.tried(message, now, why, reached));
+      return new State(channel, now, why);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.bytes.Passwords;
 import io.intarsia.library.error.LibraryException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -41,7 +40,11 @@ public record NotifySettings(
     } catch (URISyntaxException e) {
       // reported below
     }
-    throw new LibraryException(
-        "invalid URL '" + Passwords.hidden(text) + "': expected a URL such as " + example);
+    // the text is not repeated, because any part of it may be a secret
+    throw new LibraryException("invalid URL: expected one such as " + example);
+  }
+
+  public static String checkedLink(String text) throws LibraryException {
+    return address(text, "https://images.example.org", "http", "https").toString();
   }
 }

@@ -1,31 +1,25 @@
 package io.intarsia.server.notify;
 
-import io.intarsia.command.terminal.JsonOutput;
+import io.intarsia.command.terminal.MessageLine;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.remote.client.OutwardConnections;
-import io.intarsia.server.attention.Concern;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
+import java.net.URLDecoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
 
 /**
- * Posts messages as JSON. Chat services display {@code text}; other receivers read {@code
- * concerns}.
+ * Posts messages to a URL.
  *
  * @param url may contain secrets in its user info, path and query
  */
 public record Webhook(String url) implements Channel {
-  private static final int MAX_CONCERNS = 500;
-
   /**
    * Validates the URL.
    *
@@ -53,12 +47,13 @@ public record Webhook(String url) implements Channel {
 
   @Override
   public void send(Message message, OutwardConnections outward) throws IOException {
-    byte[] body = body(message);
+    byte[] body = WebhookBody.of(message, url);
     URI address = URI.create(url);
     String login = address.getUserInfo();
     URL to = URI.create(login == null ? url : url.replaceFirst("//[^/@]*@", "//")).toURL();
     HttpURLConnection connection = outward.open(to);
     int status;
+    String explanation;
     try {
       connection.setRequestMethod("POST");
       connection.setRequestProperty("Content-Type", "application/json");
@@ -75,6 +70,7 @@ public record Webhook(String url) implements Channel {
         out.write(body);
       }
       status = connection.getResponseCode();
+      explanation = explanation(connection);
     } catch (IOException e) {
       String why =
           e instanceof UnknownHostException ? "unknown host" : OutwardConnections.reason(to, e);
@@ -84,54 +80,25 @@ public record Webhook(String url) implements Channel {
       connection.disconnect();
     }
     if (status / 100 != 2) {
-      throw new LibraryException("the webhook returned status " + status + ": check its URL");
+      throw new LibraryException("the webhook returned status " + status + ": " + explanation);
     }
   }
 
-  private static byte[] body(Message message) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonOutput json = new JsonOutput(bytes)) {
-      json.object()
-          .put("title", message.title())
-          .put("text", chat(message))
-          .put("test", message.isTest())
-          .put("count", message.concerns().size())
-          .array("concerns");
-      for (Concern each :
-          message.concerns().stream()
-              .sorted(Comparator.comparing(Concern::kind))
-              .limit(MAX_CONCERNS)
-              .toList()) {
-        json.object()
-            .put("kind", each.kind().word())
-            .put("key", each.key())
-            .put("subject", each.subject())
-            .put("text", each.text())
-            .put("command", each.command())
-            .put("url", message.address(each.page()))
-            .endObject();
+  /** The first line of an error response, without the secrets of the URL that it may repeat. */
+  private String explanation(HttpURLConnection connection) {
+    try (InputStream in = connection.getErrorStream()) {
+      String text =
+          in == null ? "" : new String(in.readNBytes(4096), StandardCharsets.UTF_8).strip();
+      String line = text.startsWith("{") ? text.replaceAll("\\s+", " ") : text.split("\\R", 2)[0];
+      for (String part :
+          (url + "/" + URLDecoder.decode(url, StandardCharsets.UTF_8)).split("[/?&=:@]", -1)) {
+        line = part.length() < 4 ? line : line.replace(part, "...");
       }
-      json.endArray().endObject();
+      return line.isEmpty()
+          ? "check its URL"
+          : MessageLine.of(line.substring(0, Math.min(200, line.length())));
+    } catch (IOException e) {
+      return "check its URL";
     }
-    return bytes.toByteArray();
-  }
-
-  /**
-   * User-supplied text goes in a code block that it cannot close, so it cannot create mentions or
-   * links.
-   */
-  private static String chat(Message message) {
-    String plain =
-        message
-            .text()
-            .replace('`', '\'')
-            .replace("&", "&amp;")
-            .replace("<", "&lt;")
-            .replace(">", "&gt;");
-    return message.title()
-        + "\n```\n"
-        + plain
-        + "```\n"
-        + Objects.requireNonNullElse(message.address(List.of()), "");
   }
 }

@@ -3,7 +3,10 @@ package io.intarsia.server.start;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.remote.protocol.Failure;
+import io.intarsia.server.notify.Mail;
 import io.intarsia.server.notify.Notifications;
+import io.intarsia.server.notify.NotifySettings;
+import io.intarsia.server.notify.Webhook;
 import io.intarsia.server.page.Address;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
@@ -11,11 +14,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Shows administrators the notification channels and sends a test. Recipients cannot be set here:
- * that would let a browser choose which hosts the server contacts.
- */
+/** Lets administrators set and test the notification channels. Secrets are never shown. */
 final class NotificationsPage {
   private NotificationsPage() {}
 
@@ -24,7 +25,38 @@ final class NotificationsPage {
   }
 
   static void show(Visit visit) throws IOException {
-    visit.show("Notifications", "notifications.jte", Map.of("channels", of(visit).states()));
+    Notifications all = of(visit);
+    visit.show(
+        "Notifications",
+        "notifications.jte",
+        Map.of("channels", all.states(), "settings", all.settings()));
+  }
+
+  static void save(Visit visit) throws IOException {
+    Notifications all = of(visit);
+    String url = visit.form("webhook"); // reads the whole form before the store is locked
+    String link = visit.form("link");
+    all.change(old -> {
+      Webhook kept = visit.form("remove-webhook").isEmpty() ? old.webhook() : null;
+      return new NotifySettings(
+          url.isEmpty() ? kept : Webhook.of(url),
+          mail(visit, old.mail()),
+          link.isEmpty() ? null : NotifySettings.checkedLink(link));
+    });
+    visit.redirect(Address.of("notifications"));
+  }
+
+  private static @Nullable Mail mail(Visit visit, @Nullable Mail old) throws IOException {
+    List<String> to =
+        visit.form("to").lines().map(String::strip).filter(each -> !each.isEmpty()).toList();
+    String server = visit.form("smtp");
+    if (to.isEmpty()) {
+      return null;
+    }
+    String from = visit.form("from").isEmpty() ? to.getFirst() : visit.form("from");
+    String kept = old == null ? null : old.passwordFor(server);
+    return Mail.of(
+        to, from, server, visit.form("password").isEmpty() ? kept : visit.form("password"));
   }
 
   static void test(Visit visit) throws IOException {

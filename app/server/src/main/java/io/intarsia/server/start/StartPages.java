@@ -13,6 +13,7 @@ public final class StartPages {
           Page.get("findings/{image}", FindingsPage::show),
           Page.post("findings/{image}", FindingsPage::accept),
           Page.get("notifications", NotificationsPage::show),
+          Page.post("notifications", NotificationsPage::save),
           Page.post("notifications/test", NotificationsPage::test));
 
   private StartPages() {}

@@ -21,9 +21,8 @@ final class Room {
     long reserve = Math.min(MAX_RESERVED, directory.toFile().getTotalSpace() / SHARE);
     if (directory.toFile().getUsableSpace() - reserve < bytes) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.BUSY,
-              "the server does not have enough free space for this upload: try again later"));
+          Failure.Kind.BUSY,
+          "the server does not have enough free space for this upload: try again later");
     }
   }
 }

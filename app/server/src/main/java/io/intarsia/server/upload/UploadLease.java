@@ -20,8 +20,7 @@ record UploadLease(UploadLeases leases, long number) {
   void run(Action action) throws IOException {
     synchronized (leases) {
       if (!leases.isLast(this)) {
-        throw new RefusedException(
-            new Failure(Failure.Kind.REFUSED, "another request has resumed this upload"));
+        throw new RefusedException(Failure.Kind.REFUSED, "another request has resumed this upload");
       }
       action.run();
     }

@@ -104,12 +104,8 @@ public final class Uploads {
     turn.run(() -> {
       if (size(id) != offset) {
         throw new RefusedException(
-            new Failure(
-                Failure.Kind.REFUSED,
-                "the upload has "
-                    + size(id)
-                    + " bytes: resume from that offset, not from "
-                    + offset));
+            Failure.Kind.REFUSED,
+            "the upload has " + size(id) + " bytes: resume from that offset, not from " + offset);
       }
     });
     new UploadWriter(path(id), upload, turn).copy(offset, body);
@@ -136,13 +132,8 @@ public final class Uploads {
     StoredUpload upload = own(user, id);
     if (!now(upload).isWhole()) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.REFUSED,
-              "the upload is incomplete: received "
-                  + size(id)
-                  + " of "
-                  + upload.length()
-                  + " bytes"));
+          Failure.Kind.REFUSED,
+          "the upload is incomplete: received " + size(id) + " of " + upload.length() + " bytes");
     }
   }
 
@@ -170,13 +161,12 @@ public final class Uploads {
     StoredUpload upload = records.get(id);
     if (upload == null || !new ImageRights(user).mayUpload(upload.owner(), upload.images())) {
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.MISSING,
-              "upload '"
-                  + id
-                  + "' not found; uploads are deleted after "
-                  + RETENTION.toDays()
-                  + " days of inactivity"));
+          Failure.Kind.MISSING,
+          "upload '"
+              + id
+              + "' not found; uploads are deleted after "
+              + RETENTION.toDays()
+              + " days of inactivity");
     }
     return upload;
   }
@@ -205,6 +195,6 @@ public final class Uploads {
   }
 
   private static RefusedException busy(String why) {
-    return new RefusedException(new Failure(Failure.Kind.BUSY, why));
+    return new RefusedException(Failure.Kind.BUSY, why);
   }
 }

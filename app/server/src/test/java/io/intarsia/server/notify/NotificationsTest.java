@@ -9,26 +9,37 @@ import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.remote.client.OutwardConnections;
+import io.intarsia.server.http.Entrance;
+import io.intarsia.server.job.Jobs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.subethamail.smtp.helper.SimpleMessageListener;
+import org.subethamail.smtp.server.SMTPServer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -39,6 +50,7 @@ class NotificationsTest {
   @TempDir Path home = Path.of("");
   private final List<JsonNode> received = new CopyOnWriteArrayList<>();
   private final Instant now = Instant.now();
+  private final AtomicInteger attempts = new AtomicInteger();
   private volatile int status = 204;
   private volatile String login = "";
   private HttpServer receiver;
@@ -49,14 +61,20 @@ class NotificationsTest {
   void start() throws IOException {
     receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext(
-        "/secret",
+        "/",
         exchange -> {
           JsonNode message = JsonMapper.shared().readTree(exchange.getRequestBody().readAllBytes());
           login = String.valueOf(exchange.getRequestHeaders().getFirst("Authorization"));
           if (status == 204) {
             received.add(message);
           }
-          exchange.sendResponseHeaders(status, -1);
+          attempts.incrementAndGet();
+          exchange.sendResponseHeaders(status, status == 204 ? -1 : 0);
+          if (status != 204) {
+            exchange
+                .getResponseBody()
+                .write("no hook at /secret\nsecond line".getBytes(StandardCharsets.UTF_8));
+          }
           exchange.close();
         });
     receiver.start();
@@ -127,13 +145,108 @@ class NotificationsTest {
     notifications.send(null, now);
     Notifications.State state = new Notifications(library, OUTWARD).states().getFirst();
     assertThat(state.error() + state.channel().target())
-        .contains("500")
-        .doesNotContain("secret", "me:");
+        .contains("500: no hook at /...")
+        .doesNotContain("secret", "second line", "me:");
     status = 204;
     notifications.send(null, now);
     notifications.send(null, now);
     assertThat(subjects()).containsExactly("a");
     assertThat(notifications.states().getFirst().error()).isNull();
+  }
+
+  @Test
+  void aServerDoublesItsPauseUpToHalfAnHourButSendsANewCauseAtOnce() throws IOException {
+    fail("a");
+    status = 500;
+    Jobs jobs =
+        new Jobs(
+            new Entrance(library, _ -> null, _ -> {}), Libraries.serviceFiles(library), _ -> {});
+    List<Integer> minutes = new ArrayList<>();
+    for (int minute = 0; minute < 95; minute++) {
+      if (!notifications.send(jobs, now.plus(Duration.ofMinutes(minute))).isEmpty()) {
+        minutes.add(minute);
+      }
+    }
+    assertThat(minutes).containsExactly(0, 1, 3, 7, 15, 31, 61, 91).hasSize(attempts.get());
+    status = 204;
+    fail("b");
+    notifications.send(jobs, now.plus(Duration.ofMinutes(95)));
+    assertThat(subjects()).containsExactly("a", "b");
+  }
+
+  @Test
+  void aDeferredRecipientIsRetriedAlone() throws IOException {
+    Set<String> deferred = ConcurrentHashMap.newKeySet();
+    List<String> mails = new CopyOnWriteArrayList<>();
+    SMTPServer server =
+        SMTPServer.port(0)
+            .bindAddress(InetAddress.getLoopbackAddress())
+            .simpleMessageListener(
+                new SimpleMessageListener() {
+                  @Override
+                  public boolean accept(String from, String to) {
+                    return !deferred.contains(to);
+                  }
+
+                  @Override
+                  public void deliver(String from, String to, InputStream data) throws IOException {
+                    Pattern.compile("- (vm\\d) ")
+                        .matcher(new String(data.readAllBytes(), StandardCharsets.UTF_8))
+                        .results()
+                        .forEach(vm -> mails.add(vm.group(1) + " " + to));
+                  }
+                })
+            .build();
+    server.start();
+    try {
+      Mail mail =
+          Mail.of(
+              List.of("a@x.test", "b@x.test"),
+              "a@x.test",
+              "smtp://127.0.0.1:" + server.getPortAllocated(),
+              null);
+      notifications.change(_ -> new NotifySettings(null, mail, null));
+      deferred.add("b@x.test");
+      for (String vm : List.of("vm1", "vm2")) {
+        fail(vm);
+        notifications.send(null, now);
+        assertThat(notifications.states().getFirst().error()).isNotNull();
+      }
+      assertThat(mails).containsExactly("vm1 a@x.test", "vm2 a@x.test");
+      deferred.clear();
+      new Notifications(library, OUTWARD).send(null, now);
+      assertThat(notifications.send(null, now)).isEmpty();
+      assertThat(mails)
+          .containsExactlyInAnyOrder(
+              "vm1 a@x.test", "vm2 a@x.test", "vm1 b@x.test", "vm2 b@x.test");
+      assertThat(notifications.states().getFirst().error()).isNull();
+    } finally {
+      server.stop();
+    }
+  }
+
+  private JsonNode sentTo(String path) throws IOException {
+    Webhook webhook = Webhook.of("http://127.0.0.1:" + receiver.getAddress().getPort() + path);
+    notifications.change(_ -> new NotifySettings(webhook, null, "https://images.example.org/"));
+    notifications.send(null, now);
+    return received.getLast();
+  }
+
+  @Test
+  void chatServicesGetTheirOwnFormats() throws IOException {
+    for (int i = 0; i < 10; i++) {
+      fail("x".repeat(150) + i);
+    }
+    assertThat(sentTo("/v1/spaces/A/messages?key=k").propertyNames()).containsExactly("text");
+    assertThat(sentTo("/api/webhooks/1/t").get("content").asString())
+        .hasSizeBetween(1000, 2000)
+        .endsWith("...\n```\nhttps://images.example.org/");
+    assertThat(sentTo("/api/webhooks/1/t/slack").has("text")).isTrue();
+    assertThat(
+            sentTo("/workflows/1/triggers/manual/paths/invoke?sig=s")
+                .at("/attachments/0/content/body/0/inlines/0")
+                .asString())
+        .startsWith("Intarsia: ");
   }
 
   @Test
