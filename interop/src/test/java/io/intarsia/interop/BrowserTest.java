@@ -17,6 +17,7 @@ import org.openqa.selenium.Keys;
 /** The web pages as a browser on a phone has them. */
 @Tag("browser")
 class BrowserTest {
+  private static final String LAUNCHER = "intarsia.launcher";
   private static final String PASSWORD = "correct horse";
 
   /** What the named parts of addresses stand for where all pages mean the same. */
@@ -50,6 +51,7 @@ class BrowserTest {
     cli.good("checkin", directory.resolve("first"), "web", "--derived-from", "base@1");
     cli.good("checkin", directory.resolve("second"), "base");
     cli.good("clone", "base", "vm");
+    System.setProperty(LAUNCHER, "../intarsia"); // the server finds the manual beside it
     server = new Served("serve", cli.store(), "--listen", "127.0.0.1:0");
     browser = new Browser(server.said("url"));
     browser.open(server.said("login"));
@@ -65,6 +67,7 @@ class BrowserTest {
 
   @AfterAll
   static void end() throws InterruptedException {
+    System.clearProperty(LAUNCHER);
     browser.close();
     server.close();
   }
@@ -101,6 +104,7 @@ class BrowserTest {
       browser.open("/images"); // it reloads, and loses the focus, until all systems are known
     } while (browser.isSaid("detecting"));
     browser.open("/");
+    browser.await("Recent activity");
     browser.follow("Images", "in all");
     browser.follow("base", "Versions");
     browser.follow("Files", "etc/");
@@ -112,10 +116,10 @@ class BrowserTest {
   @Test
   void theFooterLeadsToTheManual() {
     browser.open("/activity");
-    browser.follow("Manual", "Monitoring");
-    browser.follow("Monitoring and notifications", "Disk space forecast");
-    assertThat(browser.path()).isEqualTo("/manual/docs/guides/monitoring.md");
-    assertThat(browser.answer("/manual/docs/../pom.xml")).startsWith("404 ");
+    browser.follow("Manual", "Everyday use");
+    browser.follow("Everyday use", "Choosing a store");
+    assertThat(browser.path()).isEqualTo("/manual/docs/guides/usage.md");
+    assertThat(browser.answer("/manual/pom.xml")).startsWith("404 ");
   }
 
   @Test

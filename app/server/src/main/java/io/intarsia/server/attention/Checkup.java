@@ -77,9 +77,8 @@ public record Checkup(
           parts.look(Kind.JOB, "The list of jobs", () -> Concerns.jobs(jobs.list(user)));
         }
       }
-      List<BackupStatus> backedUp =
-          parts.seen.contains(Kind.BACKUP) ? Threads.await(vms) : List.of();
-      return new Checkup(parts.concerns, parts.seen, overview.images().size(), backedUp, use);
+      List<BackupStatus> known = parts.seen.contains(Kind.BACKUP) ? Threads.await(vms) : List.of();
+      return new Checkup(parts.concerns, parts.seen, overview.images().size(), known, use);
     }
   }
 

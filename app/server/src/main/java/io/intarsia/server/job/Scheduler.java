@@ -54,13 +54,11 @@ public final class Scheduler implements AutoCloseable {
 
   /** Runs a chore that is not shown as a job, once a minute. */
   public void everyMinute(Runnable chore) {
-    Thread.ofVirtual()
-        .name("chore")
-        .start(() -> {
-          while (!waits(MAX_WAIT_MILLIS)) {
-            chore.run();
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      while (!waits(MAX_WAIT_MILLIS)) {
+        chore.run();
+      }
+    });
   }
 
   private void run(Schedule schedule) {

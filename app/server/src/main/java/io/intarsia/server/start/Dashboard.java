@@ -35,14 +35,11 @@ public record Dashboard(
 
   private static Dashboard of(Visit visit, Checkup checkup) throws IOException {
     StoreUse use = checkup.use();
+    var running = visit.jobs().list(visit.user()).stream().filter(job -> !job.isFinished());
     return new Dashboard(
         use == null || visit.user().isLimited() ? null : Usage.of(visit.library().stats(), use),
         nights(visit, checkup.vms()),
-        visit.jobs().list(visit.user()).stream()
-            .filter(job -> !job.isFinished())
-            .limit(ROWS)
-            .map(ShownJob::of)
-            .toList(),
+        running.limit(ROWS).map(ShownJob::of).toList(),
         visit.library().log(null, null).reversed().stream().limit(ROWS).toList());
   }
 
