@@ -1,7 +1,7 @@
 #!/bin/sh
 # cache.sh IMAGE... [--node NAME,...] [--directory DIR]: the bytes that a host fetches for an image which it never had, with an empty cache and after
 # `cache fill`: by `deploy` from a server, and as a node that reads the whole disk. --node names the images that nodes read (default: all).
-# The bytes are counted outside the program: by a relay before the server, and by the stand-in of the bucket. Needs PostgreSQL and qemu-img.
+# The bytes are counted outside the program: by a relay before the server, and by the mock S3 server. Needs PostgreSQL and qemu-img.
 set -eu
 home=$(cd -- "$(dirname -- "$0")/.." && pwd -P)
 PYTHONPATH=$home/benchmarks/boots exec python3 -B - "${INTARSIA_COMMAND:-$home/intarsia}" "$@" <<'PYTHON'

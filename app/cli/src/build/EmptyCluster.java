@@ -72,7 +72,7 @@ final class EmptyCluster {
       connection.logIn();
       connection.answer();
     } catch (IOException | GeneralSecurityException e) {
-      System.err.println("a client left the stand-in of the database: " + e);
+      System.err.println("a client left the mock database: " + e);
     }
   }
 
@@ -137,7 +137,7 @@ final class EmptyCluster {
 
   private void execute(String statement) throws IOException {
     if (statement.matches("(?is)\\s*(insert|update|delete|with).*")) {
-      send('E', "C42501\0Mthis is a stand-in\0\0");
+      send('E', "C42501\0Mthis is a mock database\0\0");
       return;
     }
     if (statement.startsWith("show transaction_read_only")) {

@@ -48,24 +48,26 @@ final class ManualPage {
     }
   }
 
-  private void describeProgram(CommandLine program) {
+  private void describeProgram(CommandLine program) throws IOException {
     introduction("deduplicating library for virtual machine images");
     line(".SH COMMANDS\nEach command has its own page, such as\n.BR intarsia\\-checkin (1).");
     for (CommandGroup group : CommandGroup.values()) {
       entries(".SS " + group.heading(), group.summaries(program));
     }
+    entries(".SH TERMS", HelpPage.terms(roff.toString().replace("\\-", "-")));
     entries(".SH GLOBAL OPTIONS", help.globalOptions());
     line(".SH EXIT STATUS\n" + HelpPage.EXIT_STATUS);
     examples();
     line(".SH SEE ALSO\nThe manual is installed in\n.IR /usr/share/doc/intarsia/docs .");
   }
 
-  private void describeCommand() {
+  private void describeCommand() throws IOException {
     String summary = help.description().getFirst();
     introduction(
         Character.toLowerCase(summary.charAt(0)) + summary.substring(1, summary.length() - 1));
     entries(".SH ARGUMENTS", help.arguments());
     entries(".SH OPTIONS", help.options());
+    entries(".SH TERMS", HelpPage.terms(roff.toString().replace("\\-", "-")));
     entries(".SH GLOBAL OPTIONS", help.globalOptions());
     examples();
     line(".SH SEE ALSO\n.BR intarsia (1)");

@@ -32,7 +32,7 @@ class BackupTest {
   @SuppressWarnings("NullAway.Init")
   private static ResidentCli resident;
 
-  /** First in the resident JVM's PATH, for scripts that stand in for other programs. */
+  /** First in the resident JVM's PATH, for scripts that mock other programs. */
   @TempDir static Path programs;
 
   @TempDir Path work;

@@ -74,8 +74,7 @@ final class Failures {
       case OutOfMemoryError _ -> "out of memory: " + e.getMessage();
       // The JVM throws this on an I/O error in a memory-mapped file, such as an index segment.
       case InternalError _ ->
-          "the index is unreadable or was truncated while in use; run 'intarsia verify' to"
-              + " check for damage";
+          "the store's index is unreadable or was truncated while in use; run 'intarsia verify' to check for damage";
       case UncheckedIOException unchecked -> message(Objects.requireNonNull(unchecked.getCause()));
       case IOException io when io.getMessage() != null -> io.getMessage();
       default ->

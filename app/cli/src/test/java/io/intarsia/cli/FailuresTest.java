@@ -247,7 +247,7 @@ class FailuresTest {
             Map.of());
     Failures.print(new InternalError("a fault occurred in an unsafe memory access"), streams);
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .startsWith("intarsia: the index is unreadable");
+        .startsWith("intarsia: the store's index is unreadable");
   }
 
   @Test

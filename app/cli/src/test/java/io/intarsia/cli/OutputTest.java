@@ -77,7 +77,7 @@ class OutputTest {
   }
 
   @Test
-  void timesHaveMinutesAndStandInOneColumn() {
+  void timesHaveMinutesAndAlignInOneColumn() {
     Run.good(home, "checkin", disk, "a-longer-name", "--derived-from", "web");
     Run.good(home, "checkin", disk, "web");
     Run.good(home, "remove", "web@2");

@@ -121,7 +121,8 @@ class UsageTest {
     for (String command : COMMANDS) {
       Run help = Run.good(home, command, "--help");
       assertThat(help.text())
-          .contains("Usage: intarsia", command, "Examples:", "  intarsia ", "--store")
+          .contains("Usage: intarsia", command, "Examples:", "--store")
+          .containsPattern("\n  (sudo )?intarsia ")
           .doesNotContain("%%");
       assertThat(help.text().contains("--json"))
           .as(command)
@@ -146,6 +147,14 @@ class UsageTest {
   void wrappedExamplesCanBePastedIntoAShell() {
     assertThat(help("60", "help checkin"))
         .contains("--derived-from debian@2 \\\n      --message \"with nginx\"\n");
+  }
+
+  @Test
+  void helpDefinesOnlyTheTermsThatItUses() {
+    assertThat(help("999", "help discard"))
+        .contains("Terms:\n  live image  A writable copy-on-write disk")
+        .doesNotContain("default version");
+    assertThat(help("999", "help logout")).doesNotContain("Terms:");
   }
 
   private static String help(String columns, String command) {
@@ -191,8 +200,7 @@ class UsageTest {
   void helpListsEveryCommandInOneGroup() {
     String help = Run.good(home, "--help").text();
     assertThat(help).isEqualTo(Run.good(home, "help").text());
-    String groups =
-        help.substring(help.indexOf("Common commands:"), help.indexOf("Global options:"));
+    String groups = help.substring(help.indexOf("Common commands:"), help.indexOf("Terms:"));
     assertThat(
             groups
                 .lines()

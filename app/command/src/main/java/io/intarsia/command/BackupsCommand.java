@@ -22,7 +22,7 @@ final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "The maximum age of the last good backup, such as 12h, 8d or 2w. Default: 36h.");
+          "How old the last good backup may be and still count as recent, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
       option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
   private final Argument<Double> next =
@@ -30,8 +30,8 @@ final class BackupsCommand extends LibraryCommand {
           "--next-to-boot",
           "P",
           Converters.percentage(100),
-          "Select the P percent of VMs that have gone longest without a boot test, plus"
-              + " those whose test failed. Print the last good backup of each as NAME@V.");
+          "Print the backups that are due for 'intarsia test-boot', as NAME@V. Selects the P percent of VMs that"
+              + " have gone longest without a boot test, plus the VMs whose last test failed.");
 
   BackupsCommand(Intarsia program) {
     super(

@@ -19,14 +19,14 @@ final class CacheCommand extends LibraryCommand {
   private final Argument<String> directory =
       optionalParameter(
           "DIR",
-          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit it to"
-              + " fill this host's node cache; the node can keep running.");
+          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit DIR to fill the cache of"
+              + " this host's node, which can keep running meanwhile.");
   private final Argument<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "The maximum amount of data to prefetch, such as 10GiB. Use 0 to release the space."
+          "The maximum amount of data to prefetch, such as 10GiB. A size of 0 releases the prefetched data."
               + " Required.");
 
   enum Action {
@@ -38,9 +38,9 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Prefetch the most widely shared data into a local cache.",
-        "Files that occur in the default versions of the most images are fetched first."
-            + " The report shows how much of each image is cached. Running the command again,"
-            + " for example after an interruption, fetches only what is missing.");
+        "Files are fetched in order of how many images contain them; only default versions count. The report"
+            + " shows how much of each image is cached. Running the command again, for example after an"
+            + " interruption, fetches only what is missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",
         "intarsia --store cluster.toml cache fill --size 10GiB");
@@ -69,9 +69,10 @@ final class CacheCommand extends LibraryCommand {
     result.warnings().forEach(program::note);
     if (result.sizeBytes() < size.get()) {
       program.note(
-          "only half of this host's cache ("
+          "only "
               + Sizes.text(result.sizeBytes())
-              + ") can be filled; enlarge the cache with local.cache-size or 'node --cache-size'");
+              + " (half of this host's cache) can be prefetched; to enlarge the cache, set local.cache-size in the"
+              + " cluster file or use 'intarsia node --cache-size'");
     }
     printReport(json -> json(json, result), text -> text(text, result));
     return ExitStatus.DONE;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public class CheckInCommand extends LibraryCommand {
   protected final Argument<String> file =
       parameter(
-          "FILE", "An image file, a block device, an http or https URL, or - for standard input.");
+          "FILE", "An image file, a block device, an HTTP(S) or NBD URL, or - for standard input.");
 
   private final Argument<String> name =
       parameter(
@@ -44,10 +44,8 @@ public class CheckInCommand extends LibraryCommand {
               .converters(Formats::toRead)
               .completionCandidates(Formats::read));
   private final Argument<ImageReference> derivedFrom =
-      option(
+      versionOption(
           "--derived-from",
-          "NAME[@V]",
-          Converters::image,
           "The version that this one was derived from. Default: the previous version of NAME.");
 
   private final Argument<FreeSpaceOption> freeSpace =
@@ -65,42 +63,40 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--drop",
                   "WHAT",
-                  "Store zeros in place of swap space, page files or hibernation files. Takes a"
-                      + " comma-separated list of: swap, pagefile, hibernation.",
+                  "Store zeros in place of swap space, page files or hibernation files. WHAT is a comma-separated list of:"
+                      + " swap, pagefile, hibernation.",
                   "'intarsia show' lists what was dropped.")
               .splitRegex(",")
               .converters(Converters::drop)
               .completionCandidates(Converters::drops));
   private final Argument<Boolean> noIndex =
-      flag("--no-index", "Do not look for file systems; store the disk as plain blocks.");
+      flag("--no-index", "Store the disk as plain blocks; its files cannot be listed or searched.");
 
   protected final Argument<List<Path>> allowedBacking =
       options(
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "Allow the image to use this backing file, or any backing file in this directory. Repeatable.")
+                  "Allow the image to use this backing file, or any backing file in DIR. Repeatable. Default: allow none.")
               .auxiliaryTypes(Path.class));
 
   protected final Argument<ImageReference> backing =
-      option(
+      versionOption(
           "--backing",
-          "NAME[@V]",
-          Converters::image,
           "For a qcow2 overlay: use this stored version instead of the backing file named in"
               + " FILE. Only the overlay is read.");
 
   protected final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Also store each backing file of FILE as a version, unless it is already stored. New"
-              + " images are named after their files.");
+          "Also store each backing file of FILE that is not yet stored, as a version of an image named after that"
+              + " file.");
 
   private final Argument<Boolean> force =
       flag(
           "--force",
-          "Read FILE even if it appears to be open for writing. If it changes during the"
-              + " check-in, nothing is stored.");
+          "Read FILE even if another program has it open for writing. If FILE changes during the check-in, nothing"
+              + " is stored.");
 
   private final Argument<Boolean> skipManifest =
       flag(
@@ -149,7 +145,7 @@ public class CheckInCommand extends LibraryCommand {
             + " every byte");
     refuseIf(
         BoxVersions.isInvalid(message.orElse("")),
-        "invalid box_version: expected a version that starts with a digit, such as 2.1.0");
+        "invalid box_version in --message: expected a version that starts with a digit, such as 2.1.0");
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.bytes.ByteSource;
 import io.intarsia.command.report.LayerReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.Formats;
 import io.intarsia.command.terminal.HostFiles;
@@ -58,26 +57,24 @@ final class CheckOutCommand extends LibraryCommand {
           "--compress",
           "zlib|zstd",
           CompressOption.class,
-          "Compress the clusters of a qcow2 image.");
+          "With --format qcow2: compress the data with zlib or zstd.");
   private final Argument<ImageReference> backing =
-      option(
+      versionOption(
           "--backing",
-          "NAME[@V]",
-          Converters::image,
           "Write a qcow2 overlay that contains only the differences from this version.");
   private final Argument<String> backingFile =
       option(
           "--backing-file",
           "PATH",
-          "With --backing: the backing file name to record in the overlay, relative to FILE."
-              + " Its format is recorded as qcow2 if the name ends in .qcow2, and as raw otherwise."
-              + " Default: NAME.raw or NAME@V.raw.");
+          "With --backing: the backing file name to record in the overlay, relative to FILE. The backing format is"
+              + " recorded as qcow2 if PATH ends in .qcow2, and as raw otherwise. Default: the value of --backing,"
+              + " followed by .raw.");
 
   private final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Write the version and its ancestors into the directory FILE as a qcow2 backing"
-              + " chain, one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
+          "Write the version and those that it was derived from as a qcow2 backing chain. FILE is then a"
+              + " directory, with one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
 
   private final Argument<Boolean> original =
       flag(
@@ -86,8 +83,8 @@ final class CheckOutCommand extends LibraryCommand {
   private final Argument<Boolean> noSync =
       flag(
           "--no-sync",
-          "Do not wait for FILE to be flushed to disk. After a power failure it may be"
-              + " incomplete and must be checked out again.");
+          "Do not wait for FILE to be flushed to disk. After a power failure, FILE may be incomplete and must be"
+              + " checked out again.");
 
   CheckOutCommand(Intarsia program) {
     super(

@@ -13,7 +13,8 @@ public class CloneCommand extends LibraryCommand {
   protected final Argument<String> image =
       parameter("NAME[@V]", "The version to clone. Omit it with --empty.");
   protected final Argument<String> live =
-      optionalParameter("LIVE", "The name of the new live image.");
+      optionalParameter(
+          "LIVE", "The name of the new live image, or the path of a new file in a live directory.");
   private final Argument<Boolean> empty =
       flag("--empty", "Create an empty disk instead of cloning a version. Requires --size.");
   protected final Argument<Long> size =
@@ -31,8 +32,8 @@ public class CloneCommand extends LibraryCommand {
         program,
         "clone",
         "Create a writable live image from a version.",
-        "A live image is a copy-on-write disk backed by a version, so no data is copied. Use"
-            + " 'nbd' to serve it to a VM, and 'commit' to store its current state as a new version.");
+        "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store"
+            + " its current state as a new version.");
     synopsis("NAME[@V] LIVE");
     examples(
         "intarsia clone debian vm1",

@@ -1,6 +1,7 @@
 package io.intarsia.command;
 
 import io.intarsia.command.terminal.Argument;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -158,6 +159,14 @@ public abstract class Command implements Callable<Integer> {
   protected final <T> Argument<T> option(
       String name, String label, Class<T> type, String... description) {
     return option(described(name, label, description).type(type));
+  }
+
+  protected final Argument<Path> fileOption(String name, String... description) {
+    return option(name, "FILE", Path.class, description);
+  }
+
+  protected final Argument<Path> directoryOption(String name, String... description) {
+    return option(name, "DIR", Path.class, description);
   }
 
   /** Declares an option with a custom converter. */

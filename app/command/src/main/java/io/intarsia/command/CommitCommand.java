@@ -12,12 +12,15 @@ import io.intarsia.live.LiveService;
 import java.io.IOException;
 
 public class CommitCommand extends LibraryCommand {
-  protected final Argument<String> live = parameter("LIVE", "The live image to commit.");
+  protected final Argument<String> live =
+      parameter(
+          "LIVE", "The live image to commit, or the path of a disk file in a live directory.");
   protected final Argument<String> name =
       optionalParameter(
           "NAME",
           Converters::name,
-          "The image to add the version to. Default: the image that LIVE was cloned from or last committed to.");
+          "The image to add the version to. Required if LIVE is a file. Default: the image that LIVE was cloned"
+              + " from or last committed to.");
   protected final Argument<String> message = messageOption();
   protected final Argument<Boolean> keepDefault = keepDefaultFlag();
 

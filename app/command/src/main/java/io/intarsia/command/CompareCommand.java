@@ -41,7 +41,7 @@ final class CompareCommand extends LibraryCommand {
       flag("--stat", "Show the number of lines added and removed in each text file.");
 
   private final Argument<Boolean> all =
-      flag("--all", "Also list files that differ only in their timestamps, as --json always does.");
+      flag("--all", "Also list files that differ only in their timestamps. --json implies --all.");
 
   /** A whole version, or a file or directory in one. */
   private record Side(ImageReference image, @Nullable PathReference path) {}

@@ -28,8 +28,8 @@ final class ConfigCommand extends LibraryCommand {
         program,
         "config",
         "Show or change the store's settings.",
-        "Changes to frame.size, pack.size and compression.level apply only to new data; old data"
-            + " is not rewritten.");
+        "Without arguments, lists each setting with its value and meaning. Changes to frame.size, pack.size and"
+            + " compression.level apply only to new data; old data is not rewritten.");
     examples(
         "intarsia config", "intarsia config compression.level 6", "intarsia config gc.auto 20%");
   }

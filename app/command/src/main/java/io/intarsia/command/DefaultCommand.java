@@ -18,15 +18,15 @@ final class DefaultCommand extends LibraryCommand {
       optionalParameter(
           "VERSION",
           List.of(NEWEST),
-          "An alternative to @V: a version number, or 'newest' to always use the newest version.");
+          "Instead of @V: a version number, or 'newest' to make the newest version the default from now on.");
 
   DefaultCommand(Intarsia program) {
     super(
         program,
         "default",
         "Set the default version of an image.",
-        "The default version is used whenever NAME is"
-            + " given without @V. Until you set one, it is the newest version.");
+        "The default version is used whenever NAME is given without @V. Until you set a default version, the"
+            + " newest version is the default.");
     examples("intarsia default debian@2", "intarsia default debian newest");
   }
 

@@ -54,7 +54,10 @@ record DefaultStore(Path location, @Nullable String source) {
     Path parent = location.getParent();
     if (source != null && !source.startsWith("$") && parent != null && Files.notExists(parent)) {
       throw new IOException(
-          parent + " does not exist, but " + source + " puts the store there; mount or create it");
+          parent
+              + " does not exist, but "
+              + source
+              + " locates the store there; mount or create it");
     }
   }
 

@@ -33,8 +33,8 @@ final class DeployCommand extends LibraryCommand {
         program,
         "deploy",
         "Update a raw disk to a version, writing only the differences.",
-        "FILE is modified in place. The sidecar file FILE.intarsia records which version it"
-            + " contains; without the sidecar, all of FILE is read and compared.",
+        "FILE is modified in place. A small file next to it, FILE.intarsia, records which version FILE contains."
+            + " If that record is missing, all of FILE is read and compared with the version.",
         "If the command is interrupted, FILE is inconsistent until you run the command again.");
     examples(
         "intarsia deploy web /srv/vm/web.raw",

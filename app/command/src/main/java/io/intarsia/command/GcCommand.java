@@ -16,8 +16,8 @@ final class GcCommand extends LibraryCommand {
         program,
         "gc",
         "Free the space used by unreferenced data.",
-        "Garbage collection deletes data that no"
-            + " version needs any more. Check-ins and reads can continue while it runs.");
+        "Garbage collection deletes data that no version needs any more. Check-ins and reads can continue while"
+            + " gc runs.");
     examples("intarsia gc --dry-run", "intarsia gc");
   }
 

@@ -13,9 +13,8 @@ final class HealCommand extends LibraryCommand {
         program,
         "heal",
         "Repair damaged packs from their parity data.",
-        "Reads every pack (data file) in the store. Needs neither a second copy of the"
-            + " store nor its encryption key. Parity can correct a contiguous damaged range of"
-            + " about 3% of a pack.",
+        "Reads every pack in the store. Neither a second copy of the store nor its encryption key is needed."
+            + " Parity can correct one contiguous damaged range of up to about 3% of the pack's size.",
         "The exit status is 3 if damage remains. In that case, use 'intarsia repair' to"
             + " restore the data from other sources.");
     examples("intarsia heal", "intarsia --store /backup/store heal");

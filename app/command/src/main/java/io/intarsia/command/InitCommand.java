@@ -18,16 +18,15 @@ final class InitCommand extends LibraryCommand {
           described(
                   "--chunk-size",
                   "SIZE",
-                  "The maximum chunk size, from 4KiB to 4MiB. Chunks are the unit of deduplication."
-                      + " Default: ${DEFAULT-VALUE}.")
+                  "The maximum chunk size, from 4KiB to 4MiB. Default: ${DEFAULT-VALUE}.")
               .converters(Sizes::parse)
               .defaultValue("64KiB"));
   private final Argument<Boolean> encrypt =
       flag(
           "--encrypt",
-          "Encrypt the store. The key is read from --key-file or $INTARSIA_KEY_COMMAND, or you"
-              + " are prompted for a passphrase. A recovery key that also unlocks the store is"
-              + " printed once.");
+          "Encrypt the store. The key is read from --key-file or $INTARSIA_KEY_COMMAND, or you are prompted for a"
+              + " passphrase. The command also prints a recovery key, which unlocks the store too and is never shown"
+              + " again.");
 
   private static final int CLUSTER_FRAME_SIZE = 1 << 20;
 
@@ -38,7 +37,7 @@ final class InitCommand extends LibraryCommand {
           "--frame-size",
           "SIZE",
           Sizes::parse,
-          "The amount of data compressed as one unit, from the chunk size to 8MiB. Default:"
+          "The amount of data that is compressed as one unit: at least the chunk size, and at most 8MiB. Default:"
               + " 2MiB, or 1MiB in a cluster.");
   private final Argument<Integer> compressionLevel =
       option(
@@ -53,12 +52,11 @@ final class InitCommand extends LibraryCommand {
         program,
         "init",
         "Create a new store.",
-        "The first check-in creates the default store automatically. Use this command to"
-            + " choose a different location or chunk size, or to enable encryption. Only the owner"
-            + " can read the new store.");
+        "The first check-in creates the default store automatically. Use this command to choose a different"
+            + " location or chunk size, or to enable encryption. Only your user account can read the new store.");
     examples(
         "intarsia init",
-        "intarsia --store /srv/images init --chunk-size 32KiB",
+        "intarsia --store /srv/store init --chunk-size 32KiB",
         "intarsia --store /srv/secret --key-file my.key init --encrypt");
   }
 

@@ -49,8 +49,8 @@ public final class Intarsia extends Command {
           described(
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
-                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, or a cluster file."
-                      + " Default: $INTARSIA_STORE, a configured store or ~/.intarsia; see 'intarsia help where'.")
+                  "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, or a cluster"
+                      + " file. Default: $INTARSIA_STORE, config.toml or ~/.intarsia; see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Path> keyFile =
@@ -58,8 +58,8 @@ public final class Intarsia extends Command {
           described(
                   "--key-file",
                   "FILE",
-                  "Read the key of an encrypted store from FILE. Default: run $INTARSIA_KEY_COMMAND if"
-                      + " set, otherwise prompt.")
+                  "Read the key of an encrypted store from FILE. Default: the output of the command in"
+                      + " $INTARSIA_KEY_COMMAND if it is set; otherwise a prompt.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Boolean> json = globalFlag("Print the result as JSON.", JSON);
@@ -97,9 +97,9 @@ public final class Intarsia extends Command {
   private Intarsia(Streams streams, Locator locator, @Nullable ServerContext given) {
     super(
         "intarsia",
-        "Intarsia is a deduplicating library for virtual machine images. It stores shared"
-            + " data only once, lets you browse the files in every version, and reproduces each"
-            + " disk bit for bit.");
+        "Intarsia is a deduplicating library for virtual machine images. An image is a named series of versions,"
+            + " kept in a store (a repository). Intarsia stores shared data only once, lets you browse the files"
+            + " in every version, and reproduces each disk bit for bit.");
     flag(
         OptionSpec.builder("-h", "--help")
             .usageHelp(true)

@@ -18,8 +18,7 @@ final class InventoryCommand extends LibraryCommand {
   private final Argument<Boolean> partsOnly =
       flag(
           "--parts-only",
-          "Write only the per-version files, not the combined packages.csv and files.csv."
-              + " Useful for large libraries.");
+          "Write only the per-version files, not the combined packages.csv and files.csv. Useful for large stores.");
 
   private final Argument<Boolean> spreadsheet =
       flag(
@@ -32,10 +31,10 @@ final class InventoryCommand extends LibraryCommand {
         program,
         "inventory",
         "Export the files and packages of all versions as CSV.",
-        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies,"
-            + " for use with tools such as DuckDB, SQLite or Spark. DIR/packages and DIR/files"
-            + " contain the same rows, split into one file per version.",
-        "Later runs read only new" + " versions and delete the files of removed ones.");
+        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies, for use with tools"
+            + " such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
+            + " rows, split into one file per version.",
+        "Later runs read only the new versions, and delete the CSV files of versions that have been removed.");
     examples(
         "intarsia inventory tables",
         "intarsia inventory tables --default-only",

@@ -24,10 +24,8 @@ final class KeyCommand extends LibraryCommand {
           Converters.number(0, "a key ID, as shown by 'intarsia key list'"),
           "With 'remove': the key ID, as shown by 'key list'.");
   private final Argument<Path> newKeyFile =
-      option(
+      fileOption(
           "--new-key-file",
-          "FILE",
-          Path.class,
           "With 'add': read the new key from FILE, which contains a passphrase or at least 32"
               + " random bytes. Default: prompt for a passphrase.");
   private final Argument<Boolean> reencrypt =
@@ -54,10 +52,10 @@ final class KeyCommand extends LibraryCommand {
         "A store can have several keys, and any one of them unlocks it. 'add' adds a"
             + " passphrase or key file, and 'remove' removes one. Neither rewrites any"
             + " data.",
-        "Removing a key does not lock out someone who has that key and an old copy of the"
-            + " store. To lock them out, use 'rotate', which encrypts future data with a new data"
-            + " key; add --reencrypt to protect existing data too. The old copy itself remains"
-            + " readable.");
+        "These keys only unlock an internal data key, which encrypts the data. Someone who has a removed key and"
+            + " an old copy of the store can therefore still decrypt this store. To prevent that, use 'rotate': it"
+            + " creates a new data key for future data, and with --reencrypt for existing data too. The old copy"
+            + " itself remains readable.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",

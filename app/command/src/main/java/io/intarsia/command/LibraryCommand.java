@@ -44,17 +44,15 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter(
         "NAME[@V]",
         Converters::image,
-        "The image and version. V is a version number, 'latest', or a date such as"
-            + " 2026-12-01, which selects the last version created on or before that day (UTC)."
-            + " Without @V, the default version is used. Instead of NAME[@V], you can give a"
-            + " version's ID or its disk's SHA-256, in full or abbreviated.");
+        "The image and version. Without @V, the default version is used. You can also give 8 or more leading"
+            + " digits of the version's ID or of its SHA-256 from 'intarsia digest'.");
   }
 
   protected final Argument<PathReference> pathParameter() {
     return parameter(
         "NAME[@V]:[PART:]/path",
         Converters::imagePath,
-        "A path in a version. PART is a partition as listed by 'show'; the default is the"
+        "A path in a version. PART is a partition or volume from 'intarsia show', such as p1; the default is the"
             + " root file system.");
   }
 
@@ -66,6 +64,14 @@ public abstract class LibraryCommand extends Subcommand {
     return option("--disk", "DISK", ChosenDisk::parse, description);
   }
 
+  protected final Argument<ImageReference> optionalVersion(String... description) {
+    return optionalParameter("NAME[@V]", Converters::image, description);
+  }
+
+  protected final Argument<ImageReference> versionOption(String name, String... description) {
+    return option(name, "NAME[@V]", Converters::image, description);
+  }
+
   protected final Argument<String> messageOption() {
     return option("--message", "TEXT", "A message to store with the version.");
   }
@@ -73,7 +79,7 @@ public abstract class LibraryCommand extends Subcommand {
   protected final Argument<Boolean> keepDefaultFlag() {
     return flag(
         "--keep-default",
-        "Do not make the new version the default. Use 'intarsia default' to switch to it later.");
+        "Do not make the new version the default version. You can switch to it later with 'intarsia default'.");
   }
 
   protected final Argument<RateLimit> rateOption(String verb) {
@@ -84,20 +90,22 @@ public abstract class LibraryCommand extends Subcommand {
   /** Declares the retention options, which yield {@link Retention#NOTHING} if none is given. */
   protected final Supplier<Retention> retentionOptions() {
     Argument<Integer> last =
-        keep("--keep-last", "Keep the newest N versions. The default version is always kept.");
+        keep(
+            "--keep-last",
+            "Keep the newest N versions. With any --keep option, all versions that are not kept are removed, except"
+                + " the default version.");
     Argument<Integer> daily =
         keep(
             "--keep-daily",
-            "Keep one version per day (the newest) for the last N days that have versions. Days"
-                + " are in UTC.");
+            "For each of the last N days (UTC) that have versions, keep the newest version of that day.");
     Argument<Integer> weekly =
         keep(
             "--keep-weekly",
-            "Keep one version per week (the newest) for the last N weeks that have versions.");
+            "For each of the last N weeks that have versions, keep the newest version of that week.");
     Argument<Integer> monthly =
         keep(
             "--keep-monthly",
-            "Keep one version per month (the newest) for the last N months that have versions.");
+            "For each of the last N months that have versions, keep the newest version of that month.");
     return () ->
         new Retention(last.orElse(0), daily.orElse(0), weekly.orElse(0), monthly.orElse(0));
   }

@@ -39,10 +39,9 @@ final class ListCommand extends LibraryCommand {
         program,
         "list",
         "List the images in the store.",
-        "SIZE is the size of the default version's disks. EXCLUSIVE and SHARED are the"
-            + " space that the image takes in the store; see 'intarsia help stats'. Only"
-            + " administrators see these two columns. In a large store that has changed since"
-            + " the last 'stats', the values are estimates, marked with ~.",
+        "SIZE is the size of the default version's disks. EXCLUSIVE is the space in the store that only this"
+            + " image uses, and SHARED is its share of the space that several images use. Only administrators see"
+            + " these two columns. A ~ marks an estimate; run 'intarsia stats' to update it.",
         "The list also shows which versions 'verify' or 'repair' found to be damaged.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }

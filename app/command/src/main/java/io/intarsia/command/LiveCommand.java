@@ -17,8 +17,8 @@ final class LiveCommand extends LibraryCommand {
         program,
         "live",
         "List live images.",
-        "Shows the backing version of each live image, its size, and how"
-            + " much data has been written to it. Use 'clone' to create a live image.");
+        "For each live image, shows the version that backs it, its size, and how much data has been written to"
+            + " it. Use 'clone' to create a live image.");
     examples("intarsia live", "intarsia --json live");
   }
 

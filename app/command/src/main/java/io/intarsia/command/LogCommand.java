@@ -23,7 +23,7 @@ final class LogCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "Show only changes to this image, even if it has been removed.");
+          "Show only the changes to this image. It may be an image that has been removed.");
   private final Argument<LocalDate> since =
       option(
           "--since",
@@ -36,8 +36,8 @@ final class LogCommand extends LibraryCommand {
         program,
         "log",
         "Show who changed what in the store.",
-        "Changes are listed oldest first. A '-' means that an older release did not record"
-            + " the user or time.");
+        "Changes are listed oldest first. A '-' in place of the user or time means that an older release of"
+            + " Intarsia did not record it.");
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");
   }
 

@@ -17,7 +17,7 @@ final class LoginCommand extends Subcommand {
         program,
         "login",
         "Save an access token for a server.",
-        "Afterwards, --store URL logs in automatically.",
+        "Afterwards, commands that use --store URL log in automatically.",
         "The command prompts for the token or reads it from standard input. Create a token"
             + " in the server's web UI or with 'intarsia token create'. If $INTARSIA_TOKEN is set,"
             + " it overrides the saved token.");

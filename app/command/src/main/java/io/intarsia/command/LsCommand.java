@@ -16,8 +16,8 @@ final class LsCommand extends LibraryCommand {
           text ->
               Converters.imagePath(
                   text.matches("[^:/]+:?") ? text.replaceFirst(":?$", ":/") : text),
-          "A path in a version, or just NAME[@V] for its root directory. PART is a partition as"
-              + " listed by 'show'; the default is the root file system.");
+          "A path in a version. Give only NAME[@V] to list the root directory. PART is a partition or volume from"
+              + " 'intarsia show', such as p1; the default is the root file system.");
 
   LsCommand(Intarsia program) {
     super(program, "ls", "List files in a version.");

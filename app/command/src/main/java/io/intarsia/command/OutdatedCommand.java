@@ -14,8 +14,8 @@ final class OutdatedCommand extends LibraryCommand {
         program,
         "outdated",
         "List images whose base image has a newer version.",
-        "Use 'rebase' to apply the changes in the base to these images.");
-    examples("intarsia outdated", "intarsia rebase --derived-from debian");
+        "Use 'intarsia rebase' to apply the base image's updates to these images.");
+    examples("intarsia outdated", "sudo intarsia rebase --derived-from debian");
   }
 
   @Override

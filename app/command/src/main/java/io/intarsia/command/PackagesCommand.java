@@ -2,7 +2,6 @@ package io.intarsia.command;
 
 import io.intarsia.command.report.PackagesReport;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.history.VersionSummary;
@@ -20,13 +19,10 @@ final class PackagesCommand extends LibraryCommand {
       Arrays.stream(VersionOrder.values()).map(VersionOrder::manager).toList();
 
   private final Argument<ImageReference> image =
-      optionalParameter(
-          "NAME[@V]",
-          Converters::image,
-          "The image and version. Without @V, the default version is used.");
+      optionalVersion("The image and version. Without @V, the default version is used.");
 
   private final Argument<Boolean> all =
-      flag("--all", "List the packages in all images, and the image versions containing each.");
+      flag("--all", "List the packages of all images, and which image versions contain them.");
 
   private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: include only the default version of each image.");

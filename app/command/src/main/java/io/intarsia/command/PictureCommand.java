@@ -25,15 +25,19 @@ final class PictureCommand extends Subcommand {
       optionalParameter(
           "ANSWER",
           HostFiles::path,
-          "For 'recover': the output of 'solve'. Without it, 'recover' does the solving itself.");
+          "For 'recover': the output of 'solve'. If omitted, 'recover' performs the 'solve' step itself.");
   private final Argument<Path> key =
-      option("--key", "KEY", Path.class, "For 'sense' and 'recover': the owner's key file.");
+      option(
+          "--key",
+          "KEY",
+          Path.class,
+          "For 'sense' and 'recover': the key file created by 'keygen'.");
   private final Argument<Integer> samples =
       option(
           described(
                   "--samples",
                   "PERCENT",
-                  "For 'sense': the percentage of samples to keep (10, 25, 50 or 100).")
+                  "For 'sense': the percentage of samples to keep: 10, 25, 50 or 100. Required.")
               .converters(PictureCommand::share)
               .completionCandidates(SHARES));
   private final Argument<Path> output =
@@ -43,8 +47,8 @@ final class PictureCommand extends Subcommand {
               .type(Path.class)
               .paramLabel("FILE")
               .description(
-                  "The output file. Required for 'recover', where it must end in .png or .jpg."
-                      + " Default: PICTURE.samples for 'sense', PICTURE.answer for 'solve'."));
+                  "The output file. Required for 'recover', where it must end in .png or .jpg. Default: the picture's file"
+                      + " name plus .samples for 'sense', or plus .answer for 'solve'."));
 
   enum Step {
     keygen,
@@ -57,11 +61,10 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Have an untrusted server decode a photo without seeing it.",
-        "'keygen' creates a key, and 'sense' uses it to take scrambled, compressed samples of a"
-            + " picture. 'solve' does the reconstruction; it runs on the server and needs neither"
-            + " the key nor a store. 'recover' verifies the server's answer and writes the"
-            + " picture.",
+        "Decode a photo on an untrusted server without revealing the photo.",
+        "There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file"
+            + " of scrambled samples. 'solve' runs on the server, without the key, and computes a scrambled answer"
+            + " from the samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",
         "If you only need to keep a picture secret, an encrypted JPEG is smaller"
             + " and has better quality.");
     examples(

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.command.report.PublishReport;
 import io.intarsia.command.terminal.Argument;
 import io.intarsia.command.terminal.Columns;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.library.Library;
@@ -24,13 +23,22 @@ final class PublishCommand extends LibraryCommand {
           .left("VERSIONS", each -> each.versions().toString().replaceAll("[^\\d ]", ""));
 
   private final Argument<ImageReference> image =
-      optionalParameter("NAME[@V]", Converters::image, "Default: list what is published.");
-  private final Argument<Boolean> secret = flag("--secret", "Create an unguessable link instead.");
+      optionalVersion("The image or version to publish. Omit it to list what is published.");
+  private final Argument<Boolean> secret = flag("--secret", "Publish only through a secret link.");
   private final Argument<Duration> expires =
-      option("--expires", "TIME", Durations::parse, "The link's lifetime, such as 12h or 30d.");
-  private final Argument<Boolean> backups = flag("--allow-backups", "Publish VM backups too.");
-  private final Argument<String> url = option("--url", "URL", "The server's URL, for the links.");
-  private final Argument<Boolean> disable = flag("--disable", "Forbid and suspend all publishing.");
+      option(
+          "--expires",
+          "TIME",
+          Durations::parse,
+          "Let a secret link expire after TIME, such as 12h or 30d.");
+  private final Argument<Boolean> backups = flag("--allow-backups", "Allow publishing backups.");
+  private final Argument<String> url =
+      option(
+          "--url",
+          "URL",
+          "The server's URL in the printed links. Default: the --store URL, or http://127.0.0.1:8470.");
+  private final Argument<Boolean> disable =
+      flag("--disable", "Turn off publishing for the whole store, including existing links.");
   private final Argument<Boolean> enable = flag("--enable", "Undo --disable.");
 
   PublishCommand(Intarsia program) {
@@ -38,7 +46,8 @@ final class PublishCommand extends LibraryCommand {
         program,
         "publish",
         "Let anyone download an image from the server, without a login.",
-        "Publishes version V, or the current and all future default versions.");
+        "Prints the URLs at which 'intarsia serve' offers the image. With @V, only that version is published."
+            + " Without @V, the default version is published, and so is every version that becomes the default later.");
     examples("intarsia publish debian", "intarsia publish debian@2 --secret --expires 7d");
   }
 
@@ -46,7 +55,9 @@ final class PublishCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     PublishService service = PublishService.of(library);
     boolean switches = enable.get() || disable.get();
-    refuseIf(image.isAbsent() ? secret.get() : switches, "these options do not go together");
+    refuseIf(
+        image.isAbsent() ? secret.get() : switches,
+        "--secret requires an image name, and --enable and --disable cannot be used with one");
     refuseIf(!expires.isAbsent() && !secret.get(), "--expires requires --secret");
     if (!image.isAbsent()) {
       publish(service);
@@ -71,7 +82,8 @@ final class PublishCommand extends LibraryCommand {
     String server = url.orElse(own).replaceFirst("/+$", "");
     String hint = url.isAbsent() ? "# Use --url to change the server's address.\n" : "";
     if (made.original() != null) {
-      program.note("the original file is published too, and may hold more than the disk");
+      program.note(
+          "the original file (--keep-file) is published too; it may hold more than the disk");
     }
     printResult(
         json ->

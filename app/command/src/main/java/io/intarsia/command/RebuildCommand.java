@@ -12,9 +12,9 @@ final class RebuildCommand extends LibraryCommand {
     super(
         program,
         "rebuild",
-        "Rebuild the index or the catalog.",
-        "The index locates stored chunks and is rebuilt from the packs (data files). The"
-            + " catalog lists images and versions and is rebuilt from the version records.");
+        "Rebuild the store's chunk index or its image catalog.",
+        "The index locates stored chunks and is rebuilt from the packs. The catalog lists images and versions"
+            + " and is rebuilt from the store's log of changes.");
     examples("intarsia rebuild index", "intarsia rebuild catalog");
   }
 

@@ -3,7 +3,6 @@ package io.intarsia.command;
 import io.intarsia.command.report.CheckInReport;
 import io.intarsia.command.report.JobResult;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Counts;
 import io.intarsia.command.terminal.Sizes;
 import io.intarsia.library.Library;
@@ -22,10 +21,7 @@ public final class ReindexCommand extends LibraryCommand {
   private static final long STEP_BYTES = 1L << 30;
 
   private final Argument<ImageReference> image =
-      optionalParameter(
-          "NAME[@V]",
-          Converters::image,
-          "The image and version. Without @V, the default version is used.");
+      optionalVersion("The image and version. Without @V, the default version is used.");
 
   private final Argument<Boolean> all = flag("--all", "Reindex all versions of all images.");
 
@@ -37,7 +33,7 @@ public final class ReindexCommand extends LibraryCommand {
         program,
         "reindex",
         "Rebuild the file listings of stored versions.",
-        "Use this after upgrading to a release that supports more file systems. The contents"
+        "Run this command after upgrading to a release of Intarsia that can read more file systems. The contents"
             + " of the disks do not change.");
     examples("intarsia reindex debian@1", "intarsia reindex --all", "intarsia reindex --text");
   }

@@ -29,8 +29,8 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> byArrival =
       flag(
           "--by-arrival",
-          "Make the --keep options use the time at which each version arrived in this store."
-              + " Unlike the creation time, it cannot be forged by whoever pushes the version.");
+          "Make the --keep options use the time at which each version arrived in this store, instead of its"
+              + " creation time. A client that pushes versions cannot forge the arrival time.");
   private final Argument<Integer> withinDays =
       option(
           "--keep-within",
@@ -40,8 +40,8 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data, regardless of the undelete.days setting. With @V or"
-              + " --all, this also applies to versions that are already removed.");
+          "Let the next gc free the data, even if the undelete.days setting would keep it for 'undelete'. With @V"
+              + " or --all, --purge also works on versions that were removed earlier.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -53,8 +53,8 @@ final class RemoveCommand extends LibraryCommand {
         "Removes one version, or all versions with --all. The --keep options define a"
             + " retention policy: a version is removed unless at least one of these options"
             + " keeps it.",
-        "Run 'gc' afterwards to free the space, or enable the gc.auto setting to run it automatically."
-            + " Until gc frees the data, 'undelete' can bring a version back. Version numbers are never reused.");
+        "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically."
+            + " Until gc frees the data, 'undelete' can recover a version. Version numbers are never reused.");
     examples(
         "intarsia remove debian@1",
         "intarsia remove debian --keep-last 3 --dry-run",

@@ -22,31 +22,29 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "If either store is encrypted and neither is a copy of the other, the repair may"
-                      + " have to read every image in the other store.")
+                  "With encryption, the repair may have to read every image in the other store, unless one store is a copy"
+                      + " of the other.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
-      option(
+      fileOption(
           "--from-key-file",
-          "FILE",
-          Path.class,
-          "Read the key of encrypted source stores from FILE. Default: run"
-              + " $INTARSIA_FROM_KEY_COMMAND if set; otherwise use this store's key, or prompt.");
+          "Read the key of encrypted source stores from FILE. Default: the output of $INTARSIA_FROM_KEY_COMMAND if"
+              + " it is set; otherwise this store's key, or a prompt.");
 
   RepairCommand(Intarsia program) {
     super(
         program,
         "repair",
         "Find and repair damage in the store.",
-        "Reads the whole store. Damaged packs (data files) are first repaired from their"
-            + " parity data. Chunks that are still missing are recovered from intact data in this"
-            + " store, and then from the stores and image files given with --from.",
-        "The index, the catalog, the settings and the list of packs marked for repacking are"
-            + " rebuilt if necessary. The store header and keys are restored from their second"
-            + " copies, and version records from the catalog.",
-        "If both copies of the header or keys are damaged, or a lost version record is not"
-            + " in the catalog, copy the file back from a backup of this store.",
+        "Reads the whole store. Damaged packs are first repaired from their parity data. Chunks that are still"
+            + " missing are recovered from intact data in this store, and then from the stores and image files"
+            + " given with --from.",
+        "The command also repairs the store's metadata. It rebuilds the chunk index, the image catalog, the"
+            + " settings and gc's work list if necessary. It restores the store's header and keys from their spare"
+            + " copies, and the records that describe versions from the catalog.",
+        "If a spare copy is damaged too, or a lost record is not in the catalog, restore the affected file from"
+            + " a backup of this store.",
         "Any remaining damage is listed, and the exit status is then 3.");
     examples(
         "intarsia repair --from /backup/store",
@@ -59,7 +57,7 @@ final class RepairCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     for (Path source : from.get()) {
       if (!Files.isRegularFile(source)) {
-        LocalPath.require(source, "a source must be an image file, or a local or mounted store");
+        LocalPath.require(source, "--from needs an image file, or a local or mounted store");
       }
     }
     KeyInput fromKeys = KeyInput.ofSource(fromKeyFile.orNull(), program.streams(), program.keys());
@@ -110,7 +108,7 @@ final class RepairCommand extends LibraryCommand {
         result.damaged().isEmpty()
             ? "all damage was repaired"
                 + (result.lost() > 0 ? "; run 'intarsia gc' to delete the damaged packs" : "")
-            : "the remaining data can only be restored from another copy; use 'intarsia repair"
-                + " --from STORE|FILE'");
+            : "the data that is still damaged can only be restored from another copy; use 'intarsia repair --from"
+                + " STORE|FILE'");
   }
 }

@@ -41,7 +41,7 @@ final class SbomCommand extends LibraryCommand {
               .defaultValue(Format.cyclonedx.name()));
 
   private final Argument<Path> output =
-      option("--output", "FILE", Path.class, "The file to write. Default: standard output.");
+      fileOption("--output", "The file to write. Default: standard output.");
 
   SbomCommand(Intarsia program) {
     super(

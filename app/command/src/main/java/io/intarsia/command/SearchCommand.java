@@ -37,7 +37,7 @@ public final class SearchCommand extends LibraryCommand {
   private final Argument<String> sha256 =
       option("--sha256", "HEX", Converters::sha256, "Find files whose content has this SHA-256.");
   private final Argument<ImageReference> image =
-      option("--image", "NAME[@V]", Converters::image, "Search only this image or version.");
+      versionOption("--image", "Search only this image or version.");
   private final Argument<Boolean> defaultOnly =
       flag("--default-only", "Search only the default version of each image.");
 
@@ -64,14 +64,14 @@ public final class SearchCommand extends LibraryCommand {
       option(
           "--owner",
           "USER",
-          "Find files owned by this numeric user ID, or by this user name in the image.");
+          "Find files owned by USER: a numeric user ID, or a user name as defined in the image.");
   private final Argument<FileConditions.Mode> mode =
       option(
           "--mode",
           "MODE",
           FileRanges::mode,
-          "Find files by permission bits: 0644 matches that exact mode, /6000 matches if any"
-              + " of those bits is set, and --mode=-022 matches if all of them are set.");
+          "Find files by permission bits: 0644 matches exactly that mode, /6000 matches if any of the given bits"
+              + " is set, and -022 (write --mode=-022) matches if all of them are set.");
   private final Argument<Boolean> setuid =
       flag("--setuid", "Find files that have the setuid bit set.");
 
@@ -93,7 +93,7 @@ public final class SearchCommand extends LibraryCommand {
         "Searches all versions by file name, checksum, text or attributes. A file must match"
             + " all of the given conditions. Each result shows the size, the modification time and"
             + " the newest version that contains the file.",
-        "--text searches the full-text index," + " which 'intarsia reindex --text' updates.");
+        "--text uses a full-text index. Run 'intarsia reindex --text' to create or update that index.");
     examples(
         "intarsia search 'libssl*'",
         "intarsia search '/etc/*.conf' --image debian --default-only",
@@ -189,7 +189,7 @@ public final class SearchCommand extends LibraryCommand {
         size.isAbsent()
             ? "could not compare "
                 + count
-                + " whose SHA-256 is unknown; add --size to hash all files of the size you are looking for"
+                + " whose SHA-256 is unknown; give the file's size with --size to hash all files of that size"
             : "the SHA-256 of " + count + " is still unknown; the store is read-only or damaged");
   }
 

@@ -22,8 +22,8 @@ final class SimilarityCommand extends LibraryCommand {
       parameters(
           "NAME[@V]",
           Converters::image,
-          "Several versions to compare with each other, or one version to compare with all"
-              + " images. Default: compare all images.");
+          "The versions to compare with each other. A single version is compared with all images. Default: compare"
+              + " all images.");
 
   private final Argument<String> by =
       option("--by", "system", SimilarityCommand::system, "Group images by operating system.");
@@ -53,7 +53,7 @@ final class SimilarityCommand extends LibraryCommand {
   protected void check() {
     refuseIf(
         !by.isAbsent() && images.get().size() == 1,
-        "--by system requires at least two images, or none to compare all images");
+        "--by system needs at least two images; name several, or omit the names to compare all images");
   }
 
   @Override

@@ -26,13 +26,12 @@ final class StatsCommand extends LibraryCommand {
     super(
         program,
         "stats",
-        "Show the size of the store and what takes the space.",
-        "An image's exclusive bytes are data that no other image uses: removing the image"
-            + " and running 'gc' frees about that much, unless a live image is cloned from it."
-            + " Its shared bytes are its share of the data that several images use. The row"
-            + " '(other)' is metadata and data that awaits 'gc'. All rows add up to the size of"
-            + " the store.",
-        "The space saved is measured against storing every version as a sparse file.");
+        "Show the size of the store and what uses the space.",
+        "EXCLUSIVE is the space that only this image uses. Removing the image and running 'gc' frees about that"
+            + " much, unless a live image was cloned from the image. SHARED is the image's share of the space that"
+            + " several images use. The row '(other)' covers metadata and unused data that 'gc' has not yet freed."
+            + " All rows add up to the size of the store.",
+        "The reported saving is relative to storing every version as a separate sparse file.");
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");
   }
 

@@ -38,14 +38,14 @@ final class TokenCommand extends LibraryCommand {
   private final Argument<Boolean> feed =
       flag(
           "--feed",
-          "Restrict the token to reading the feed of outdated images. Such a token can be"
-              + " included in the feed's URL.");
+          "Restrict the token to reading /feed, the server's news feed of outdated images. Such a token can be"
+              + " included in the URL: /feed?token=TOKEN.");
   private final Argument<Duration> expires =
       option(
           "--expires",
           "TIME",
           Durations::parse,
-          "How long the token is valid, such as 12h, 30d or 8w.");
+          "How long the token is valid, such as 12h, 30d or 8w. Default: no expiry.");
   private final Argument<List<String>> images =
       options(
           "--image", "NAME", "Restrict the token to this image. Repeatable. Default: all images.");
@@ -53,8 +53,7 @@ final class TokenCommand extends LibraryCommand {
       option(
           "--user",
           "USER",
-          "The user that the token belongs to. Only administrators can create tokens for other"
-              + " users.");
+          "The user that the token belongs to. Default: you. Only administrators can create tokens for other users.");
 
   enum Action {
     create,
@@ -66,9 +65,9 @@ final class TokenCommand extends LibraryCommand {
         program,
         "token",
         "List, create or revoke access tokens.",
-        "A token lets a program authenticate as a user, with at most that user's"
-            + " permissions. It is shown only once, when it is created. Send it in an"
-            + " 'Authorization: Bearer TOKEN' header or use it as the password.");
+        "A token lets a program authenticate as a user, with at most that user's permissions. The token is shown"
+            + " only once, when it is created. Send it in an 'Authorization: Bearer TOKEN' header, or as the"
+            + " password in HTTP Basic authentication.");
     examples(
         "intarsia token create 'nightly build' --user anna --image web --expires 30d",
         "intarsia token create --user anna --read-only",
@@ -86,7 +85,7 @@ final class TokenCommand extends LibraryCommand {
     refuseIf(
         action.orNull() != Action.create
             && (isDescribed || !expires.isAbsent() || !user.isAbsent()),
-        "these options require 'token create'");
+        "--read-only, --write, --feed, --image, --expires and --user require 'token create'");
     refuseIf(
         (readOnly.get() ? 1 : 0) + (writing.get() ? 1 : 0) + (feed.get() ? 1 : 0) > 1,
         "--read-only, --write and --feed are mutually exclusive");

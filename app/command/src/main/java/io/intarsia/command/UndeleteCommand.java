@@ -20,10 +20,10 @@ final class UndeleteCommand extends LibraryCommand {
     super(
         program,
         "undelete",
-        "Bring back a removed version.",
-        "Verifies the version's data and restores it under its old number. This works"
-            + " until gc frees the data; the undelete.days setting makes gc wait. Run 'intarsia"
-            + " list --removed' to see the removed versions.");
+        "Recover a removed version.",
+        "Verifies the version's data and restores it under its old number. This is possible until gc frees the"
+            + " data. To make gc keep removed versions for some days, set undelete.days with 'intarsia config'."
+            + " Run 'intarsia list --removed' to see the removed versions.");
     examples("intarsia undelete debian@1", "intarsia undelete debian");
   }
 

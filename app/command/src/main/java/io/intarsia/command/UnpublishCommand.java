@@ -12,7 +12,11 @@ final class UnpublishCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
       parameter("NAME[@V]", Converters::image, "The image, or one of its versions.");
   private final Argument<String> link =
-      option("--link", "ID", StoredPublications::linkId, "Revoke only this link (ID or URL).");
+      option(
+          "--link",
+          "ID",
+          StoredPublications::linkId,
+          "Revoke only this secret link. Give its URL, or its ID from 'intarsia publish'.");
 
   UnpublishCommand(Intarsia program) {
     super(program, "unpublish", "Stop publishing an image, and revoke its secret links.");

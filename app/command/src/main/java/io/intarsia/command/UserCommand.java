@@ -41,18 +41,16 @@ final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge the OpenID Connect account USER into this account. USER is"
-              + " removed, and that person logs in to this account from then on.");
+          "With 'change': merge the OpenID Connect account USER into the account NAME. The account USER is"
+              + " removed, and its OpenID Connect login opens NAME from then on.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
           "With 'add' or 'change': let the user inherit the images and permissions of a"
               + " removed user who had the same name.");
   private final Argument<Path> passwordFile =
-      option(
+      fileOption(
           "--password-file",
-          "FILE",
-          Path.class,
           "With 'add' or 'password': read the new password from FILE. Default: prompt.");
 
   enum Action {
@@ -71,9 +69,8 @@ final class UserCommand extends LibraryCommand {
         "Manage the user accounts for 'intarsia serve'.",
         "Use 'intarsia access' to grant permissions to users and groups. Administrators can"
             + " manage all accounts; other users can only change their own password.",
-        "Removing a"
-            + " user does not remove their images. A new account with the same name does not"
-            + " inherit them unless you use --take-over.");
+        "Removing a user does not remove their images. A new account with the same name does not inherit these"
+            + " images unless you use --take-over.");
     examples(
         "intarsia user add anna --group web",
         "intarsia user change anna --group web --group db",

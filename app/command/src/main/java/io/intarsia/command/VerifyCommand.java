@@ -14,9 +14,7 @@ import java.io.IOException;
 
 final class VerifyCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
-      optionalParameter(
-          "NAME[@V]",
-          Converters::image,
+      optionalVersion(
           "Check only the data that this version needs. Without @V, the default version is used.");
   private final Argument<Boolean> quick =
       flag("--quick", "Check only the store's structure and metadata, without reading the data.");
@@ -37,7 +35,7 @@ final class VerifyCommand extends LibraryCommand {
         program,
         "verify",
         "Check the integrity of the store or of one version.",
-        "Reads the store and verifies every checksum and" + " fingerprint.",
+        "Reads the stored data and verifies it against its checksums.",
         "If damage is found, the affected images, versions and files are listed and the exit"
             + " status is 3. Use 'intarsia repair' to fix the damage.");
     examples(

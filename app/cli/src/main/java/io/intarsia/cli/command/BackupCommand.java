@@ -39,21 +39,19 @@ final class BackupCommand extends LibraryCommand {
   private final Argument<Boolean> all =
       flag("--all", "Back up all VMs of this host, running or not.");
   private final Argument<List<String>> exclude =
-      options("--exclude", "VM[:DISK]", "Skip a VM, or one disk, as in db:vdb. Repeatable.");
+      options("--exclude", "VM[:DISK]", "Skip a VM, or one disk (db:vdb). Repeatable.");
   private final Supplier<Retention> retention = retentionOptions();
   private final Argument<Path> scratch =
-      option(
+      directoryOption(
           "--scratch",
-          "DIR",
-          Path.class,
-          "The directory for QEMU's scratch files, which hold the old contents of blocks that"
-              + " the guest overwrites during the backup. Default: next to each disk, or one of"
-              + " libvirt's directories if that has more space.");
+          "The directory for QEMU's scratch files, which hold the old contents of blocks that the guest overwrites"
+              + " during the backup. Default: the directory of each disk, or one of libvirt's directories if it has"
+              + " more free space.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
-          "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after"
-              + " the VM restarts. This interferes with snapshots and 'virsh undefine'.");
+          "Store the dirty bitmaps in the qcow2 disks, so that backups stay incremental after the VM restarts."
+              + " This creates a libvirt checkpoint, which interferes with snapshots and 'virsh undefine'.");
   private final Argument<Boolean> noCheckpoint =
       flag(
           "--no-checkpoint",
@@ -62,11 +60,21 @@ final class BackupCommand extends LibraryCommand {
       flag(
           "--no-freeze", "Do not freeze the guest's file systems; take a crash-consistent backup.");
   private final Argument<List<String>> set =
-      options("--set", "VM:KEY=VALUE", "Override options for one VM. Repeatable.");
+      options(
+          "--set",
+          "VM:KEY=VALUE",
+          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory, and"
+              + " keep-last, keep-daily, keep-weekly or keep-monthly=N. Separate several with commas. Repeatable.");
   private final Argument<String> pre =
-      option("--pre-command", "COMMAND", "Run a shell command before backing up $INTARSIA_VM.");
+      option(
+          "--pre-command",
+          "COMMAND",
+          "Run this shell command before each VM's backup. $INTARSIA_VM holds the VM's name.");
   private final Argument<String> post =
-      option("--post-command", "COMMAND", "Run a shell command after each backup, failed or not.");
+      option(
+          "--post-command",
+          "COMMAND",
+          "Run this shell command after each VM's backup. $INTARSIA_RESULT is ok, failed or skipped.");
   private final Argument<RateLimit> limit = rateOption("Read");
   private final Argument<Boolean> log = flag("--log-disks", "Log each disk before reading it.");
   private final Argument<String> connect =
@@ -84,11 +92,10 @@ final class BackupCommand extends LibraryCommand {
         program,
         "backup",
         "Back up a libvirt VM, running or not.",
-        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version"
-            + " of an image. Dirty bitmaps in QEMU's memory track the guest's writes, so later"
-            + " backups read only what has changed. After the VM restarts, the next backup reads"
-            + " the disks in full. By default nothing is written to the VM's disks. The exit"
-            + " status is 1 if any VM failed.");
+        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version of an image. Dirty"
+            + " bitmaps in QEMU's memory track the guest's writes, so later backups read only what has changed."
+            + " After the VM restarts, the next backup reads the disks in full. By default, nothing is written to"
+            + " the VM's disks. The exit status is 1 if the backup of any VM failed.");
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",
@@ -141,7 +148,7 @@ final class BackupCommand extends LibraryCommand {
       boolean valid = VmSettings.isValid(word);
       if (!valid || known.stream().noneMatch(each -> each.is(vmOf(word)))) {
         String why = valid ? " does not match any VM" : " has an invalid key or value";
-        unmatched.add("--set " + word + why + "; no old backups are removed until it is corrected");
+        unmatched.add("--set " + word + why + "; no old backups are removed until you correct it");
         program.note(unmatched.getLast());
         misconfigured = true;
       }

@@ -30,12 +30,13 @@ final class CheckInDiskCommand extends CheckInCommand {
       option(
           "--checksums",
           "URL|FILE",
-          "For a URL: a list of SHA-256 or SHA-512 checksums, such as SHA256SUMS, that the downloaded file must match.");
+          "For a URL: verify the download against this list of SHA-256 or SHA-512 checksums, such as SHA256SUMS.");
   private final Argument<String> keyring =
       option(
           "--keyring",
           "FILE",
-          "Require the checksum list to be signed with an OpenPGP key in FILE. The signature may be inline, or in a file with the list's name followed by .gpg, .sign, .asc or .sig.");
+          "Require the --checksums list to be signed by one of the OpenPGP keys in FILE. The signature may be"
+              + " inline, or in a separate file named like the list plus .gpg, .sign, .asc or .sig.");
 
   CheckInDiskCommand(Intarsia program) {
     super(program);

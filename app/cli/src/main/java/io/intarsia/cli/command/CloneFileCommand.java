@@ -16,8 +16,8 @@ final class CloneFileCommand extends CloneCommand {
   CloneFileCommand(Intarsia program) {
     super(program);
     examples(
-        "intarsia clone debian /srv/images/vm4.raw  # Create a file in a live directory"
-            + " ('mount --live')");
+        "intarsia clone debian /srv/images/vm1.raw  # Create a disk file in a live directory mounted on"
+            + " /srv/images");
   }
 
   @Override

@@ -20,8 +20,8 @@ final class CommitFileCommand extends CommitCommand {
   CommitFileCommand(Intarsia program) {
     super(program);
     examples(
-        "intarsia commit /srv/images/vm1.raw web  # Commit a file in a live directory"
-            + " ('mount --live')");
+        "intarsia commit /srv/images/vm1.raw web  # Commit a disk file from a live directory mounted on"
+            + " /srv/images");
   }
 
   private boolean isFile() {

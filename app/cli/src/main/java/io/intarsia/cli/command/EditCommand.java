@@ -5,7 +5,6 @@ import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.command.LibraryCommand;
 import io.intarsia.command.terminal.Argument;
-import io.intarsia.command.terminal.Converters;
 import io.intarsia.command.terminal.Durations;
 import io.intarsia.command.terminal.JsonOutput;
 import io.intarsia.command.terminal.Sizes;
@@ -37,8 +36,9 @@ final class EditCommand extends LibraryCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command. The command runs in the root"
-              + " directory of each image. With --all or --derived-from, omit the images.");
+          "The images to edit, then '--', then the command. The command is a program of the host (unless you use"
+              + " --chroot) and starts in the image's root directory, so use relative paths. With --all or"
+              + " --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
       options(
           "--ssh-key",
@@ -59,49 +59,45 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
-          "Run the command in a chroot, using the image's own programs, with /proc, /dev and"
-              + " the host's network. Services are not started. Requires root.");
+          "Run the command in a chroot, using the image's own programs. It has access to /proc, /dev and the"
+              + " host's network. Services are not started. Requires root.");
   private final Argument<String> part =
-      option("--part", "PART", "Mount only this partition, as listed by 'show'.");
+      option("--part", "PART", "Mount only this partition or volume, such as p1.");
   private final Argument<String> message =
       option("--message", "TEXT", "A message to store with the version. Default: the command.");
   private final Argument<Boolean> keepDefault = keepDefaultFlag();
   private final Argument<Boolean> testBoot = flag(BootGate.OPTION, BootGate.HELP);
   private final Argument<Boolean> all = flag("--all", "Edit all images.");
   private final Argument<ImageReference> derivedFrom =
-      option(
-          "--derived-from",
-          "NAME[@V]",
-          Converters::image,
-          "Edit all images derived from this one, directly or indirectly.");
+      versionOption(
+          "--derived-from", "Edit all images that are derived from NAME, directly or indirectly.");
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip those already edited: their newest version has"
-              + " the same message as this edit. Keys and passwords are always set again.");
+          "When editing several images, skip each image whose newest version already has the message of this edit."
+              + " Keys and passwords are always set again.");
 
   EditCommand(Intarsia program) {
     super(
         program,
         "edit",
         "Change an image without booting it and store the result.",
-        "The changes are stored as a"
-            + " new version. If the command fails, the image is left unchanged.",
-        "The command becomes the version's message, permanently: everyone who can see the"
-            + " image can read the message, and it stays in the log after the version is"
-            + " removed. Keep secrets out of the command, or specify --message.",
+        "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
+            + " left unchanged.",
+        "COMMAND is recorded permanently as the version's message. Everyone who can see the image can read the"
+            + " message, and it stays in the log after the version is removed. Keep secrets out of COMMAND, or"
+            + " specify --message.",
         "--grow, --ssh-key and --password work with or without a command. The disk grows before"
             + " the command runs; keys and passwords are set after it.",
-        "When run as root, all file systems of the guest are mounted. Without root, only one"
-            + " file system is mounted, using fuse2fs or ntfs-3g.");
+        "If you are root, all file systems of the guest are mounted. Otherwise only one is mounted, using"
+            + " fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] [-- COMMAND...]");
     examples(
         "intarsia edit debian --grow 20G --ssh-key root:key.pub",
         "intarsia edit debian -- sed -i s/old/new/ etc/hostname",
-        "intarsia edit debian --chroot -- apt-get purge -y telnetd",
-        "intarsia edit web db mail -- cp -a /root/ca.crt usr/local/share/ca-certificates/",
-        "intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y"
-            + " telnetd");
+        "sudo intarsia edit debian --chroot -- apt-get purge -y telnetd",
+        "intarsia edit web db mail -- cp /tmp/ca.crt usr/local/share/ca-certificates/",
+        "sudo intarsia edit --derived-from debian --message \"no telnet\" --chroot -- apt-get purge -y telnetd");
   }
 
   /** The index of the command's first word among the positional arguments. */
@@ -246,7 +242,7 @@ final class EditCommand extends LibraryCommand {
       program.note("no matching images");
     }
     if (retry.get() && !message.isAbsent()) {
-      program.note("skipping images that already have this message, even from another command");
+      program.note("skipping images that have this message, even if another command set it");
     }
     int[] status = {ExitStatus.DONE};
     int failed;
@@ -275,8 +271,7 @@ final class EditCommand extends LibraryCommand {
         failed
             + " of "
             + images.size()
-            + " images failed and were left unchanged; repeat the command with --retry to retry"
-            + " only those");
+            + " images failed and were left unchanged; run the command again with --retry to edit only those");
     return Math.max(status[0], ExitStatus.FAILED);
   }
 

@@ -48,6 +48,7 @@ public final class HelpCommand extends Subcommand {
     }
     layout.table("Arguments", page.arguments());
     layout.table("Options", page.options());
+    layout.table("Terms", HelpPage.terms(layout.toString()));
     layout.table("Global options", page.globalOptions());
     layout.examples(page.examples());
     if (isProgram) {

@@ -1,7 +1,10 @@
 package io.intarsia.cli.command;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -50,6 +53,17 @@ public record HelpPage(
     }
     List<String> description = List.of(spec.usageMessage().description());
     return new HelpPage(synopsis(spec), description, arguments, options, globalOptions, examples);
+  }
+
+  /** Returns the definitions of the terms that occur in a help text. */
+  public static List<Entry> terms(String text) throws IOException {
+    try (var in = Objects.requireNonNull(HelpPage.class.getResourceAsStream("terms.txt"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .map(line -> new Entry(line.split(": ", 2)[0], line.split(": ", 2)[1]))
+          .filter(each -> text.matches("(?is).*" + each.term().replace(" ", "\\s+") + "s?\\b.*"))
+          .toList();
+    }
   }
 
   private static Entry entry(String term, ArgSpec argument) {

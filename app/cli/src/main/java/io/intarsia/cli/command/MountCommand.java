@@ -42,37 +42,37 @@ final class MountCommand extends LibraryCommand {
   private final Argument<String> first =
       parameter(
           "[NAME[@V][:PART]]",
-          "The version whose files to mount. PART is a partition as listed by 'show'; the"
-              + " default is the root file system. Omit this argument to mount the whole library.");
+          "The version whose files to mount. PART is a partition or volume from 'intarsia show', such as p1; the"
+              + " default is the root file system. Omit this argument to mount all images.");
   private final Argument<String> second =
       optionalParameter("DIR", "The mount point, an empty directory.");
   private final Argument<Boolean> allowOther =
       flag(
           "--allow-other",
-          "Allow access by other users, subject to file modes and image permissions. Without"
-              + " this option, only you can access the mount, and you can read every file.");
+          "Allow access by other users, subject to file modes and image permissions. Without this option, only you"
+              + " can access the mount, and file modes do not restrict what you can read.");
 
   private final Argument<Boolean> writable =
       flag(
           "--rw",
-          "Mount the version read-write. Changes go to a new live image, which 'commit' turns"
-              + " into a version. To mount an existing live image, specify live/NAME.",
-          "When run as root, all file systems of the guest are mounted. Without root, only one"
-              + " file system is mounted, using fuse2fs or ntfs-3g.");
+          "Mount the version read-write. Changes go to a new live image; store them with 'intarsia commit'. To"
+              + " mount an existing live image, give live/NAME in place of the version.",
+          "If you are root, all file systems of the guest are mounted. Otherwise only one is mounted, using"
+              + " fuse2fs or ntfs-3g.");
 
   private final Argument<Boolean> live =
       flag(
           "--live",
-          "Mount the store's live directory: files written to it are deduplicated in the"
-              + " background, even while they are in use. Each store has one live directory.");
+          "Mount the store's live directory instead of images. Files written to it are deduplicated in the"
+              + " background, even while they are in use.");
 
   private final Argument<Integer> storeAfter =
       option(
           "--store-after",
           "SECONDS",
           Converters.number(1, "a number of seconds, at least 1"),
-          "With --live: how long a continuously written file may wait before it is"
-              + " deduplicated. Idle files are deduplicated after a few seconds. Default: 300.");
+          "With --live: deduplicate a file after this many seconds even if it is still being written. Idle files"
+              + " are deduplicated after a few seconds. Default: 300.");
 
   private final Argument<Long> storeOver =
       option(
@@ -87,8 +87,8 @@ final class MountCommand extends LibraryCommand {
           "-o",
           "OPTIONS",
           MountOptions::parse,
-          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and"
-              + " device files work only with --live, and only if root mounts a store that root owns.");
+          "Comma-separated mount options: ro, nosuid, nodev, noexec. Setuid programs and device files work only"
+              + " with --live, and only if you are root and the store belongs to root.");
 
   private final Argument<Boolean> background =
       flag(
@@ -103,15 +103,15 @@ final class MountCommand extends LibraryCommand {
         "Mount all images, or the files of one version.",
         "The command runs until the"
             + " directory is unmounted with 'intarsia umount' or you press Ctrl-C.",
-        "When the whole library is mounted, images/NAME/VERSION/disk.raw is the disk of a"
-            + " version and images/NAME/VERSION/files/PART contains its files. Live images appear"
-            + " as writable disks at live/NAME.raw.");
+        "If you give only DIR, all images are mounted. DIR/images/NAME/VERSION/disk.raw is then the disk of a"
+            + " version, and the directory files/PART next to it contains the files of a partition. Live images"
+            + " appear as writable disks at DIR/live/NAME.raw.");
     withoutJson();
     synopsis("[NAME[@V][:PART]] DIR");
     examples(
-        "intarsia mount /mnt  # Mount the whole library",
+        "intarsia mount /mnt  # Mount all images",
         "intarsia mount debian@1 /mnt  # Mount the files of one version",
-        "intarsia mount debian /mnt --rw  # Mount them read-write",
+        "intarsia mount debian /mnt --rw  # Mount the files read-write",
         "intarsia mount --live /srv/images  # Mount a directory that deduplicates the files"
             + " written to it",
         "intarsia mount --background /mnt  # In scripts: return as soon as the mount is ready",

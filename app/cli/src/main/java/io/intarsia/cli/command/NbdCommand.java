@@ -54,19 +54,13 @@ final class NbdCommand extends LibraryCommand {
   private final Argument<Boolean> commitOnClose =
       flag("--commit-on-close", "On shutdown, commit each live image that was modified.");
   private final Argument<Path> certificate =
-      option(
+      fileOption(
           "--tls-cert",
-          "FILE",
-          Path.class,
           "Require TLS, using this certificate (PEM, followed by any intermediate certificates).");
   private final Argument<Path> key =
-      option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
+      fileOption("--tls-key", "The private key for the certificate (PEM).");
   private final Argument<Path> authority =
-      option(
-          "--tls-ca",
-          "FILE",
-          Path.class,
-          "Accept only clients with a certificate signed by this CA (PEM).");
+      fileOption("--tls-ca", "Accept only clients with a certificate signed by this CA (PEM).");
   private final Argument<Boolean> insecure =
       flag("--insecure", "Allow connections from other hosts without TLS.");
 
@@ -75,13 +69,12 @@ final class NbdCommand extends LibraryCommand {
         program,
         "nbd",
         "Serve versions and live images to QEMU and other NBD clients.",
-        "The server runs until it receives Ctrl-C or SIGTERM. All writes are flushed to disk"
-            + " before it exits.");
+        "The server runs until you press Ctrl-C or send SIGTERM. It flushes all writes to disk before it exits.");
     examples(
         "intarsia nbd live/vm1  # Serve a writable disk to a VM",
-        "intarsia nbd debian@3 --listen unix:/run/debian.sock",
+        "intarsia nbd debian --listen unix:debian.sock",
         "intarsia nbd --listen 0.0.0.0:10809 --tls-cert server.pem --tls-key server.key",
-        "nbdcopy 'nbd+unix:///debian?socket=/run/debian.sock' debian.raw");
+        "nbdcopy 'nbd+unix:///debian?socket=debian.sock' debian.raw");
   }
 
   static ListenAddress address(String text) {

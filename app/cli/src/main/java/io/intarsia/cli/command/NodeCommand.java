@@ -31,8 +31,8 @@ final class NodeCommand extends Subcommand {
           "--listen",
           "HOST:PORT",
           NodeCommand::reachable,
-          "The address at which other nodes can reach this host. Without it, this node fetches"
-              + " data from other nodes but does not serve them.");
+          "The address at which other nodes can reach this host. Without this option, this node fetches data from"
+              + " other nodes but offers none to them.");
   private final Argument<ListenAddress> nbd =
       option(
           "--nbd",
@@ -52,11 +52,10 @@ final class NodeCommand extends Subcommand {
         program,
         "node",
         "Serve a cluster's disks to the VMs on this host.",
-        "The node caches the data it reads, and tries other nodes before it reads from the"
-            + " bucket. If the database and the bucket are unavailable, VMs keep running on the"
-            + " data cached here and on other nodes.",
-        "The node runs until it receives Ctrl-C or SIGTERM. All writes are flushed to disk"
-            + " before it exits.");
+        "The node caches the data that it reads. It asks other nodes for missing data before it reads from the"
+            + " S3 bucket. If the cluster's database and bucket are unavailable, VMs keep running on the data"
+            + " cached here and on other nodes.",
+        "The node runs until you press Ctrl-C or send SIGTERM. It flushes all writes to disk before it exits.");
     examples(
         "intarsia --store cluster.toml node --listen 10.0.0.5:8470",
         "intarsia --store cluster.toml node --nbd unix:/run/intarsia-nbd.sock --cache-size 200GiB");

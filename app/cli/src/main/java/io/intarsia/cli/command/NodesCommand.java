@@ -22,21 +22,20 @@ final class NodesCommand extends Subcommand {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Size the Bloom filters of all nodes for a cache of this size. Initial value: 100GiB.");
+          "Set the cache size that the Bloom filters of all nodes are designed for. A new cluster uses 100GiB.");
   private final Argument<Double> falsePositives =
       option(
           "--filter-errors",
           "PERCENT",
           Converters.percentage(MAX_PERCENT),
-          "The false-positive rate of a Bloom filter when the cache is full, in percent."
-              + " Initial value: 1.");
+          "Set the false-positive rate of the Bloom filters for a full cache, in percent. A new cluster uses 1.");
 
   NodesCommand(Intarsia program) {
     super(
         program,
         "nodes",
         "List a cluster's nodes and servers.",
-        "Shows whether each one is responding and how" + " much data it has cached.",
+        "Shows whether each node or server is responding and how much data it has cached.",
         "Each node publishes a Bloom filter, a compact summary of its cache that tells other"
             + " nodes what they can fetch from it. The options tune these filters.");
     examples(

@@ -40,8 +40,7 @@ final class NotifyCommand extends LibraryCommand {
           "URL",
           "The mail server: smtp://HOST, smtp://USER@HOST:587 or smtps://USER@HOST.");
   private final Argument<Path> passwordFile =
-      option(
-          "--smtp-password-file", "FILE", Path.class, "Read the SMTP user's password from FILE.");
+      fileOption("--smtp-password-file", "Read the SMTP user's password from FILE.");
   private final Argument<String> from =
       option("--from", "ADDRESS", "The sender address. Default: the first recipient.");
   private final Argument<String> link =
@@ -58,8 +57,8 @@ final class NotifyCommand extends LibraryCommand {
         program,
         "notify",
         "Configure notifications by webhook or e-mail.",
-        "Once a minute, a running server checks backups, free space, nodes and scan results,"
-            + " and looks for damage and outdated images. It sends one notification per problem.",
+        "Once a minute, 'intarsia serve' checks the backups, free space, cluster nodes and scan results, and"
+            + " looks for damage and outdated images. It sends one notification per problem.",
         "Without" + " options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",

@@ -22,7 +22,7 @@ final class PutCommand extends LibraryCommand {
       parameter(
           "SHA256",
           Converters::sha256,
-          "The SHA-256 of a file in any stored version, as printed by 'sha256sum'.");
+          "The SHA-256 of the new content. A file with that content must exist in some stored version.");
 
   PutCommand(Intarsia program) {
     super(

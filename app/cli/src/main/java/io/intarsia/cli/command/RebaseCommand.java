@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 final class RebaseCommand extends LibraryCommand {
   private final Argument<ImageReference> image =
-      optionalParameter(
-          "NAME[@V]",
-          Converters::image,
+      optionalVersion(
           "The image to rebase. It must be derived from an older version of the image given with --onto.");
   private final Argument<ImageReference> onto =
       option(
@@ -45,9 +43,8 @@ final class RebaseCommand extends LibraryCommand {
       option(
           "--resolve",
           "COMMAND",
-          "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three"
-              + " versions of the file: from the image, the common ancestor and the base. It must"
-              + " write the result to the first file.");
+          "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three files: the image's, the"
+              + " old base's and the new base's. It must write the result to the first file.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =
@@ -66,14 +63,14 @@ final class RebaseCommand extends LibraryCommand {
         program,
         "rebase",
         "Apply updates from a base image to an image derived from it.",
-        "The result is stored as a new version of the image. Packages are upgraded by the"
-            + " image's own apt. The image keeps its host name, keys and logs.",
-        "A file that changed in both the image and the base is a conflict. By default, the"
-            + " image's file is kept and the exit status is 1.");
+        "The result is stored as a new version of the image. Packages are upgraded by running apt inside the"
+            + " image. The image keeps its host name, keys and logs. The command requires root, except with --dry-run.",
+        "A file that changed in both the image and the base is a conflict. Unless you give --ours, --theirs or"
+            + " --resolve, the image's file is kept and the exit status is 1.");
     examples(
         "intarsia rebase web --onto debian --dry-run",
-        "intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
-        "intarsia rebase --derived-from debian --keep-default");
+        "sudo intarsia rebase web --onto debian@2 --resolve \"git merge-file\"",
+        "sudo intarsia rebase --derived-from debian --keep-default");
   }
 
   private Conflict.@Nullable Resolution resolution() {

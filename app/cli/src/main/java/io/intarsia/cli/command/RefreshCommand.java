@@ -47,7 +47,9 @@ final class RefreshCommand extends LibraryCommand {
         program,
         "refresh",
         "Download an image again if its source has changed.",
-        "Repeats the last 'checkin URL' of the image with the same verification and options, and stores a new version only if the file has changed. With --all, if one image fails, the others are still refreshed and the exit status is 1.");
+        "Repeats the image's last check-in from a URL, with the same verification and options, and stores a new"
+            + " version only if the file has changed. With --all, if one image fails, the others are still"
+            + " refreshed and the exit status is 1.");
     examples("intarsia refresh debian", "intarsia refresh --all");
   }
 
@@ -62,7 +64,7 @@ final class RefreshCommand extends LibraryCommand {
     List<Outcome> outcomes = all.get() ? refreshAll(library) : List.of(refreshNamed(library));
     printIfJson(json -> json.array(outcomes, RefreshCommand::json));
     if (outcomes.isEmpty() && !program.json()) {
-      program.hint("no image was checked in from a URL");
+      program.hint("nothing to refresh: no image was checked in from a URL");
     }
     return outcomes.stream().anyMatch(each -> each.status.equals(FAILED))
         ? ExitStatus.FAILED
@@ -137,7 +139,7 @@ final class RefreshCommand extends LibraryCommand {
             image
                 + "@"
                 + result.version()
-                + " does not include the changes made after "
+                + " is the new download; it does not include the changes made to the image after "
                 + reference(last.version));
       }
     }

@@ -40,21 +40,23 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<String> backup =
       parameter(
           "NAME[@V]",
-          "The name or UUID of the VM, or the name of its image. V is a version number,"
-              + " 'latest', or a date, which selects the last backup taken on or before that day (UTC).");
+          "The name or UUID of the VM, or the name of the image that holds its backups. Add @V to choose a backup"
+              + " other than the default version.");
   private final Argument<Path> copy =
-      option(
+      directoryOption(
           "--copy",
-          "DIR",
-          Path.class,
           "Write the disks to this directory as qcow2 files, so that the VM does not depend on the"
               + " store.");
   private final Argument<Path> moveTo =
-      option("--move-to", "DIR", Path.class, "Start the VM, then move its disks into DIR.");
+      directoryOption(
+          "--move-to",
+          "Start the VM from live images, then move its disks to qcow2 files in DIR while it runs.");
   private final Argument<Boolean> replace =
-      flag("--replace", "Overwrite the disks of the existing, stopped VM. Rerun if interrupted.");
+      flag(
+          "--replace",
+          "Overwrite the disks of the existing VM, which must be shut off. If interrupted, run the command again.");
   private final Argument<List<String>> disk =
-      options("--disk", "TARGET", "With --replace, write only this disk. Repeatable.");
+      options("--disk", "TARGET", "With --replace, write only this disk, such as vdb. Repeatable.");
   private final Argument<Boolean> noSafetyBackup =
       flag("--no-safety-backup", "With --replace, do not back up the current disks first.");
   private final Argument<Boolean> yes =
@@ -63,18 +65,16 @@ final class RestoreCommand extends LibraryCommand {
       option(
           "--name",
           "VM",
-          "The name of the restored VM. Default: the old name, or NAME-restored if the"
-              + " original exists.");
+          "The name of the restored VM. Default: the original name, followed by -restored if the original VM still"
+              + " exists.");
   private final Argument<List<String>> network =
       options(
           "--network",
           "OLD=NEW",
-          "Connect NICs that used the network or bridge OLD to NEW instead. Repeatable.");
+          "Replace the network or bridge OLD with NEW in the VM's NICs. Repeatable.");
   private final Argument<Path> definition =
-      option(
+      fileOption(
           "--definition",
-          "FILE",
-          Path.class,
           "Use this libvirt XML instead of the stored definition. To print the stored one, run"
               + " 'intarsia cat IMAGE:attachments:/domain.xml'.");
   private final Argument<Boolean> noStart =
@@ -82,9 +82,8 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> trust =
       flag(
           "--trust",
-          "Let the VM use all host files, devices and programs listed in its definition. Use"
-              + " this only for backups you trust: anyone who could have written the backup gains"
-              + " libvirt's privileges.");
+          "Let the VM use all host files, devices and programs listed in its definition. Use this only for backups"
+              + " that you trust, because a malicious definition can take over the host.");
   private final Argument<RateLimit> limit = rateOption("With --copy or --replace, process");
   private final Argument<String> connect =
       option(
@@ -99,16 +98,15 @@ final class RestoreCommand extends LibraryCommand {
         program,
         "restore",
         "Restore a libvirt VM from a backup and start it.",
-        "By default, the VM starts immediately from live images, without copying its disks."
-            + " If the original still exists, the VM gets a new name, UUID and MAC addresses, and"
-            + " its NICs are disconnected. If the VM fails to start, it is kept and the exit"
-            + " status is 1.");
+        "By default, the disks are not copied: the VM starts immediately from live images. If the original VM"
+            + " still exists, the restored VM gets a new name, UUID and MAC addresses, and its NICs are"
+            + " disconnected. If the restored VM fails to start, it stays defined and the exit status is 1.");
     examples(
-        "intarsia restore web",
-        "intarsia restore web --move-to /var/lib/libvirt/images",
-        "intarsia restore web@3 --replace --disk vdc",
-        "intarsia restore web@2026-12-01 --name web-old --no-start",
-        "intarsia restore web --copy /var/lib/libvirt/images --network br0=default");
+        "sudo intarsia restore web",
+        "sudo intarsia restore web --move-to /var/lib/libvirt/images",
+        "sudo intarsia restore web@3 --replace --disk vdc",
+        "sudo intarsia restore web@2026-12-01 --name web-old --no-start",
+        "sudo intarsia restore web --copy /var/lib/libvirt/images --network br0=default");
   }
 
   @Override
@@ -116,7 +114,7 @@ final class RestoreCommand extends LibraryCommand {
     boolean isNew = !Stream.of(copy, moveTo, name, definition).allMatch(Argument::isAbsent);
     refuseIf(
         replace.get() && (isNew || !network.get().isEmpty() || trust.get()),
-        "--replace cannot be combined with the options for a new VM");
+        "--replace cannot be combined with options for a new VM, such as --copy, --name or --network");
     refuseIf(
         !replace.get() && (!disk.get().isEmpty() || noSafetyBackup.get() || yes.get()),
         "--disk, --no-safety-backup and --yes require --replace");
@@ -215,7 +213,7 @@ final class RestoreCommand extends LibraryCommand {
       needed.add(KEY_COMMAND);
     } else if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "the NBD server for live images needs the key at every start; pass a regular file to"
+          "the NBD server for the VM's disks needs the store's key each time it starts; pass a regular file to"
               + " --key-file, set $"
               + KEY_COMMAND
               + ", or use --copy DIR");

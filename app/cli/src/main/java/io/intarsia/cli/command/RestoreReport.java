@@ -80,16 +80,16 @@ record RestoreReport(Restored restored, String uri) {
                       case DiskSource.Live live -> ": the live image " + live.name();
                     }));
     if (vm.besideOriginal()) {
-      lines.add("  the original exists, so this VM has a new name and the UUID " + vm.uuid());
+      lines.add("  the original VM exists, so this one has a new name and the UUID " + vm.uuid());
     }
     if (restored.autostart()) {
       lines.add("  autostart is enabled");
     }
-    restored.definition().granted().forEach(what -> lines.add("  host resource in use: " + what));
+    restored.definition().granted().forEach(what -> lines.add("  uses a host resource: " + what));
     restored.definition().notes().forEach(note -> lines.add("  " + note));
     if (!restored.definition().cardsDown().isEmpty()) {
       lines.add(
-          "The VM's NICs are disconnected, because its IP address may be in use. To connect them:");
+          "The VM's NICs are disconnected, because another VM may be using the same IP address. To connect them:");
       for (String mac : restored.definition().cardsDown()) {
         String up = virsh("domif-setlink") + " " + mac + " up";
         lines.add("  " + (restored.started() ? up + "; " : "") + up + " --config");
@@ -151,7 +151,7 @@ record RestoreReport(Restored restored, String uri) {
                   .formatted(virsh("blockcopy"), target, file));
           end.add("intarsia --store " + ShellQuoting.of(store.toString()) + " discard " + live);
         });
-    lines.add("After that, or after deleting the VM, stop the server and delete the live images:");
+    lines.add("After moving or deleting the VM, stop the NBD server and delete the live images:");
     lines.add("  " + String.join("; ", end));
   }
 

@@ -26,14 +26,14 @@ final class RunCommand extends VmCommand {
   private final Argument<List<String>> command =
       optionalParameters(
           "COMMAND...",
-          "A command to run instead of a shell. A single argument is a shell command line.");
+          "A command to run instead of a shell. If it is a single argument, the guest's shell interprets it.");
   private final Argument<Boolean> remove = flag("--rm", "Discard the clone afterwards.");
   private final Argument<List<Forward>> ports =
       options(
           described(
                   "--port",
                   "HOST:GUEST",
-                  "Forward a TCP port on 127.0.0.1 to the guest. Can be repeated.")
+                  "Forward TCP port HOST on 127.0.0.1 to port GUEST in the VM. Repeatable.")
               .auxiliaryTypes(Forward.class)
               .converters(RunCommand::forward));
   private final Argument<Boolean> network =
@@ -41,13 +41,10 @@ final class RunCommand extends VmCommand {
   private final Argument<Boolean> noNetwork =
       flag("--no-network", "Block outbound connections. --port still works.");
   private final Argument<Path> sshKey =
-      option(
-          "--ssh-key",
-          "FILE",
-          Path.class,
-          "Also authorize the public keys in FILE for root, during this run only.");
+      fileOption(
+          "--ssh-key", "Also authorize the public keys in FILE for root, during this run only.");
   private final Argument<Path> userData =
-      option("--user-data", "FILE", Path.class, "Run cloud-init with FILE and wait for it.");
+      fileOption("--user-data", "Pass FILE to cloud-init, and wait until cloud-init finishes.");
   private final Argument<Boolean> console =
       flag("--console", "Show the serial console instead of logging in.");
   private final Argument<Boolean> dryRun =
@@ -58,12 +55,13 @@ final class RunCommand extends VmCommand {
         program,
         "run",
         "Boot a clone of a version and open a shell in it.",
-        "Starts QEMU and logs in as root over SSH, even if the image has no password. The"
-            + " image needs an SSH server and either cloud-init or systemd 252 or later; otherwise"
-            + " you get the serial console. Neither root nor libvirt is needed on the host.",
-        "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that"
-            + " shell or command. The version is never changed. Without --rm, the clone is kept as a live"
-            + " image for 'commit', and the exit status is 1 if the VM does not shut down within --timeout.");
+        "Starts QEMU and logs in as root over SSH; no password is needed. The image needs an SSH server and"
+            + " either cloud-init or systemd 252 or later; otherwise you get the serial console. Neither root nor"
+            + " libvirt is needed on the host.",
+        "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
+            + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
+            + " image, which you can commit or discard. In that case, the exit status is 1 if the VM does not shut"
+            + " down within --timeout.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");
     examples(
@@ -84,7 +82,7 @@ final class RunCommand extends VmCommand {
 
   @Override
   protected void check() {
-    program.refuseJson("run passes on the guest's output");
+    program.refuseJson("run prints the guest's output");
     List<String> given = program.line().getParseResult().originalArgs();
     int end = given.indexOf("--");
     refuseIf(

@@ -38,19 +38,17 @@ final class ScanCommand extends LibraryCommand {
       flag("--default-only", "With --all: scan only the default version of each image.");
 
   private final Argument<Path> advisories =
-      option(
+      directoryOption(
           "--advisories",
-          "DIR",
-          Path.class,
-          "Check installed packages against the advisories in DIR, downloaded from osv.dev or"
-              + " the Debian security tracker.");
+          "Check installed packages against the advisories in DIR. Download them first, from osv.dev or the Debian"
+              + " security tracker.");
 
   private final Argument<String> scanner =
       option(
           "--with",
           "COMMAND",
-          "Scan files with COMMAND. It receives file names as arguments, and must print a line"
-              + " with the file name and the finding for each match.");
+          "Scan files with COMMAND. The command receives file names as arguments. For each finding, it must print"
+              + " one line with the file name and what it found.");
 
   private final Argument<String> rules =
       option(
@@ -78,8 +76,8 @@ final class ScanCommand extends LibraryCommand {
         "Use --advisories to check the"
             + " installed packages for known vulnerabilities, or --with to run an external scanner"
             + " such as ClamAV on the files.",
-        "The exit status is 5 if the scan was incomplete. If there are findings, a nonzero"
-            + " --exit-code takes precedence.");
+        "If anything is found and you gave a nonzero --exit-code, that is the exit status. Otherwise the exit"
+            + " status is 5 if the scan was incomplete.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");

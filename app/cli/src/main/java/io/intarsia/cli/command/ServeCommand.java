@@ -49,15 +49,13 @@ final class ServeCommand extends LibraryCommand {
           ServeCommand::address,
           "Listen on this address for browsers and remote clients. Default: "
               + LOOPBACK
-              + ", unless --socket is given.");
+              + ", or none if --socket is given.");
   private final Argument<Path> certificate =
-      option(
+      fileOption(
           "--tls-cert",
-          "FILE",
-          Path.class,
           "Enable TLS, using this certificate (PEM, followed by any intermediate certificates).");
   private final Argument<Path> key =
-      option("--tls-key", "FILE", Path.class, "The private key for the certificate (PEM).");
+      fileOption("--tls-key", "The private key for the certificate (PEM).");
   private final Argument<Boolean> insecure =
       flag(
           "--insecure",
@@ -67,8 +65,8 @@ final class ServeCommand extends LibraryCommand {
       options(
           "--administrator",
           "USER|@GROUP",
-          "Make this local user or group an administrator. Root, the store's owner and you are"
-              + " always administrators. Repeatable.");
+          "Make this local user or group an administrator. Root, the store's owner and the user who runs the"
+              + " server are always administrators. Repeatable.");
 
   private final Argument<URI> keystone =
       option(
@@ -85,11 +83,7 @@ final class ServeCommand extends LibraryCommand {
   private final Argument<String> client =
       option("--oidc-client", "ID", "The client ID of this server at the identity provider.");
   private final Argument<Path> secretFile =
-      option(
-          "--oidc-secret-file",
-          "FILE",
-          Path.class,
-          "Read the OpenID Connect client secret from FILE.");
+      fileOption("--oidc-secret-file", "Read the OpenID Connect client secret from FILE.");
 
   private final Argument<List<Schedule>> schedules =
       options(
@@ -106,17 +100,16 @@ final class ServeCommand extends LibraryCommand {
         program,
         "serve",
         "Serve the store to other users, with a web UI and an HTTP API.",
-        "Each user has their own permissions and needs no access to the store's files or"
-            + " key. Local users connect with --store unix:PATH; anyone who can access the"
-            + " socket's directory can connect.",
-        "The server runs until it receives Ctrl-C or SIGTERM, and finishes requests in"
-            + " progress before it exits.");
+        "The server enforces each user's permissions, so users need no access to the store's files or key. Local"
+            + " users connect to the --socket path with --store unix:PATH; they need access to the socket's directory.",
+        "The server runs until you press Ctrl-C or send SIGTERM. It finishes the requests in progress before it"
+            + " exits.");
     examples(
         "intarsia serve",
         "intarsia serve --socket /run/intarsia/socket",
         "intarsia --store unix:/run/intarsia/socket list",
         "intarsia serve --schedule 'gc daily 03:00' --schedule 'verify weekly sunday 04:00'",
-        "intarsia serve --listen 0.0.0.0:443 --tls-cert server.pem --tls-key server.key");
+        "intarsia serve --listen 0.0.0.0:8443 --tls-cert server.pem --tls-key server.key");
   }
 
   private static ListenAddress address(String text) {

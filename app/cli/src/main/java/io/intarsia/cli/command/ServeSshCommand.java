@@ -32,8 +32,8 @@ final class ServeSshCommand extends LibraryCommand {
         program,
         "serve-ssh",
         "Serve the store to one ssh:// client.",
-        "Clients start this command through ssh and talk to it over standard input and output."
-            + " Use it as a forced command in authorized_keys to restrict an SSH key to one store.");
+        "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh."
+            + " To restrict an SSH key to one store, make this the key's forced command in authorized_keys.");
     withoutJson();
     examples("intarsia --store /srv/off-site serve-ssh --append-only");
   }
@@ -43,7 +43,7 @@ final class ServeSshCommand extends LibraryCommand {
     program.refuseJson("serve-ssh uses a binary protocol");
     refuseIf(
         program.streams().outIsTerminal(),
-        "serve-ssh is started by a client; use --store ssh://HOST/PATH");
+        "serve-ssh is not meant to be run by hand; on the client, use --store ssh://HOST/PATH");
   }
 
   /** With a forced command, the client's own command is only compared, never used. */

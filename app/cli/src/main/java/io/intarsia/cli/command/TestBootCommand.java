@@ -19,10 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 final class TestBootCommand extends VmCommand {
   private final Argument<Path> output =
-      option(
+      directoryOption(
           "--output",
-          "DIR",
-          Path.class,
           "Where to write console.log and screen.png. Default:"
               + " ~/.local/state/intarsia/test-boot/NAME@V.");
 
@@ -31,9 +29,9 @@ final class TestBootCommand extends VmCommand {
         program,
         "test-boot",
         "Check that a version boots.",
-        "Boots a throw-away clone in QEMU, cut off from the network, and waits for a login prompt,"
-            + " systemd's default target or the guest agent. A VM backup boots with all its disks"
-            + " and its firmware. Needs neither root nor libvirt.",
+        "Boots a temporary clone in QEMU, without network access. The test passes when a login prompt appears,"
+            + " systemd reaches its default target, or the guest agent reports a running system. A VM backup boots"
+            + " with all its disks and its firmware. Neither root nor libvirt is needed.",
         "The exit status is 0 if the guest booted, 1 if the boot failed, and 5 if the result is unknown.");
     examples("intarsia test-boot debian", "intarsia test-boot web@3 --timeout 120 --output logs");
   }

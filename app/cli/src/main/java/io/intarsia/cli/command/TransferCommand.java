@@ -44,23 +44,22 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<List<String>> words =
       furtherParameters(
           "[NAME[@V]] STORE",
-          "The version to copy, then the other store. With --all, give only the store. STORE"
-              + " takes the same forms as --store.");
+          "The version to copy, then the other store. With --all, omit the version. STORE takes the same forms as"
+              + " --store.");
   private final Argument<Boolean> all =
       flag(
           "--all",
-          "Copy all images with their versions, names, default versions, locks, labels,"
-              + " descriptions, owners and permissions. Where the destination already has this metadata,"
-              + " it is overwritten. Images and versions that exist only at the destination are kept.");
+          "Copy all images with their versions, names, default versions, locks, labels, descriptions, owners and"
+              + " permissions. This metadata overwrites the metadata at the destination. Images and versions that"
+              + " exist only at the destination are kept.");
   private final Argument<String> as =
-      option("--as", "NAME", Converters::name, "The name of the image in the destination store.");
-  private final Argument<Path> otherKeyFile =
       option(
+          "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
+  private final Argument<Path> otherKeyFile =
+      fileOption(
           "--from-key-file",
-          "FILE",
-          Path.class,
-          "Read the key of the other store from FILE, if that store is encrypted. Default: run"
-              + " $INTARSIA_FROM_KEY_COMMAND if set; otherwise use this store's key, or prompt.");
+          "Read the key of the other store from FILE, if that store is encrypted. Default: the output of"
+              + " $INTARSIA_FROM_KEY_COMMAND if it is set; otherwise this store's key, or a prompt.");
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -71,8 +70,8 @@ final class TransferCommand extends LibraryCommand {
     super(program, name, description);
     this.isPush = isPush;
     String backupsHelp =
-        "For each VM, copy the backups that are newer than the last one at the destination."
-            + " 'intarsia backups' reports the result. The --keep options then apply at the destination.";
+        "For each VM, copy the backups that are newer than the last one at the destination; give only STORE. The"
+            + " --keep options then remove old backups at the destination. 'intarsia backups' shows the result.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");
@@ -114,7 +113,7 @@ final class TransferCommand extends LibraryCommand {
   protected void check() {
     refuseIf(
         backups.get() ? all.get() || !as.isAbsent() : !retention.get().equals(Retention.NOTHING),
-        "--keep options require --backups; --backups cannot be used with --all or --as");
+        "the --keep options require --backups, and --backups cannot be used with --all or --as");
     refuseIf(
         words.get().size() != (all.get() || backups.get() ? 1 : 2),
         all.get() || backups.get()
@@ -148,11 +147,11 @@ final class TransferCommand extends LibraryCommand {
             Retries.whileBroken(
                 () -> new PushAll(from, to, progress, refused, rate).run(results::add));
         if (isAppendOnly.get()) {
-          program.hint("the SSH key is append-only: copied versions, but no image settings");
+          program.hint("the SSH key is append-only: versions were copied, image settings were not");
         }
         if (!kept.isEmpty()) {
           program.note(
-              "kept the owner, permissions and description set at the destination for: "
+              "the destination keeps its own owner, permissions and description for: "
                   + String.join(", ", kept));
         }
         if (ServerAddress.parse(store) == null && !(library instanceof AccountService.Provider)) {
@@ -188,7 +187,7 @@ final class TransferCommand extends LibraryCommand {
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */
   private void mirrorService(Library from, Library to) throws IOException {
     if (!MirroredAccounts.bring(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
-      program.note("kept the accounts and tokens set at the destination");
+      program.note("the destination keeps its own accounts and tokens");
     }
     MirroredImages.bring(from, to);
   }

@@ -40,7 +40,7 @@ abstract class VmCommand extends LibraryCommand {
           "--firmware",
           "TYPE",
           VmCommand::firmware,
-          "bios or uefi. Default: detected from the disk or the backed-up VM's definition.");
+          "bios or uefi. Default: detected from the disk, or from a backup's VM definition.");
   private final Argument<Boolean> noKvm =
       flag("--no-kvm", "Use emulation even if KVM is available.");
 
@@ -80,7 +80,7 @@ abstract class VmCommand extends LibraryCommand {
   protected final Library open() throws IOException {
     if (program.server() != null) {
       throw new LibraryException(
-          "a version on a server cannot be booted; copy it to a local store with 'intarsia pull'");
+          "cannot boot a version that is on a server; copy it to a local store with 'intarsia pull'");
     }
     Signals.needTime();
     return super.open();

@@ -32,7 +32,8 @@ public final class BoxVersions {
     String label = stated.find() ? of(library, made.image()).get(made.version()) : null;
     return label == null || label.equals(stated.group(1))
         ? made
-        : made.withNote(stated.group() + " was used before, so Vagrant sees this as " + label);
+        : made.withNote(
+            stated.group() + " was used before, so Vagrant lists this version as " + label);
   }
 
   /** Labels by version number. Removed versions count too, so that no label changes or returns. */

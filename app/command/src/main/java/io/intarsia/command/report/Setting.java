@@ -11,17 +11,17 @@ import picocli.CommandLine.TypeConversionException;
 
 public enum Setting {
   COMPRESSION_LEVEL("compression.level", "zstd level, 1 to 19", Unit.NUMBER),
-  FRAME_SIZE("frame.size", "data compressed as one unit, up to 8MiB", Unit.SIZE),
+  FRAME_SIZE("frame.size", "amount of data compressed as one unit, up to 8MiB", Unit.SIZE),
   FRAME_CHECK("frame.check", "verify compressed data before writing it", Unit.ON_OFF),
   PACK_SIZE("pack.size", "size of a pack file, up to 1024MiB", Unit.SIZE),
   HEALING("healing", "add 4% parity to packs so that damage can be repaired", Unit.ON_OFF),
   GC_REWRITE_BELOW(
       "gc.rewrite-below", "gc repacks a pack if less than this share is in use", Unit.PERCENT),
-  GC_SLACK("gc.slack", "unused data that gc may leave, relative to used data", Unit.PERCENT),
-  GC_AUTO("gc.auto", "run gc after a removal once this much data is unused", Unit.PERCENT_OR_OFF),
+  GC_SLACK("gc.slack", "unused data that gc may leave, as a share of the used data", Unit.PERCENT),
+  GC_AUTO("gc.auto", "run gc after a removal if this share is unused", Unit.PERCENT_OR_OFF),
   GC_KEEP_DAYS(
-      "gc.keep-days", "days that a cluster retains deleted files for backups", Unit.NUMBER),
-  UNDELETE_DAYS("undelete.days", "days that gc keeps removed versions", Unit.NUMBER),
+      "gc.keep-days", "days that a cluster keeps deleted files, for database backups", Unit.NUMBER),
+  UNDELETE_DAYS("undelete.days", "days that gc keeps removed versions for 'undelete'", Unit.NUMBER),
   ACCESS_DEFAULT("access.default", "permission that all users get on new images", Unit.ACCESS);
 
   private final String key;

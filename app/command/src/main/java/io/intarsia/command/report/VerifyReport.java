@@ -77,13 +77,12 @@ public final class VerifyReport {
     }
     if (kinds.contains(Kind.HEADER)) {
       advice.add(
-          "if the header is still damaged because 'store.copy' is damaged too, copy it back"
-              + " from a backup of this store");
+          "if the header's spare copy, 'store.copy', is damaged too, restore the header from a backup of this store");
     }
     if (kinds.contains(Kind.RECORD)) {
       advice.add(
-          "if version records are still damaged because they are not in the catalog, copy them"
-              + " back from a backup of this store");
+          "if repair cannot rebuild the damaged version records from the catalog, restore them from a backup of"
+              + " this store");
     }
     return String.join("; then ", advice);
   }

@@ -33,7 +33,7 @@ public final class ContainerSignatures {
   private static final Pattern VMDK_DESCRIPTOR =
       Pattern.compile("(?im)^\\s*(#\\s*disk\\s*descriptor\\s*file|createType\\s*=)");
 
-  /** A descriptor is a text of a few lines; comments may stand in front. */
+  /** A descriptor is a text of a few lines; comments may precede it. */
   private static final int MAX_DESCRIPTOR_HEAD = 1 << 16;
 
   private static final long MAX_DESCRIPTOR_BYTES = 1 << 20;

@@ -2,7 +2,7 @@ package io.intarsia.formats.image;
 
 import java.io.IOException;
 
-/** Takes the parts of a disk that stand in its image's file, each once, in any order. */
+/** Takes the parts of a disk that are stored in its image's file, each once, in any order. */
 public interface FileRuns {
 
   /** The image is a member of an archive, and the places that follow count from this offset. */

@@ -148,7 +148,7 @@ public final class BlockMap {
     }
   }
 
-  /** Takes the pieces of a disk that stand in chunks, in order of the disk. */
+  /** Takes the pieces of a disk that are stored in chunks, in disk order. */
   public interface ChunkVisitor {
     /** A piece of the disk, at offset {@code from} in a chunk. */
     void chunk(long diskOffset, Fingerprint chunk, int from, int length) throws IOException;

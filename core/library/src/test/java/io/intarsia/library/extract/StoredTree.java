@@ -155,7 +155,7 @@ final class StoredTree implements AutoCloseable {
 
   /**
    * Ends writing, and changes a byte where these bytes stand, which do not compress. Frames of a
-   * pack stand in any order.
+   * pack may be in any order.
    */
   void damage(byte[] stored) throws IOException {
     seal();

@@ -36,7 +36,7 @@ public final class JavaArchive {
     "Implementation-Version", "Bundle-Version", "Specification-Version"
   };
 
-  /** In a {@code pom.xml}, whose other names stand in other elements. */
+  /** In a {@code pom.xml}, whose other names are in other elements. */
   private static final Pattern LICENCE =
       Pattern.compile("<license>\\s*(?:<url>[^<]*</url>\\s*)?<name>([^<]*)</name>");
 

@@ -21,7 +21,7 @@ class DirectoryBlobsTest extends BlobStoreContract {
   }
 
   @Test
-  void unfinishedFilesStandInTmp() throws IOException {
+  void unfinishedFilesAreInTmp() throws IOException {
     BlobStore blobs = blobs();
     try (BlobWriter writer = blobs.create("index/one.idx")) {
       writer.write(new byte[3], 0, 3);

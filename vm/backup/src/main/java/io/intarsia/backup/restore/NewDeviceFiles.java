@@ -53,7 +53,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
         && !virsh.run("secret-list").contains(tpm.secret())) {
       findings
           .obstacles()
-          .add("its TPM needs the libvirt secret " + tpm.secret() + " (use 'virsh secret-define')");
+          .add("the TPM needs the libvirt secret " + tpm.secret() + " (use 'virsh secret-define')");
     }
   }
 
@@ -77,11 +77,11 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       try {
         Files.write(undo.createFile(tpm.state()), state, StandardOpenOption.SYNC);
       } catch (AccessDeniedException e) {
-        throw new LibraryException("only root can restore the TPM of a system VM; use sudo", e);
+        throw new LibraryException("only root can restore a TPM in qemu:///system; use sudo", e);
       }
     } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
       warnings.accept(
-          "the VM uses the TPM state that an earlier VM with its UUID left in "
+          "an earlier VM with the same UUID left its TPM state behind, and the restored VM uses that state: "
               + tpm.state()
               + "; to use the state from the backup instead, replace that file with the attachment "
               + tpm.attachment()

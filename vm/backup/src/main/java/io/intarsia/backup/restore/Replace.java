@@ -57,7 +57,7 @@ public record Replace(
     Files.setPosixFilePermissions(work, PosixFilePermissions.fromString("rwx------"));
     try (RandomAccessFile lock = new RandomAccessFile(work.resolve("lock").toFile(), "rw")) {
       if (lock.getChannel().tryLock() == null) {
-        throw new LibraryException("another process is rolling back " + vm.name());
+        throw new LibraryException("another process is already rolling back " + vm.name());
       }
       requireStopped(vm);
       Xml domain = definition(vm);
@@ -68,7 +68,7 @@ public record Replace(
         record.set("autostart", "" + virsh.lists(vm.uuid(), "--autostart"));
       } else if (!wanted.isEmpty() && !Set.copyOf(wanted).equals(Set.copyOf(disks(record)))) {
         throw new LibraryException(
-            "a rollback of other disks is unfinished; omit --disk to complete it");
+            "an earlier 'restore --replace' of other disks is unfinished; omit --disk to complete it");
       } else if (backup.equals(record.get("argument"))
           || (!backup.contains("@") && target.summary().image().equals(record.get("image")))) {
         target = library.show(ImageReference.parse(record.get("version")));
@@ -99,7 +99,7 @@ public record Replace(
       patches.getLast().needsResize(); // fails before anything is changed
       if (!(Files.isRegularFile(path) && DiskFiles.isLocal(path)) && !mayWriteShared.test(path)) {
         throw new LibraryException(
-            "other hosts may use " + path + "; if the VM runs on none of them, use --yes");
+            "other hosts may use " + path + "; if the VM is off on all of them, use --yes");
       }
     }
     define(vm, record.set("disks", String.join(" ", images.keySet())));
@@ -111,7 +111,8 @@ public record Replace(
         if (safetyBackup) {
           undo.add(
               "",
-              () -> progress.note("no disk was written; if one is broken, use --no-safety-backup"));
+              () ->
+                  progress.note("no disk was written; use --no-safety-backup to skip the backup"));
           record.set(
               "safety",
               SafetyBackup.take(library, virsh, vm, record.get("id"), disks(record), progress));

@@ -168,7 +168,7 @@ public record Restore(
 
   private boolean enableAutostart(Identity identity, Findings findings) throws IOException {
     if (identity.besideOriginal()) {
-      findings.changes().add("autostart is off, because the original exists");
+      findings.changes().add("autostart is off, because the original VM still exists");
       return false;
     }
     try {

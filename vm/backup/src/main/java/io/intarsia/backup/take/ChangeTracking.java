@@ -174,7 +174,7 @@ final class ChangeTracking {
     List<VmDisk> affected =
         vm.disks().stream().filter(disk -> plan(disk) instanceof DiskPlan.Checkpoint).toList();
     for (VmDisk disk : affected) {
-      readInFull(disk, "the checkpoint is unusable, as after a crash: " + refusal.getMessage());
+      readInFull(disk, "the VM's checkpoint is unusable: " + refusal.getMessage());
     }
     if (affected.isEmpty() && !inNewCheckpoint.isEmpty()) {
       warnings.accept("cannot create a checkpoint: " + refusal.getMessage());

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /** Reads the state of a VM's TPM and its small CD-ROM images, such as a cloud-init seed. */
 record DeviceFiles(Virsh virsh, Directories directories, Consumer<String> warnings) {
-  private static final String NO_TPM = "the state of its TPM is not backed up";
+  private static final String NO_TPM = "the VM's TPM state is not backed up";
 
   /**
    * @param state the VM's current XML
@@ -31,7 +31,7 @@ record DeviceFiles(Virsh virsh, Directories directories, Consumer<String> warnin
       boolean stored = add(files, tpm.attachment(), tpm.state(), NO_TPM, LinkOption.NOFOLLOW_LINKS);
       if (stored && !tpm.secret().isEmpty()) {
         warnings.accept(
-            "the state of its TPM is encrypted with the libvirt secret "
+            "the VM's TPM state is encrypted with the libvirt secret "
                 + tpm.secret()
                 + ", which is not backed up; keep a copy of the secret");
       }
@@ -53,7 +53,7 @@ record DeviceFiles(Virsh virsh, Directories directories, Consumer<String> warnin
   /** Adds a file, or warns and returns false: its loss must not prevent the backup of the disks. */
   private boolean add(
       List<Attachment> files, String name, Path file, String warning, LinkOption... links) {
-    String problem = "the VM has more than " + StoredMachine.MAX_DEVICE_FILES + " such files";
+    String problem = "the VM has more than " + StoredMachine.MAX_DEVICE_FILES + " device files";
     if (!Files.isRegularFile(file, links)) {
       problem = file + (Files.notExists(file) ? " does not exist" : " cannot be read");
     } else if (files.size() < StoredMachine.MAX_DEVICE_FILES) {

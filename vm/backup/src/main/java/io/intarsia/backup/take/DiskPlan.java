@@ -59,7 +59,7 @@ sealed interface DiskPlan {
       return new Full(reference + " does not contain this disk");
     }
     if (!stored.source().equals(now.source())) {
-      return new Full("its top image was replaced or moved after " + reference);
+      return new Full("its image file was replaced or moved after " + reference);
     }
     if (!now.fingerprint().isEmpty() && now.fingerprint().equals(stored.fingerprint())) {
       return new Unchanged();
@@ -83,7 +83,7 @@ sealed interface DiskPlan {
                   + (now.running() ? "restart or migration" : "shutdown"));
     }
     if (now.running()) {
-      return new Full(reference + " left no dirty bitmap on it");
+      return new Full(reference + " left no dirty bitmap on this disk");
     }
     return new Full(
         now.fingerprint().isEmpty()
@@ -100,6 +100,6 @@ sealed interface DiskPlan {
     }
     return now.bitmaps().contains(name)
         ? new Bitmap(name)
-        : new Full("its bitmap was lost, as after a crash of the VM or the host");
+        : new Full("its dirty bitmap was lost, possibly in a crash of the VM or the host");
   }
 }

@@ -21,7 +21,7 @@ public final class Firmware {
       throws IOException {
     if (definition.all("devices/memory").stream()
         .anyMatch(m -> m.get("model").matches("nvdimm|virtio-pmem"))) {
-      progress.note("its persistent memory is not backed up");
+      progress.note("the VM's persistent memory is not backed up");
     }
     String path = variablesFile(definition, directories);
     // libvirt creates the file when the VM first starts.
@@ -33,7 +33,7 @@ public final class Firmware {
       Files.copy(Path.of(path), out);
     }
     if (bytes.size() > Attachment.MAX_BYTES) {
-      progress.note("its UEFI variables are not backed up: they exceed 1 MiB when compressed");
+      progress.note("the VM's UEFI variables are not backed up: they exceed 1 MiB when compressed");
       return null;
     }
     return bytes.toByteArray();

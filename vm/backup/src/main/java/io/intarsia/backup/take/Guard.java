@@ -88,11 +88,11 @@ final class Guard implements AutoCloseable {
       fullDirectory = reply.substring(FULL.length());
     }
     if (reply == null) {
-      throw new IOException("the backup's guard process has exited");
+      throw new IOException("the backup's cleanup process exited unexpectedly");
     }
     if (!reply.equals("ended")) {
       throw new LibvirtException(
-          "the backup job did not end; the next backup or 'virsh domjobabort' will end it");
+          "libvirt's backup job is still running; the next backup will end it, or run 'virsh domjobabort'");
     }
   }
 

@@ -37,7 +37,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     Xml state = Xml.parse(virsh.run("dumpxml", vm.uuid()));
     if (PendingRollback.of(state) != null
         && !SafetyBackup.image(library, vm).equals(request.image())) {
-      throw new LibraryException("its rollback is unfinished; run 'restore --replace' again");
+      throw new LibraryException("a rollback is unfinished; run 'restore --replace' again");
     }
     List<VmDisk> disks = VmDisk.of(virsh, selectDisks(state));
     if (disks.isEmpty()) {
@@ -54,9 +54,9 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
     String host = shared && last != null ? last.host(library, vm) : "";
     if (!host.isEmpty() && !host.equals(request.host())) {
       progress.note(
-          "skipped: the VM is off here, its disks may be shared, and its last backup came from "
+          "skipped: the VM is off on this host, but may be running from shared disks on "
               + host
-              + ", where it may be running; to take over its backups, back it up once while it runs here");
+              + ", which made its last backup. To take over its backups, back it up once while it runs on this host");
       return null;
     }
     return storeStopped(state, disks, last);
@@ -107,7 +107,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       policy = policy.readOnly();
     }
     if (!policy.mayWrite() && request.tracking() == Tracking.NONE && !policy.existing().isEmpty()) {
-      progress.note("its checkpoint can only be deleted while the VM is running");
+      progress.note("the checkpoint was kept: it can only be deleted while the VM is running");
     }
     List<VmDisk> writable = policy.mayWrite() ? qcow2 : List.of();
     try (LockedVm locked = LockedVm.stopped(virsh, request.vm(), state, disks, writable)) {
@@ -175,7 +175,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
                   + " was modified during the backup; the VM may be running on another host");
         }
         if (vm.wasStarted(logBytes)) {
-          throw discard(stored, "the VM was started during its backup");
+          throw discard(stored, "the VM was started during its backup; run the backup again");
         }
         result = stored;
         tracking.commit();
@@ -226,7 +226,7 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
           failure);
     }
     return vm.hasStopped()
-        ? new LibraryException("the VM stopped during its backup", failure)
+        ? new LibraryException("the VM stopped during its backup; run the backup again", failure)
         : failure;
   }
 

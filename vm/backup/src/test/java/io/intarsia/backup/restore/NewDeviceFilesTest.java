@@ -60,7 +60,7 @@ class NewDeviceFilesTest {
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
     assertThat(home.resolve("web-sda-2.iso")).hasContent("second");
-    assertThat(warnings).singleElement().asString().contains("an earlier VM with its UUID");
+    assertThat(warnings).singleElement().asString().contains("an earlier VM with the same UUID");
   }
 
   @Test

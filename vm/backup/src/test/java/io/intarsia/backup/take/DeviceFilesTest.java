@@ -54,7 +54,7 @@ class DeviceFilesTest {
     Files.createSymbolicLink(state("tpm2", "tpm2-00.permall"), other);
     assertThat(stored(TPM)).isEmpty();
     assertThat(stored("<tpm><backend type='passthrough'/></tpm>")).isEmpty();
-    assertThat(warnings).hasSize(3).allMatch(each -> each.contains("TPM is not backed up"));
+    assertThat(warnings).hasSize(3).allMatch(each -> each.contains("TPM state is not backed up"));
   }
 
   @Test

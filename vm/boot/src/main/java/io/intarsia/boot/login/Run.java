@@ -68,7 +68,7 @@ public final class Run {
             "booting "
                 + launch.machine().image()
                 + (launch.options().usesKvm() ? "" : " with emulation, which is slower than KVM")
-                + (launch.outbound() ? "" : ", cut off from the network"));
+                + (launch.outbound() ? "" : ", without network access"));
         return enter(qemu, scratch, clones);
       } finally {
         String problem = clones.problem();
@@ -104,7 +104,7 @@ public final class Run {
     }
     int status = ssh == null ? useConsole(qemu, obstacle) : useSsh(ssh);
     if (request.keep()) {
-      hints.accept("shutting down; Ctrl-C cuts the power");
+      hints.accept("shutting down; press Ctrl-C to force the VM off");
       if (!session.shutDown(ssh, request.timeout())) {
         throw new LibraryException(
             "the guest did not shut down cleanly within %d s (see --timeout); the clone may have lost data"

@@ -50,7 +50,7 @@ record Session(Qemu qemu) {
     }
     return qemu.console().log().success() == null
         ? "it did not come up within " + timeout.toSeconds() + " s (see --timeout)"
-        : "it is up, but its SSH server does not answer; it may be disabled, or not use DHCP";
+        : "it is up, but its SSH server does not answer; the server may be disabled, or the guest may not use DHCP";
   }
 
   /** Returns whether the guest has powered off in time. Without ssh, presses the power button. */

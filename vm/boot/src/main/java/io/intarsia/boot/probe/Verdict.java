@@ -37,7 +37,7 @@ record Verdict(Outcome outcome, String reason) {
     String what =
         agent == State.SILENT
             ? "no signal from the guest agent or the serial console"
-            : "the guest agent answers, but the boot was not seen to finish";
+            : "the guest agent answers, but there was no sign that the boot finished";
     return new Verdict(Outcome.UNKNOWN, what + " within " + timeout.toSeconds() + " s");
   }
 

@@ -83,7 +83,7 @@ public final class EditImage {
     DiskDetails disk = library.show(image).disks().getFirst();
     DiskGrowth growth = new DiskGrowth(disk, size.of(disk.virtualBytes()));
     if (growth.isDone()) {
-      notes.accept("the disk of " + image + " already has that size");
+      notes.accept("the disk of " + image + " already has the size given with --grow");
       return null;
     }
     return growth;

@@ -40,7 +40,8 @@ public record PutFile(Library library, LiveImages images) {
               + sha256
               + (isComplete
                   ? ""
-                  : ", but some large files were not compared; run 'intarsia search --sha256' with --size first"));
+                  : ", but some large files have not been hashed yet; to hash them, run 'intarsia search --sha256' with"
+                      + " --size, then try again"));
     }
     PathReference source =
         new PathReference(

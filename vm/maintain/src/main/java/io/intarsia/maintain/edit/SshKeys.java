@@ -84,7 +84,7 @@ public record SshKeys(String user, List<String> lines) implements Login {
       all.removeIf(differs.and(old -> KEY.matcher(old.strip()).lookingAt())); // has no options
       if (all.stream().anyMatch(differs)) {
         warnings.accept(
-            "kept the existing line for a key of '%s', including options such as from= or command=; to replace the line, delete it with a command in the same edit"
+            "a key of '%s' is already in authorized_keys, so its line was kept, including options such as from= or command=; to replace the line, delete it with a command in the same edit"
                 .formatted(user));
       } else if (!all.contains(line)) {
         all.add(line);

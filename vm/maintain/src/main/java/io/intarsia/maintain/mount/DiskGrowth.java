@@ -60,7 +60,7 @@ public final class DiskGrowth {
     this.tool = tool(last);
     tool.require();
     if (needsMount() && !HostUser.isRoot()) {
-      throw new LibraryException("growing XFS or Btrfs requires root, to mount the file system");
+      throw new LibraryException("only root can grow XFS or Btrfs, which must be mounted");
     }
   }
 

@@ -101,7 +101,7 @@ public final class MountedImage implements AutoCloseable {
     LiveRecord.Base base = library.liveRecords().find(live).base();
     if (base == null) {
       throw new LibraryException(
-          "'" + live + "' began as an empty disk and has no version yet; commit it, then mount it");
+          "'" + live + "' was created empty and has no version yet; commit it, then mount it");
     }
     ImageReference version = new ImageReference(base.image(), Math.toIntExact(base.version()));
     VersionDetails details = library.show(version);
@@ -176,7 +176,7 @@ public final class MountedImage implements AutoCloseable {
   private int runInside(List<String> command, @Nullable Path packages, Start start)
       throws IOException {
     if (!HostUser.isRoot()) {
-      throw new LibraryException("only root can run a command inside an image");
+      throw new LibraryException("only root can run a command inside an image; use sudo");
     }
     if (temporary.isEmpty()) {
       boolean wasChanged = isChanged();

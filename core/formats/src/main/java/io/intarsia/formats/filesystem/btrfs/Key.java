@@ -21,7 +21,7 @@ record Key(long objectId, int type, long offset) implements Comparable<Key> {
     return order != 0 ? order : Long.compareUnsigned(offset, other.offset);
   }
 
-  /** Compares the key that stands in {@code b} with this one. */
+  /** Compares the key stored in {@code b} with this one. */
   int compareFrom(byte[] b, int at) {
     int order = Long.compareUnsigned(LittleEndian.i64(b, at), objectId);
     if (order == 0) {

@@ -6,7 +6,7 @@
  * {@code include/uapi/linux/btrfs_tree.h} of Linux.
  *
  * <p>What is seen is what a mount of the top level ({@code subvolid=5}) shows: subvolumes and
- * snapshots are directories below it. A snapshot keeps the entries of subvolumes that stand in its
+ * snapshots are directories below it. A snapshot keeps the entries of subvolumes that exist in its
  * original only; they are seen as empty directories, as in Linux.
  *
  * <table>

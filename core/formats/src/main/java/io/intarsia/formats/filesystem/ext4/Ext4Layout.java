@@ -164,7 +164,7 @@ final class Ext4Layout {
   static final int DIRECTORY_TAIL_MARK = 0xDE000000 | DIRECTORY_TAIL_SIZE;
 
   /**
-   * Index of a hashed directory: where limit and count of its entries stand in its first block
+   * Index of a hashed directory: the offsets of the entry limit and count in its first block
    * (struct dx_root) and in others (struct dx_node); the checksum (struct dx_tail) follows as many
    * entries as the limit says.
    */

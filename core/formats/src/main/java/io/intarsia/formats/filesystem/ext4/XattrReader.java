@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The extended attributes of an inode: those after its fields, then those in the block that
- * i_file_acl names. Values may stand in inodes of their own (ea_inode).
+ * i_file_acl names. Values may be stored in inodes of their own (ea_inode).
  */
 final class XattrReader {
   private static final int SYSTEM_INDEX = 7;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Entries of one size in metadata blocks, whose positions stand in a list.
+ * Entries of one size in metadata blocks, whose positions are stored in a list.
  *
  * <p>The block list starts at {@code positions}; {@code entryBytes} must be a power of two.
  */

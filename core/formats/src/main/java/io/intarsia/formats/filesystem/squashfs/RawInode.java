@@ -8,8 +8,8 @@ import io.intarsia.formats.filesystem.Inode;
 import java.io.IOException;
 
 /**
- * An inode as it stands in the inode table, basic and extended forms alike. What a type does not
- * have is 0, or says that there is none.
+ * An inode as stored in the inode table, basic and extended forms alike. What a type does not have
+ * is 0, or says that there is none.
  *
  * @param reference its place, by which directories name it
  * @param size of a file, a link's target or a directory's listing

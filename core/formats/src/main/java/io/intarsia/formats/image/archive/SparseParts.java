@@ -8,8 +8,8 @@ import io.intarsia.formats.image.mapped.Mapping;
 import java.util.Arrays;
 
 /**
- * Where the bytes of a sparse tar member are: its parts stand in the archive one after the other,
- * and all between them is zero.
+ * Where the bytes of a sparse tar member are: its parts are stored in the archive one after the
+ * other, and all between them is zero.
  */
 record SparseParts(ByteSource stored, long[] starts, long[] places) implements DiskMap {
   /** 16 MiB of numbers. */

@@ -8,7 +8,7 @@
  * the image is opened, which reads all of it; files that were taken out since are noted. A
  * descriptor on its own names its disks as other images name their extents: they are opened only
  * when the caller allowed it. Not kept: other members, which are reported. Files may be compressed,
- * and stand in pieces in the archive. Names are taken as written, else decoded as URI references.
+ * and split into pieces in the archive. Names are taken as written, else decoded as URI references.
  * Refused by name: disks with a parent, capacities that are variables.
  *
  * <p>At most 256 disks; a descriptor of at most 1 MiB, read without document types and external

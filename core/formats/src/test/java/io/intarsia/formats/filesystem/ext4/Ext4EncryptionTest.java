@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encrypted inodes. debugfs marks them; what stands in for ciphertext is plain. */
+/** Encrypted inodes. debugfs marks them; the mock ciphertext is plain text. */
 class Ext4EncryptionTest {
   private static final String LONG = "x".repeat(250);
 

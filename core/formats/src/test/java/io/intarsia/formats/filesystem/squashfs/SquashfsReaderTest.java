@@ -157,7 +157,7 @@ class SquashfsReaderTest {
   }
 
   @Test
-  void attributesStandInOrderWhereverTheirValuesAre() throws IOException {
+  void attributesAreInOrderWhereverTheirValuesAre() throws IOException {
     Path attributed = Files.createDirectories(directory.resolve("attributed"));
     String value = "long enough to be stored once for both of them, ".repeat(20);
     for (String name : List.of("one", "two")) {

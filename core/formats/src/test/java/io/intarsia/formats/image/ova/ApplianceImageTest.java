@@ -212,7 +212,7 @@ class ApplianceImageTest {
   }
 
   @Test
-  void aFileMayStandInPieces() throws IOException {
+  void aFileMayBeSplitIntoPieces() throws IOException {
     byte[] archive =
         new TestAppliance()
             .add(

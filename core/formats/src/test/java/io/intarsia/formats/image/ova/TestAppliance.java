@@ -20,7 +20,7 @@ final class TestAppliance {
                 .formatted(i));
         continue;
       }
-      // References stand in the opposite order: what counts is that of the disks.
+      // The references are in reverse order: only the order of the disks counts.
       references.insert(0, "<File ovf:id='f%d' ovf:href='%s'/>".formatted(i, files[i]));
       disks.append("<Disk ovf:diskId='d%d' ovf:fileRef='f%d' ovf:capacity='9'/>".formatted(i, i));
     }

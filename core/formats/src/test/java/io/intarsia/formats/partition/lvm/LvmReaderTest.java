@@ -87,7 +87,7 @@ class LvmReaderTest {
     return LvmReader.read(List.of(volumes));
   }
 
-  /** A snapshot stands in the text as its own volume and as one of both together. */
+  /** The metadata lists a snapshot twice: as its own volume, and combined with its origin. */
   @Test
   void snapshotsHaveTheNamesThatLvsShows() throws IOException {
     String stored = "type = \"striped\" stripe_count = 1 stripes = [ \"pv0\", ";

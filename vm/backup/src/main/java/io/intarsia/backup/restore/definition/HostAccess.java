@@ -67,7 +67,7 @@ final class HostAccess {
     if (trusted) {
       grant(what);
     } else {
-      note("left out without --trust: " + what);
+      note("left out, not allowed without --trust: " + what);
     }
     return trusted;
   }

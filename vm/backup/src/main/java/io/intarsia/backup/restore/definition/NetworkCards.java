@@ -42,7 +42,7 @@ final class NetworkCards {
                 + old
                 + " has the new MAC address "
                 + mac
-                + (access.isBesideOriginal() ? "" : ": another VM has the old one"));
+                + (access.isBesideOriginal() ? "" : ", because another VM has the old address"));
         // The guest keeps its static IP addresses.
         if (!card.get("link", "state").equals("down")) {
           card.all("link").forEach(Xml::remove);

@@ -37,7 +37,7 @@ public record Platform(Virsh virsh, Xml capabilities, Findings findings) {
       supported = domainCapabilities(domain, "qemu", arch);
       if (supported != null) {
         domain.set("type", "qemu");
-        findings.changes().add("KVM is not available here: the VM uses much slower emulation");
+        findings.changes().add("KVM is not available here, so the VM uses slow emulation");
       }
     }
     if (supported == null) {

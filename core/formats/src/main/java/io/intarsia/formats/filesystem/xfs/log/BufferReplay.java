@@ -112,7 +112,7 @@ final class BufferReplay {
     while (bit < bits) {
       check(region < item.regions(), "number of regions of a buffer");
       byte[] bytes = item.region(region++);
-      // Changes that adjoin may stand in several regions.
+      // Adjacent changes may span several regions.
       int count = Math.min(next(format, bit, bits, words, false) - bit, bytes.length / BLF_CHUNK);
       check(count > 0, "region of a buffer");
       overlay.write(start + (long) bit * BLF_CHUNK, bytes, 0, count * BLF_CHUNK);
