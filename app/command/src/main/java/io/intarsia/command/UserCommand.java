@@ -184,7 +184,10 @@ final class UserCommand extends LibraryCommand {
     }
     Account other = find(accounts, sameAs.get());
     if (other.subject() == null || other.name().equals(account.name())) {
-      throw new LibraryException("'" + other.name() + "' is not a separate OpenID Connect account");
+      throw new LibraryException(
+          "'"
+              + other.name()
+              + "' cannot be merged: --same-as needs a second account that logs in through OpenID Connect");
     }
     return account.withSubject(other.subject());
   }

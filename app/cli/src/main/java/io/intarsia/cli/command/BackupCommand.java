@@ -147,7 +147,10 @@ final class BackupCommand extends LibraryCommand {
     for (String word : set.get()) {
       boolean valid = VmSettings.isValid(word);
       if (!valid || known.stream().noneMatch(each -> each.is(vmOf(word)))) {
-        String why = valid ? " does not match any VM" : " has an invalid key or value";
+        String why =
+            valid
+                ? " does not match any VM"
+                : " has an invalid key or value (see 'intarsia help backup')";
         unmatched.add("--set " + word + why + "; no old backups are removed until you correct it");
         program.note(unmatched.getLast());
         misconfigured = true;

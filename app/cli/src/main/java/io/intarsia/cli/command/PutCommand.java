@@ -37,7 +37,9 @@ final class PutCommand extends LibraryCommand {
 
   @Override
   protected void check() {
-    refuseIf(target.get().image().hasVersion(), "versions are read-only; specify a live image");
+    refuseIf(
+        target.get().image().hasVersion(),
+        "versions are read-only; specify a live image, as created by 'intarsia clone'");
   }
 
   /** This process will serve a disk that the kernel mounts. */

@@ -30,7 +30,8 @@ record ImagePatch(HostImage image, long sizeBytes, Progress progress) {
     long size = Long.parseLong(image.info().text("virtual-size"));
     boolean isFixed = !Files.isRegularFile(image.path()) && image.format().equals("raw");
     if (isFixed && size < sizeBytes) {
-      throw new LibraryException(image.path() + " must be extended to " + sizeBytes + " bytes");
+      throw new LibraryException(
+          image.path() + " is too small for the backup; extend it to " + sizeBytes + " bytes");
     }
     return !isFixed && size != sizeBytes;
   }

@@ -212,7 +212,8 @@ public record VmBackup(Library library, Virsh virsh, BackupRequest request, Prog
       library.remove(torn, false);
       return new LibraryException(problem);
     } catch (IOException e) {
-      return new LibraryException(problem + "; do not restore " + torn, e);
+      return new LibraryException(
+          problem + "; the inconsistent backup could not be removed, so do not restore " + torn, e);
     }
   }
 

@@ -163,7 +163,7 @@ public record Rebase(Library library, LiveImages images) {
                 + base.name()
                 + " that "
                 + image
-                + " is derived from has been removed"
+                + " is derived from has been removed; try 'intarsia undelete'"
             : image
                 + " is not derived from a version of "
                 + base.name()
