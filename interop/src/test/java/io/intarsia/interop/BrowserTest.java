@@ -119,7 +119,6 @@ class BrowserTest {
     browser.follow("Manual", "Everyday use");
     browser.follow("Everyday use", "Choosing a store");
     assertThat(browser.path()).isEqualTo("/manual/docs/guides/usage.md");
-    assertThat(browser.answer("/manual/pom.xml")).startsWith("404 ");
   }
 
   @Test

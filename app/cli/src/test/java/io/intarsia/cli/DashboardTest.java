@@ -102,6 +102,25 @@ class DashboardTest {
   }
 
   @Test
+  void theManualOffersOnlyItsOwnMarkdownFiles() throws Exception {
+    Path docs = Files.createDirectories(home.resolve("share/doc/intarsia/docs"));
+    Files.writeString(docs.resolve("README.md"), "## The `gc` command\n<script>");
+    Files.writeString(docs.resolve("notes.txt"), "text");
+    Files.writeString(home.resolve("share/doc/other.md"), "text");
+    System.setProperty("intarsia.launcher", home.resolve("bin/intarsia").toString());
+    try (PageVisitor anna = new PageVisitor(library, ANNA)) {
+      assertThat(anna.page("/manual/docs/README.md"))
+          .contains("id=\"the-gc-command\"", "&lt;script");
+      for (String path :
+          List.of("docs/notes.txt", "docs/none.md", "..%2Fother.md", "%2E%2E/other.md")) {
+        assertThat(anna.get("/manual/" + path).statusCode()).as(path).isIn(400, 404);
+      }
+    } finally {
+      System.clearProperty("intarsia.launcher");
+    }
+  }
+
+  @Test
   void theStorePageAccountsForEveryImage() throws Exception {
     for (int i = 0; i < 14; i++) {
       checkIn(ANNA, "image" + i);

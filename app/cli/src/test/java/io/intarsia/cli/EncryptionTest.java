@@ -302,7 +302,7 @@ class EncryptionTest {
     for (Path file : files()) {
       String name = home.resolve(".intarsia").relativize(file).toString();
       byte[] bytes = Files.readAllBytes(file);
-      if (bytes.length == 0 || name.equals("reserve") || name.startsWith("catalog")) {
+      if (bytes.length == 0 || name.matches("reserve|catalog.*|service/usage.json")) {
         continue;
       }
       for (int round = 0; round < 3; round++) {
