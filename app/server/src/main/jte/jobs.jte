@@ -12,14 +12,17 @@
 @template.layout(frame = frame, content = @`
 @if(!schedules.isEmpty())
 <h2>Schedules</h2>
-<dl class="facts">
+<table class="cards">
+<thead><tr><th>Schedule</th><th>Next run</th></tr></thead>
+<tbody>
 @for(var each : schedules)
-<dt>${each.getKey().text()}</dt><dd>next run ${Shown.time(each.getValue().toString())}</dd>
+<tr><td>${each.getKey().text()}</td><td data-label="Next run">${Shown.time(each.getValue().toString())}</td></tr>
 @endfor
-</dl>
+</tbody>
+</table>
 <h2>Recent jobs</h2>
 @elseif(frame.user().administrator())
-<p class="muted">Nothing is scheduled. To check the store every week, start the server with <code>--schedule 'verify weekly sunday 04:00'</code>.</p>
+<p class="muted">Nothing is scheduled. To check the store every week, start the server with <code><span class="nowrap">--schedule</span> 'verify weekly sunday 04:00'</code>.</p>
 @endif
 @if(jobs.items().isEmpty())
 <p>There are no running or recent jobs. Check-ins from the browser and store maintenance run as jobs.</p>
