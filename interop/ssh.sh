@@ -65,9 +65,9 @@ vault=$host$work/vault
 "$program" -q --store vault --key-file store.key init --encrypt
 "$program" -q describe small "a setting that is not copied"
 "$program" push --all "$vault"
-refused "does not allow" --store "$vault" remove small@1
-refused "does not allow" --store "$vault" gc
-refused "does not allow" --store "$vault" rename small other
+refused "does not permit" --store "$vault" remove small@1
+refused "does not permit" --store "$vault" gc
+refused "does not permit" --store "$vault" rename small other
 refused "restricted to the store" --store "$host$far" list
 
 echo "A push that is cut"

@@ -109,7 +109,7 @@ final class SoakKeys {
   private boolean opens(Path key) {
     Cli.Outcome outcome = cli.run(with(key, "list"));
     if (outcome.status() != 0) {
-      assertThat(outcome.err()).contains("the key is wrong");
+      assertThat(outcome.err()).contains("wrong passphrase or key");
     }
     return outcome.status() == 0;
   }

@@ -148,7 +148,7 @@ class EditTest {
         .doesNotContain("starting from");
     assertThat(cli.run("edit", "pinned", "--", "touch", "etc/b").err())
         .contains(
-            "starting from pinned@1, the default version, instead of the newest version, pinned@2",
+            "starting from pinned@1 (the default version) instead of the newest version, pinned@2",
             "'pinned' still refers to pinned@1, not to pinned@3");
   }
 

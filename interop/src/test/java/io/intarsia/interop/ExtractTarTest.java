@@ -77,7 +77,7 @@ class ExtractTarTest {
         cmp tree/etc/os-release out/os-release; cmp 'tree/etc/[x]' 'out/[x]'
         test "$(tar -tf tar | wc -l)" = 11
         """);
-    cli.refused("nothing matches '/etc/*.conf'", "extract", "image:/etc/*.conf", directory);
+    cli.refused("no file matches '/etc/*.conf'", "extract", "image:/etc/*.conf", directory);
     cli.misused("must be the destination directory", "extract", "image:/etc", "image:/usr");
   }
 }

@@ -87,7 +87,7 @@ class ImageFormatsTest {
     if (words.size() == 3) {
       return Stored.checkIn(store, image, "image").newBytes();
     }
-    Cli.at(store).refused("was not allowed", "checkin", image, "image");
+    Cli.at(store).refused("to allow reading that file", "checkin", image, "image");
     return Cli.at(store).json(words.toArray()).get("newBytes").longValue();
   }
 
@@ -196,7 +196,7 @@ class ImageFormatsTest {
     assertThat(result.get("newBytes").longValue()).isLessThan(64 << 10);
     Cli.at(store).refused("manifest", "checkin", made.resolve("bad.ova"), "bad");
     Stored.assertIs(store, "box", raw);
-    Cli.at(store).refused("not allowed", "checkin", made.resolve("box.ovf"), "ovf");
+    Cli.at(store).refused("add --allow-backing", "checkin", made.resolve("box.ovf"), "ovf");
     Cli.at(store)
         .good(
             "checkin",

@@ -100,7 +100,7 @@ class LayersTest {
   void aFileWithSomethingElseStays() throws IOException {
     Path file = Files.createDirectories(chain).resolve("base@1.qcow2");
     Files.writeString(file, "mine");
-    cli.refused("is not recognized as base@1", "checkout", "web", chain, "--layers");
+    cli.refused("is not recognized as the layer for base@1", "checkout", "web", chain, "--layers");
     assertThat(file).hasContent("mine");
     cli.misused("--layers writes qcow2", "checkout", "web", chain, "--layers", "--disk", "0");
   }
@@ -112,9 +112,9 @@ class LayersTest {
     Path upper = chain.resolve("upper.qcow2");
     overlay(lower, "../base.raw", "raw");
     overlay(upper, "lower.qcow2", "qcow2");
-    refused("pass --allow-backing " + chain.resolve("../base.raw"), upper);
+    refused("add --allow-backing " + chain.resolve("../base.raw"), upper);
     overlay(lower, "gone.raw", "raw");
-    refused("Not found: gone.raw", upper);
+    refused("were not found: gone.raw", upper);
     overlay(lower, "upper.qcow2", "qcow2");
     refused("has a loop", upper);
     assertThat(cli.json("list").size()).isEqualTo(3);

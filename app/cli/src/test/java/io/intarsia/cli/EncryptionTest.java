@@ -127,7 +127,7 @@ class EncryptionTest {
       assertThat(none.err()).contains("--key-file", "INTARSIA_KEY_COMMAND").containsOnlyOnce("\n");
       Run other = with(wrong, words);
       assertThat(other.status()).as(words[0]).isEqualTo(1);
-      assertThat(other.err()).contains("the key is wrong").containsOnlyOnce("\n");
+      assertThat(other.err()).contains("wrong passphrase or key").containsOnlyOnce("\n");
     }
   }
 
@@ -157,7 +157,7 @@ class EncryptionTest {
     assertThat(with(written, "list").text()).contains("disk");
     assertThat(good("key", "list").text().lines()).hasSize(3);
     assertThat(with(written, "key", "remove", "1").status()).isZero();
-    assertThat(with(key, "list").err()).contains("the key is wrong");
+    assertThat(with(key, "list").err()).contains("wrong passphrase or key");
     assertThat(with(written, "key", "remove", "3").status()).isZero();
     Run last = with(written, "key", "remove", "2");
     assertThat(last.status()).isEqualTo(1);

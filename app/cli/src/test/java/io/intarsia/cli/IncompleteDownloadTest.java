@@ -73,7 +73,7 @@ class IncompleteDownloadTest {
     for (int time = 0; time < 2; time++) { // the second check-in finds the same bytes stored
       JsonNode result = Run.json(home, "checkin", disk.toString(), "cut");
       assertThat(result.at("/warnings/0").asString())
-          .contains(table.equals("none") ? "before its file system" : "6.0 MiB of 10 MiB");
+          .contains(table.equals("none") ? "smaller than the file system" : "6.0 MiB of 10 MiB");
       assertThat(result.at("/understood/0/problem").asString()).startsWith("truncated");
     }
     assertThat(Run.good(home, "checkout", "cut", "-").out()).isEqualTo(Files.readAllBytes(disk));

@@ -252,7 +252,7 @@ class PublishTest {
     assertThat(run("publish").text()).containsPattern("web +public +never +yes +5");
     run("unpublish web");
     assertThat(readable("web")).isEmpty();
-    assertThat(failure("unpublish web")).contains("no such publication");
+    assertThat(failure("unpublish web")).contains("no matching publication");
   }
 
   @Test
@@ -341,7 +341,7 @@ class PublishTest {
     var progress = (Progress) Proxy.newProxyInstance(getClass().getClassLoader(), type, rename);
     var request = new PublishService.Request(new ImageReference("web", null), false, 0, false);
     assertThatThrownBy(() -> PublishService.of(library).publish(request, progress))
-        .hasMessageContaining("just renamed");
+        .hasMessageContaining("the image was renamed");
     assertThat(Run.json(home, "publish")).isEmpty();
   }
 

@@ -200,7 +200,7 @@ class SearchPageTest {
   @ParameterizedTest
   @CsvSource({
     "openssl<, invalid package condition",
-    "lib[ssl, The [ has no closing ]",
+    "lib[ssl, The [ in the pattern has no closing ]",
     "sha256:edeaaff3, has 64 hexadecimal digits",
     "nowhere, 'No image with that name, no package, no file and no file containing these words'"
   })

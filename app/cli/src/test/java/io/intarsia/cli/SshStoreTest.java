@@ -66,7 +66,7 @@ class SshStoreTest {
     Run push = client("push", "--all", url);
     assertThat(push.status()).as(push.err()).isZero();
     assertThat(push.err()).contains("append-only");
-    assertThat(client("--store", url, "remove", "vm@1").err()).contains("does not allow");
+    assertThat(client("--store", url, "remove", "vm@1").err()).contains("does not permit");
     assertThat(client("--store", url + "2", "list").err()).contains("restricted to the store");
 
     assertThat(client("--store", url, "checkout", "vm", home + "/back").status()).isZero();

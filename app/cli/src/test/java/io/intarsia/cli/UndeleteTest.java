@@ -91,7 +91,7 @@ class UndeleteTest {
     good("remove", "web@1");
     good("rename", "web", "old");
     good("checkin", home.resolve("disk.raw").toString(), "web");
-    assertRefused("web@1", "current names");
+    assertRefused("web@1", "current name");
     good("undelete", "old@1");
     assertIntact("old", 1);
   }

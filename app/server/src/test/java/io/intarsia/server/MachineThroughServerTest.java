@@ -210,7 +210,7 @@ class MachineThroughServerTest {
             new WholeMessagesProxy(server.port(), head -> head.replace("-machine", "-later"));
         Library remote = at("http://127.0.0.1:" + proxy.port())) {
       assertThatThrownBy(() -> remote.checkIn(machine, REQUEST, Progress.none()))
-          .hasMessageContainingAll("does not support this call", "upgrade the server");
+          .hasMessageContainingAll("does not support this operation", "upgrade the server");
     }
   }
 

@@ -41,7 +41,7 @@ public final class DiskUse {
 
   private static @Nullable String ofDevice(Path device) throws IOException {
     if (DeviceUse.isClaimed(device)) {
-      return "mounted, or held by the kernel";
+      return "mounted, or in use by the kernel";
     }
     List<Path> overlapping = new ArrayList<>(DeviceUse.overlapping(device));
     overlapping.addFirst(device);

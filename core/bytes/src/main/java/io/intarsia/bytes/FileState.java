@@ -33,7 +33,7 @@ public record FileState(long size, long mtimeNanos, long ctimeNanos, long inode,
 
   void requireSameFile(FileState expected, Path path) throws IOException {
     if (!sameFile(expected)) {
-      throw new IOException(path + " was replaced by another file while it was read");
+      throw new IOException(path + " was replaced by another file while it was being read");
     }
   }
 

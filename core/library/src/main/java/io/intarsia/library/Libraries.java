@@ -224,7 +224,7 @@ public final class Libraries {
       return new LibraryException(
           "cannot read the store "
               + store
-              + ": only its owner has permission; specify another store with --store");
+              + ": permission denied; run as the store's owner, or specify another with --store");
     }
     if (hasEntries(store.resolve("packs")) || hasEntries(store.resolve("records"))) {
       return new LibraryException(

@@ -21,23 +21,23 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int 
   public GcPolicy {
     if (rewriteBelow < 0 || rewriteBelow > 100) {
       throw new IllegalArgumentException(
-          "the repack threshold must be 0 to 100 % live data, not " + rewriteBelow);
+          "gc.rewrite-below must be between 0 and 100 percent, not " + rewriteBelow);
     }
     if (slack < 0 || slack > 1000) {
       throw new IllegalArgumentException(
-          "the unused data that gc may leave must be 0 to 1000 %, not " + slack);
+          "gc.slack must be between 0 and 1000 percent, not " + slack);
     }
     if (auto < 0 || auto > 100) {
       throw new IllegalArgumentException(
-          "the threshold for automatic gc must be 1 to 100 % unused data, not " + auto);
+          "gc.auto must be off or between 1 and 100 percent, not " + auto);
     }
     if (keepDays < 0 || keepDays > MAX_KEEP_DAYS) {
       throw new IllegalArgumentException(
-          "deleted files can be kept for 0 to " + MAX_KEEP_DAYS + " days, not " + keepDays);
+          "gc.keep-days must be between 0 and " + MAX_KEEP_DAYS + ", not " + keepDays);
     }
     if (undeleteDays < 0 || undeleteDays > MAX_KEEP_DAYS) {
       throw new IllegalArgumentException(
-          "removed versions can be kept for 0 to " + MAX_KEEP_DAYS + " days, not " + undeleteDays);
+          "undelete.days must be between 0 and " + MAX_KEEP_DAYS + ", not " + undeleteDays);
     }
   }
 

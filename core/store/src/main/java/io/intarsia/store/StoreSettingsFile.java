@@ -105,6 +105,6 @@ final class StoreSettingsFile {
 
   private static DamagedException damaged(String what) {
     return new DamagedException(
-        KEY, what + "; delete the file to return to the settings that the store was created with");
+        KEY, what + "; delete the file to restore the store's initial settings");
   }
 }

@@ -79,7 +79,7 @@ public final class PictureReader {
     int height = reader.getHeight(0);
     if (!Header.fits(width, height)) {
       throw new PictureException(
-          "the picture has " + width + "x" + height + " pixels; the limit is 33 million");
+          "the picture has " + width + "x" + height + " pixels; the limit is 33 megapixels");
     }
     reader.addIIOReadWarningListener((_, warning) -> cutShort |= warning.contains("premature end"));
     BufferedImage image = reader.read(0);

@@ -92,13 +92,13 @@ public final class DirectoryFile {
     } catch (BackingNotAllowedException e) {
       throw new LibraryException(
           path
-              + " needs the file '"
+              + " stores part of its disk in the file '"
               + e.name()
-              + "', which contains part of its disk: run 'intarsia checkin "
+              + "': run 'intarsia checkin "
               + path
               + " "
               + request.name()
-              + "' to see how to allow it",
+              + "', which shows the --allow-backing option that is needed",
           e);
     }
   }

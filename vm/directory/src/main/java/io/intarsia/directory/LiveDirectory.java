@@ -70,7 +70,7 @@ public final class LiveDirectory implements Closeable {
           "another 'intarsia mount --live' is already running for this store"
               + (holder == null
                   ? ""
-                  : "; it is unmounted here, but "
+                  : "; the directory is no longer mounted here, but "
                       + holder
                       + " is still using it: stop that process"),
           e);

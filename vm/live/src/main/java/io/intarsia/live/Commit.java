@@ -60,9 +60,9 @@ final class Commit {
         : result.withNote(
             "another host took over '"
                 + name
-                + "': the data written here is now the live image '"
+                + "', so the data written on this host was kept as the live image '"
                 + live.name()
-                + "', and this version was committed from it");
+                + "'; this version was committed from that live image");
   }
 
   /** The backing version by name, since other versions may share its disk; null if removed. */
@@ -85,7 +85,7 @@ final class Commit {
     }
     if (base == null) {
       throw new LibraryException(
-          "'" + live.name() + "' is not a clone of an image; specify the image to commit it to");
+          "'" + live.name() + "' was not cloned from an image; specify the image to commit it to");
     }
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(

@@ -97,11 +97,11 @@ public final class LiveImages implements LiveService {
       long before = LayeredDisk.size(directory.layers(now), now.firstLayer());
       if (size <= before) {
         throw new LibraryException(
-            "'" + name + "' is already " + before + " bytes; live images can only grow");
+            "'" + name + "' is already " + before + " bytes; live images cannot shrink");
       }
       if (!LayeredDisk.extend(directory.layers(now), now.firstLayer(), size, key)) {
         throw new LibraryException(
-            "a commit of '" + name + "' was interrupted: commit it again, then resize it");
+            "a commit of '" + name + "' was interrupted: repeat the commit before resizing");
       }
     }
   }

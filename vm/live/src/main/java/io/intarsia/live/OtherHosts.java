@@ -31,7 +31,7 @@ final class OtherHosts {
     return live.isHere()
         ? live
         : left(records, name)
-            .orElseThrow(() -> new LibraryException(where(live) + ": commit it there"));
+            .orElseThrow(() -> new LibraryException(where(live) + ": run the commit on that host"));
   }
 
   /** Throws {@link LibraryException} if the live image is on another host that is running. */
@@ -40,7 +40,7 @@ final class OtherHosts {
     if (live.isHere() || state(live) == LiveRecord.State.GONE) {
       return live;
     }
-    throw new LibraryException(where(live) + ": discard it there");
+    throw new LibraryException(where(live) + ": run 'intarsia discard' on that host");
   }
 
   /** This host's last writes under a name that another host has taken over. */
@@ -73,7 +73,7 @@ final class OtherHosts {
         ? ""
         : "; run 'intarsia takeover "
             + live.name()
-            + "' to continue on this host from "
+            + "' to resume it on this host from "
             + base.name();
   }
 }

@@ -49,7 +49,8 @@ record RemoteCommit(
     try {
       return SocketChannel.open(UnixDomainSocketAddress.of(owner.socket()));
     } catch (IOException e) {
-      throw new LibraryException(owner + " has '" + name + "' open and is not responding", e);
+      throw new LibraryException(
+          "the live image '" + name + "' is open in " + owner + ", which is not responding", e);
     }
   }
 

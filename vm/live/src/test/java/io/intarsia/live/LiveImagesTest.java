@@ -179,7 +179,7 @@ class LiveImagesTest {
         expected = Arrays.copyOf(read(disk), before + 200_001);
         assertThatThrownBy(() -> images.resize("vm", before + 1)).hasMessageContaining("open in");
       }
-      assertThatThrownBy(() -> images.resize("vm", before)).hasMessageContaining("can only grow");
+      assertThatThrownBy(() -> images.resize("vm", before)).hasMessageContaining("cannot shrink");
       images.resize("vm", expected.length);
       try (WritableDisk disk = images.open("vm")) {
         assertThat(read(disk)).isEqualTo(expected);

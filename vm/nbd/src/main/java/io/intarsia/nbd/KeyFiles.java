@@ -46,7 +46,7 @@ final class KeyFiles extends X509ExtendedKeyManager {
         keys = TlsIdentity.keys(certificates, key);
       }
     } catch (IOException e) {
-      notes.accept("keeping the previous certificate: " + e.getMessage());
+      notes.accept("cannot reload the certificate; the old one is still used: " + e.getMessage());
     }
     return keys;
   }

@@ -47,7 +47,7 @@ public record LibraryExports(
   public ByteSource open(String name) throws IOException {
     if (!only.isEmpty() && !only.contains(name)) {
       throw new LibraryException(
-          "this server does not export '" + name + "', only " + String.join(", ", only));
+          "this server does not export '" + name + "'; it exports only " + String.join(", ", only));
     }
     if (name.startsWith(LIVE)) {
       return live.open(name.substring(LIVE.length()));

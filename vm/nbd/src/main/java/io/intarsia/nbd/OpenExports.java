@@ -44,11 +44,11 @@ final class OpenExports {
       open.put(meant, shared);
     } else if (shared.export.isSingle()) {
       throw new IOException(
-          "'"
+          "the export '"
               + meant
-              + "' is locked: "
+              + "' is in use by "
               + shared.client
-              + " is using it, and --single allows only one client");
+              + ", and --single allows only one client");
     }
     shared.users++;
     return shared.export;

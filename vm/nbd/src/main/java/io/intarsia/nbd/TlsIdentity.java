@@ -54,7 +54,8 @@ public final class TlsIdentity {
       context.init(keys, authority == null ? null : trust(authority).getTrustManagers(), null);
       return new TlsIdentity(context, authority != null);
     } catch (GeneralSecurityException e) {
-      throw new IOException(authority + " cannot be used: " + e.getMessage(), e);
+      throw new IOException(
+          "the CA certificate " + authority + " cannot be used: " + e.getMessage(), e);
     }
   }
 

@@ -162,7 +162,7 @@ public final class RemoteLibrary implements InvocationHandler {
     return new ReconnectingDisk(() -> {
       if (isOpened[0] && !proxy().show(exact).summary().id().equals(version.summary().id())) {
         throw new LibraryException(
-            exact + " now refers to a different image that has taken over the name");
+            exact + " is no longer available: its name now belongs to a different image");
       }
       isOpened[0] = true;
       return (ByteSource) Objects.requireNonNull(once(operation, again));

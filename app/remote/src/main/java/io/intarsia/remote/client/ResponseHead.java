@@ -107,9 +107,9 @@ record ResponseHead(int status, Map<String, String> headers) {
           new LibraryException(
               "the server at "
                   + address
-                  + " does not support this call"
+                  + " does not support this operation"
                   + code
-                  + ": upgrade the server if it is older than this client, otherwise check the URL");
+                  + ": upgrade the server if it is older than this client; otherwise check the URL");
       case HttpURLConnection.HTTP_ENTITY_TOO_LARGE ->
           new LibraryException(
               "a proxy at "

@@ -36,8 +36,8 @@ final class TransientException extends LibraryException {
     return new TransientException(
         "the server at "
             + address
-            + " was restarted, or dropped the call after minutes without contact: check whether"
-            + " the operation completed, then try again",
+            + " was restarted, or abandoned the request after the connection was down for"
+            + " several minutes: check whether the operation completed, then try again",
         0,
         false,
         new SocketException("call reset"));

@@ -116,10 +116,11 @@ final class Download {
       receive(response, 0, length);
       // The encoding is not undone, because servers also use it to label .gz files.
       String encoding = response.header("Content-Encoding");
-      caveat = encoding.isEmpty() ? "" : "the server sent it with Content-Encoding: " + encoding;
+      caveat =
+          encoding.isEmpty() ? "" : "the server sent the file with Content-Encoding: " + encoding;
       boolean isChunked = response.header("Transfer-Encoding").equalsIgnoreCase("chunked");
       if (length < 0 && !isChunked && !confirmLength(validator(response))) {
-        caveat = "it may be incomplete, because the server does not report its length";
+        caveat = "the file may be incomplete, because the server does not report its length";
         revision = "";
       }
       return true;

@@ -76,7 +76,7 @@ public final class VerifiedDownload {
                   download.caveat().isEmpty() ? "" : " (" + download.caveat() + ")"));
     }
     if (expected.checksum == null && !download.caveat().isEmpty()) {
-      warnings.accept(address + " is unverified, and " + download.caveat());
+      warnings.accept(address + " was not verified against a checksum, and " + download.caveat());
     }
     return known != null && actual.equals(known.checksum())
         ? null

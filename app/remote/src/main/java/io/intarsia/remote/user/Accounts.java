@@ -129,8 +129,8 @@ public final class Accounts implements AccountService {
       throw new LibraryException(
           "'"
               + account.name()
-              + "' is an administrator on the server's host, and the new user would own that"
-              + " administrator's images: choose another name, or make the user an administrator");
+              + "' is the name of an administrator on the server's host, so the new account would"
+              + " own that administrator's images: choose another name, or add --administrator");
     }
   }
 
@@ -254,7 +254,10 @@ public final class Accounts implements AccountService {
       if (valid.all().stream().filter(each -> each.token().user().equals(name)).count()
           >= MAX_TOKENS_PER_USER) {
         throw new LibraryException(
-            name + " already has " + MAX_TOKENS_PER_USER + " tokens: revoke one first");
+            name
+                + " already has "
+                + MAX_TOKENS_PER_USER
+                + " tokens, which is the limit: revoke one");
       }
       return valid.with(new StoredTokens.Entry(token, hash));
     });

@@ -92,8 +92,10 @@ class ChecksumListTest {
       assertThatThrownBy(() -> read("expired", keyring))
           .hasMessageContaining("expired on 2020-01-02");
     }
-    assertThatThrownBy(() -> read("changed", "good.gpg")).hasMessageContaining("not the one");
-    assertThatThrownBy(() -> read("forged", "good.gpg")).hasMessageContaining("not the one");
+    assertThatThrownBy(() -> read("changed", "good.gpg"))
+        .hasMessageContaining("differs from the one");
+    assertThatThrownBy(() -> read("forged", "good.gpg"))
+        .hasMessageContaining("differs from the one");
     assertThatThrownBy(() -> read("revoked", "good.gpg")).hasMessageContaining("which is not in");
     assertThatThrownBy(() -> read("unsigned", "good.gpg")).hasMessageContaining("no signature");
     assertThatThrownBy(() -> read("binary", "list")).hasMessageContaining("no readable OpenPGP");

@@ -58,7 +58,7 @@ record Definitions(Library library) {
           change.apply(namespaces);
           String changed = Json.write(namespaces);
           if (changed.length() > MAX_BYTES) {
-            throw new GlanceException(413, "too many definitions");
+            throw new GlanceException(413, "the metadata definitions exceed the size limit");
           }
           return changed;
         });
@@ -156,7 +156,7 @@ record Definitions(Library library) {
         call,
         all -> {
           if (Boolean.TRUE.equals(namespace(call, all).get("protected"))) {
-            throw GlanceException.forbidden("the namespace is protected");
+            throw GlanceException.forbidden("the namespace is protected and cannot be deleted");
           }
           all.remove(call.part("namespace"));
         });

@@ -67,7 +67,8 @@ final class Members {
     call.rights().requireAllRights();
     String project = call.part("member");
     if (!project.equals(call.project()) && !call.rights().seesAll()) {
-      throw GlanceException.forbidden("only the member can change its own status");
+      throw GlanceException.forbidden(
+          "only the member project itself can change its membership status");
     }
     if (!(Json.asObject(call.body()).get("status") instanceof String status)
         || !STATUSES.contains(status)) {

@@ -24,7 +24,7 @@ final class Projects {
       return ofCloud(project);
     }
     if (other.startsWith("@") || isProject(other)) {
-      throw GlanceException.malformed("'" + other + "' is not a user of the library");
+      throw GlanceException.malformed("'" + other + "' is not a valid Intarsia user name");
     }
     return other;
   }

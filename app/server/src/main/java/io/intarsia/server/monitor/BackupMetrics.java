@@ -59,8 +59,9 @@ final class BackupMetrics implements MultiCollector {
             "intarsia_backup_age_seconds",
             "Age of a VM's last good backup; +Inf if none or unknown",
             good),
-        gauge("intarsia_backup_check_age_seconds", "Age of a VM's last check of a kind", checked),
-        gauge("intarsia_backup_check_result", "0 if it passed, 1 if unknown, 2 if failed", results),
+        gauge("intarsia_backup_check_age_seconds", "Age of a VM's last check, by kind", checked),
+        gauge(
+            "intarsia_backup_check_result", "Check result: 0 passed, 1 unknown, 2 failed", results),
         gauge("intarsia_backup_error_age_seconds", "Age of a VM's last backup error", errors),
         gauge("intarsia_backup_failed", "1 if the latest attempt to back up a VM failed", failed));
   }

@@ -27,7 +27,7 @@ record Download(
     @Nullable Principal user,
     Library library) {
   static NotFoundException missing() {
-    return new NotFoundException("not found, or not published");
+    return new NotFoundException("the image or file does not exist or is not published");
   }
 
   /** The access check. Returns null for whatever is missing, unpublished, expired or revoked. */

@@ -67,7 +67,7 @@ record Repository(Download download, ReadableImage image, StableFiles files) {
       String last = query.getValuesOrEmpty("last").stream().findFirst().orElse("");
       sendTags(name, last, count == null ? Long.MAX_VALUE : Long.parseLong(count));
     } catch (IllegalArgumentException e) {
-      throw new MalformedMessageException("expected a query such as n=10&last=3");
+      throw new MalformedMessageException("invalid query: expected parameters such as n=10&last=3");
     }
   }
 

@@ -55,7 +55,7 @@ public record SearchText(String typed) {
       return "A SHA-256 hash has 64 hexadecimal digits: paste all of them.";
     }
     return OPEN_SET.matcher(typed).find()
-        ? "The [ has no closing ], so it is matched literally. Example pattern: lib[cm].so*."
+        ? "The [ in the pattern has no closing ], so it is matched literally. Example: lib[cm].so*."
         : "";
   }
 

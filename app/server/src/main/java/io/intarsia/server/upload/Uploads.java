@@ -59,7 +59,7 @@ public final class Uploads {
     deleteExpired();
     long count = records.all().stream().filter(each -> each.owner().equals(user.name())).count();
     if (count >= MAX_PER_USER) {
-      throw busy("you already have " + count + " uploads: check them in or delete some");
+      throw busy("you have reached the limit of " + count + " uploads: check in or delete some");
     }
     DirectoryOwner.createDirectories(directory);
     long promised = 0;
@@ -105,7 +105,10 @@ public final class Uploads {
       if (size(id) != offset) {
         throw new RefusedException(
             Failure.Kind.REFUSED,
-            "the upload has " + size(id) + " bytes: resume from that offset, not from " + offset);
+            "the server has received "
+                + size(id)
+                + " bytes of this upload: resume from that offset, not from "
+                + offset);
       }
     });
     new UploadWriter(path(id), upload, turn).copy(offset, body);

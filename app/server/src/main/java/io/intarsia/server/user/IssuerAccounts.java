@@ -58,7 +58,7 @@ record IssuerAccounts(Library library, AccountBook book) {
     }
     StoredAccounts.Entry entry = find(book.accounts.get(), user);
     if (entry == null) {
-      throw new LibraryException("your account is being changed: try again");
+      throw new LibraryException("your account was changed during the login: try again");
     }
     return entry.account().name();
   }

@@ -59,7 +59,7 @@ record IssuerLogin(Issuer issuer, IssuerAccounts accounts) {
       throw new UnknownUserException(
           query.getValue("error") == null
               ? "this login has expired or was started in another browser: try again"
-              : "the identity provider did not log you in: " + query.getValue("error"));
+              : "the identity provider refused the login: " + query.getValue("error"));
     }
     Sessions.setCookie(request, response, cookie(request), "/login", "", Duration.ZERO);
     IssuerUser user = issuer.user(attempt, code);

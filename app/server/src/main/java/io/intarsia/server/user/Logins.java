@@ -119,8 +119,8 @@ public final class Logins implements Users {
         || !MessageDigest.isEqual(Secrets.hash(secret), Secrets.hash(made.secret))
         || !code.compareAndSet(made, null)) {
       throw new UnknownUserException(
-          "this link has expired or was already used: restart the server, or create an account"
-              + " with 'intarsia user add NAME --administrator'");
+          "this login link has expired or was already used: restart the server to get a new"
+              + " one, or create an account with 'intarsia user add NAME --administrator'");
     }
     sessions.begin(request, response, null);
   }

@@ -9,7 +9,7 @@ final class Integrity {
   static void check(Database database) throws CatalogException {
     try (Rows rows = database.query("PRAGMA integrity_check(1)")) {
       if (!rows.next()) {
-        throw database.damaged("it cannot be checked");
+        throw database.damaged("the integrity check could not be run");
       }
       String found = rows.text(1);
       if (!"ok".equals(found)) {

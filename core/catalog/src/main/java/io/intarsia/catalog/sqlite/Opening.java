@@ -123,8 +123,8 @@ final class Opening {
             throw new CatalogTooOldException(
                 "the catalog "
                     + file
-                    + " is empty or was written by an older Intarsia; run any command that writes, such as"
-                    + " a check-in, to upgrade it");
+                    + " is empty or was written by an older version of Intarsia; to upgrade it, run any"
+                    + " command that writes to the store, such as a check-in");
       }
       database.execute("PRAGMA query_only = TRUE");
       return database;

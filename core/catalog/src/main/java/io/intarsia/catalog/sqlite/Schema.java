@@ -66,12 +66,12 @@ record Schema(String folder, List<String> migrations, int required) {
       throw new CatalogTooNewException(
           "the catalog "
               + database.name()
-              + " has schema "
+              + " has schema version "
               + number
-              + ", but this program supports only schemas up to "
+              + ", but this program supports only versions up to "
               + migrations.size()
-              + "; use a newer Intarsia. If there is none, the file is damaged; to rebuild it,"
-              + " run: intarsia rebuild catalog",
+              + "; upgrade Intarsia. If this is already the newest release, the catalog is"
+              + " damaged: run 'intarsia rebuild catalog'",
           null);
     }
     return number < required ? State.BEHIND : State.READY;

@@ -73,7 +73,7 @@ public final class FilledRanges {
       throw new ClusterException(
           "cannot write to the cache ("
               + cause.getMessage()
-              + "): check that its disk has free space and that you are the user that runs the node",
+              + "): check that its disk has free space, and run the command as the node's user",
           cause);
     }
     if ((fetchedBytes + fetched) / stepBytes > fetchedBytes / stepBytes) {

@@ -96,7 +96,7 @@ final class Leases {
 
   private static ClusterException lost() {
     return new ClusterException(
-        "this process lost contact with the database for too long, and its lease expired;"
+        "this process's lease expired because the database was unreachable for too long;"
             + " nothing was written: try again");
   }
 }

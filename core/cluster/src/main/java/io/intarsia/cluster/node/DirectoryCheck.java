@@ -30,7 +30,7 @@ final class DirectoryCheck {
     if (!Files.exists(directory.resolve(NodeId.LOCK))) {
       message =
           directory
-              + " was deleted, including the data that this node needs during a database outage:"
+              + " was deleted, along with the data that this node needs during a database outage:"
               + " restart the node";
     } else if (trouble != null) {
       message =

@@ -47,8 +47,8 @@ final class FilterExchange {
     if (bits > MAX_BITS) {
       throw new ClusterException(
           String.format(
-              "the filters for this cache size need %.0f MiB on each node, but the limit is %d"
-                  + " MiB: allow a higher error rate or specify a smaller size",
+              "the Bloom filters for this cache size need %.0f MiB on each node, but the limit"
+                  + " is %d MiB: raise --filter-errors or lower --filter-cache-size",
               bits * BYTES_FOR_BIT / (1 << 20), (MAX_BITS * BYTES_FOR_BIT) >> 20));
     }
   }

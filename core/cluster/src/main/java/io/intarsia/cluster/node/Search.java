@@ -64,7 +64,7 @@ final class Search {
     byte[] given = runAll(List.of(), Long.MAX_VALUE / 2);
     if (given == null) {
       throw new ClusterException(
-          "a range of "
+          "part of the object "
               + range.object()
               + " is not available from any node or from the bucket"
               + (refused == null ? "" : ": " + refused.getMessage()),

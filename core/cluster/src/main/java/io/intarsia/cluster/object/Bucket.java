@@ -324,7 +324,7 @@ public final class Bucket implements AutoCloseable {
             ? null
             : details.sdkHttpResponse().firstMatchingHeader(REGION).orElse(null);
     if (answer.statusCode() == BEYOND_THE_END) {
-      throw new EOFException(what + ": it is too short");
+      throw new EOFException(what + ": the object is shorter than expected");
     }
     if (answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
       throw new ClusterException(

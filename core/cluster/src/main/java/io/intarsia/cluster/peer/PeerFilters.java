@@ -39,7 +39,7 @@ public final class PeerFilters {
   public synchronized void put(String peer, byte[] filter) {
     if (filter.length != shape.bits() / Byte.SIZE) {
       throw new IllegalArgumentException(
-          ("the filter of %s has %d bytes, but the filters of this node have %d: set the same"
+          ("the Bloom filter of %s has %d bytes, but this node uses %d bytes: set the same"
                   + " size on all nodes")
               .formatted(peer, filter.length, shape.bits() / Byte.SIZE));
     }

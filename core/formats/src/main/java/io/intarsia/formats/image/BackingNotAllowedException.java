@@ -16,7 +16,7 @@ public final class BackingNotAllowedException extends IOException {
         image
             + " stores part of its disk in the file '"
             + name
-            + "', but reading that file was not allowed: pass "
+            + "'; to allow reading that file, add "
             + options(List.of(file)));
     this.name = name;
   }
@@ -29,12 +29,12 @@ public final class BackingNotAllowedException extends IOException {
             + " stores parts of its disk in other files."
             + (missing.isEmpty()
                 ? ""
-                : " Not found: "
+                : " These files were not found: "
                     + String.join(" ", missing.stream().map(ShellQuoting::of).toList())
                     + " (copy them next to the image, or specify their directory with --allow-backing).")
             + (found.isEmpty()
                 ? ""
-                : " Found, but not allowed to be read: pass " + options(shortened(found))));
+                : " To allow reading the files that were found, add " + options(shortened(found))));
     this.name = name;
   }
 

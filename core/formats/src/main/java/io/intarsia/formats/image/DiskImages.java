@@ -86,7 +86,7 @@ public final class DiskImages {
           file.description(),
           "its backing chain is too long or has a loop; the limit is "
               + MAX_DEPTH
-              + " files, or fewer inside archives");
+              + " files (fewer if the image is in an archive)");
     }
     Compression compression = Compression.of(file, format);
     if (compression != null) {
@@ -179,7 +179,7 @@ public final class DiskImages {
           packed.description(),
           "archives and compressed files can be nested at most "
               + MAX_NESTED
-              + " levels deep, or fewer in backing files; "
+              + " levels deep (fewer for a backing file); "
               + Archives.UNPACK_IT);
     }
   }

@@ -31,7 +31,7 @@ enum ForeignSignatures {
   private static final String DMG_TRAILER = "koly\0\0\0";
 
   private static final int SECTOR = 512;
-  private static final String RAW = "use --format raw to store only this file";
+  private static final String RAW = "to store only this file, use --format raw";
 
   /** VMware's and OVF's names for one of several files with parts of a disk. */
   private static final Pattern PIECE = Pattern.compile("(?i).*(-f\\d{3,}\\.vmdk|\\.vmdk\\.\\d{9})");

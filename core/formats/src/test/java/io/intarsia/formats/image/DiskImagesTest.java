@@ -88,7 +88,7 @@ class DiskImagesTest {
               () -> DiskImages.open(file, null, AllowedBackingFiles.of(top, List.of(top))))
           .isInstanceOf(BackingNotAllowedException.class)
           .hasMessageContaining("'base.raw'")
-          .hasMessageEndingWith("pass --allow-backing " + base);
+          .hasMessageEndingWith("add --allow-backing " + base);
       assertThatThrownBy(() -> DiskImages.open(file, null, BackingFiles.none("top")))
           .isInstanceOf(BackingNotAllowedException.class);
     }

@@ -72,10 +72,10 @@ class MovedBackingFilesTest {
   void oneMessageNamesAllThatAreNeeded() throws IOException {
     assertThatThrownBy(() -> open())
         .hasMessageEndingWith(
-            "pass --allow-backing '%s/middle.qcow2' --allow-backing '%s/gold.raw'", folder, folder);
+            "add --allow-backing '%s/middle.qcow2' --allow-backing '%s/gold.raw'", folder, folder);
     Files.delete(folder.resolve("gold.raw"));
     assertThatThrownBy(() -> open())
-        .hasMessageContaining("Not found: /srv/templates/gold.raw (")
-        .hasMessageEndingWith("pass --allow-backing '%s/middle.qcow2'", folder);
+        .hasMessageContaining("were not found: /srv/templates/gold.raw (")
+        .hasMessageEndingWith("add --allow-backing '%s/middle.qcow2'", folder);
   }
 }

@@ -52,7 +52,8 @@ public record BackupCheck(
     try {
       backups.record(image, this);
     } catch (IOException e) {
-      progress.note("'intarsia backups' will not show this result: " + e.getMessage());
+      progress.note(
+          "cannot record this result, so 'intarsia backups' will not show it: " + e.getMessage());
     }
   }
 }

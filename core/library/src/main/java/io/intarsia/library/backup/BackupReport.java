@@ -151,7 +151,7 @@ final class BackupReport {
     String user = rights.principal().name();
     if (entries.stream().filter(entry -> entry.reporter().equals(user)).count() >= MAX_PER_USER) {
       throw new LibraryException(
-          "you have reported "
+          "you already have backup reports for "
               + MAX_PER_USER
               + " VMs, which is the limit; remove one with 'intarsia backups --forget VM'");
     }

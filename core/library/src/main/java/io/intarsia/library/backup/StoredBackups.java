@@ -49,7 +49,8 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     try {
       workspaces.run(workspace -> new BackupChecks(workspace).recordAll(damages, start));
     } catch (IOException e) {
-      progress.note("'intarsia backups' will not show this result: " + e.getMessage());
+      progress.note(
+          "cannot record this result, so 'intarsia backups' will not show it: " + e.getMessage());
     }
   }
 
@@ -134,7 +135,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     List<String> uuids = matches.stream().map(BackupEntry::uuid).distinct().sorted().toList();
     if (uuids.isEmpty()) {
       throw new NoSuchVersionException(
-          "there is no VM '" + vm + "' with backups; run 'intarsia backups' to list the VMs");
+          "no backups found for VM '" + vm + "'; run 'intarsia backups' to list the VMs");
     }
     if (uuids.size() > 1) {
       throw new LibraryException(

@@ -78,7 +78,7 @@ public final class FillDirectory {
               ? List.of(
                   "the store is encrypted, but the cache in '"
                       + directory
-                      + "' is not, because only the server has the key")
+                      + "' is unencrypted, because only the server has the key")
               : List.of());
     }
   }

@@ -26,6 +26,6 @@ final class FillLock {
     }
     channel.close();
     throw new LibraryException(
-        "another command is filling '" + directory + "'; try again when it has finished");
+        "another command is filling the cache '" + directory + "'; try again later");
   }
 }

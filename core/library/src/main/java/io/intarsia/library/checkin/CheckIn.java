@@ -37,10 +37,12 @@ import org.jspecify.annotations.Nullable;
 public record CheckIn(
     Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
   private static final String BOX_NOT_KEPT =
-      "Only the disks of this Vagrant box were stored, so the catalog will not list it. A zip file"
-          + " or a split disk needs --keep-file, which stores it twice; no data may be dropped.";
+      "Only the disks of this Vagrant box were stored, so Vagrant cannot download it. To"
+          + " keep the whole box, check it in without options that drop data. For a zip file"
+          + " or a split disk, also add --keep-file, which stores the data twice.";
   private static final String BOX_NOT_DERIVED =
-      "This version is not a Vagrant box: only libvirt and qemu boxes with one disk can be changed.";
+      "This version is no longer a Vagrant box: only libvirt and qemu boxes with a"
+          + " single disk remain boxes after a change.";
 
   public CheckIn(Workspace workspace, CheckInRequest request, Progress progress) {
     this(workspace, request, null, progress);

@@ -116,8 +116,8 @@ public record CheckInResult(
             image
                 + "@"
                 + version
-                + " is damaged: your changes were stored, but its backing version has lost data; run"
-                + " 'intarsia repair --from STORE|FILE' with a copy of that version",
+                + " is damaged: your changes were stored, but the version that they are based on has"
+                + " lost data; run 'intarsia repair --from STORE|FILE' with a copy of that version",
             count);
   }
 

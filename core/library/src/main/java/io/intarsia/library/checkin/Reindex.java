@@ -217,7 +217,7 @@ public final class Reindex {
   private void requireStill(Catalog catalog) throws IOException {
     Version now = catalog.version(found.version().id());
     if (now == null || !now.present()) {
-      throw new NoSuchVersionException(found.name() + " was removed in the meantime");
+      throw new NoSuchVersionException(found.name() + " was removed while it was being reindexed");
     }
   }
 

@@ -78,8 +78,8 @@ record SourceFile(ByteSource source, GivenImage.Check unchanged) implements Auto
         || (!ignoreWriters && OpenForWriting.isOpenForWriting(file.path()))) {
       throw new LibraryException(
           file.description()
-              + " changed while it was read; nothing was checked in. Stop the program that is"
-              + " writing to it and try again");
+              + " changed while it was being read; nothing was checked in. Stop the program that"
+              + " is writing to it and try again");
     }
   }
 

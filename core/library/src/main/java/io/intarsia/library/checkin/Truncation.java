@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** Detects disks that end before their partitions do, as after an interrupted download. */
 final class Truncation {
-  private static final String ADVICE = "; it was stored as it is, but may be an incomplete copy";
+  private static final String ADVICE = "; it was stored unchanged, but may be an incomplete copy";
   private static final String PROBLEM = "truncated: data past the end of the disk is missing";
 
   private final List<String> warnings = new ArrayList<>();
@@ -25,7 +25,7 @@ final class Truncation {
       long needed = tables.get(number).neededBytes();
       if (needed > size) {
         warnings.add(
-            "%s ends before its partitions do: %s of %s are missing%s"
+            "%s is smaller than its partition table requires: %s of %s are missing%s"
                 .formatted(disk, SizeText.of(needed - size), SizeText.of(needed), ADVICE));
       }
       for (PlacePlan plan : places) {
@@ -38,7 +38,7 @@ final class Truncation {
             truncatedPlaces.add(at.name());
           }
           if (needed <= size && at.partition().number() == 0) {
-            warnings.add(disk + " ends before its file system does" + ADVICE);
+            warnings.add(disk + " is smaller than the file system on it" + ADVICE);
           }
         }
       }

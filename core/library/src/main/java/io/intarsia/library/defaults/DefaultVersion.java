@@ -30,8 +30,8 @@ public record DefaultVersion(Library library) {
         : List.of(
             "starting from "
                 + name(first)
-                + (first.isDefault() ? ", the default version" : "")
-                + ", instead of the newest version, "
+                + (first.isDefault() ? " (the default version)" : "")
+                + " instead of the newest version, "
                 + name(newest));
   }
 

@@ -32,7 +32,8 @@ final class NearContents {
       List<String> keys = files.list();
       return keys.isEmpty() ? null : new NearContents(origin, files, keys);
     } catch (AccessDeniedException e) {
-      progress.note("ignoring the cache '" + cache + "' because another user filled it");
+      progress.note(
+          "ignoring the cache '" + cache + "': permission denied; it may belong to another user");
       return null;
     }
   }

@@ -69,7 +69,7 @@ final class NearDisk implements Closeable {
     while (pos < end) {
       long count = from.transferTo(pos, end - pos, to.position(pos));
       if (count <= 0) {
-        throw new IOException(source.description() + " was truncated while it was read");
+        throw new IOException(source.description() + " was truncated while it was being read");
       }
       pos += count;
     }

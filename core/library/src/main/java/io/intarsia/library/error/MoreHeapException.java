@@ -16,8 +16,9 @@ public final class MoreHeapException extends LibraryException {
   /** Takes the maximum heap size for the restarted process. */
   public MoreHeapException(long heapBytes) {
     super(
-        "this image has too many files for the Java heap; the heap limit in bytes is "
-            + Runtime.getRuntime().maxMemory());
+        "this image has too many files for the Java heap, which is limited to "
+            + Runtime.getRuntime().maxMemory()
+            + " bytes");
     this.heapBytes = heapBytes;
   }
 

@@ -47,7 +47,7 @@ public record ExtractResult(
           path.length() <= MAX_PATH_CHARACTERS
               ? path
               : "..." + path.substring(path.length() - MAX_PATH_CHARACTERS);
-      return what + ": " + (files == 1 ? "" : files + " files, the first is ") + end;
+      return what + ": " + (files == 1 ? "" : files + " files, including ") + end;
     }
   }
 }

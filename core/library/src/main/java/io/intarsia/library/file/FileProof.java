@@ -84,7 +84,7 @@ record FileProof(ByteSource file, FileView kept) {
     }
     if (wrong.isEmpty()) {
       throw new LibraryException(
-          file.description() + " changed while it was read; nothing was checked in");
+          file.description() + " changed while it was being read; nothing was checked in");
     }
     return wrong;
   }

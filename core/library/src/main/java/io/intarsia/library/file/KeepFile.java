@@ -74,7 +74,7 @@ public final class KeepFile {
       DiskSession.endTask();
     }
     throw new LibraryException(
-        file.description() + " could not be reconstructed exactly; nothing was checked in");
+        file.description() + " could not be reconstructed byte for byte; nothing was checked in");
   }
 
   private FileRecipe store(List<FilePiece> pieces) throws IOException {

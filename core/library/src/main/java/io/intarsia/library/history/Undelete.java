@@ -53,7 +53,7 @@ public record Undelete(Workspace workspace, Progress progress) {
               Version now = find(catalog, exact);
               if (!now.id().equals(version.id())
                   || !Arrays.equals(now.manifest(), version.manifest())) {
-                throw new LibraryException(exact + " has changed in the meantime; try again");
+                throw new LibraryException(exact + " was changed by another command; try again");
               }
               return VersionRecord.of(new CatalogChange.VersionUndeleted(now.id()));
             });
@@ -77,8 +77,8 @@ public record Undelete(Workspace workspace, Progress progress) {
         .max(reference.hasVersion() ? byNumber : byRemoval.thenComparing(byNumber))
         .orElseThrow(() ->
             new NoSuchVersionException(
-                ("no removed version matches '%s'; run 'intarsia list --removed' to list them"
-                        + " under the current names of their images")
+                ("no removed version matches '%s'; run 'intarsia list --removed' to list removed"
+                        + " versions (a renamed image appears under its current name)")
                     .formatted(reference)));
   }
 

@@ -87,10 +87,10 @@ public record WriteLayers(
         throw new LibraryException(
             "'"
                 + layer.file
-                + "' already exists and is not recognized as "
+                + "' already exists and is not recognized as the layer for "
                 + layer.name
                 + (below == null ? "" : " backed by " + below.name)
-                + "; remove it or specify another directory");
+                + "; remove the file or specify another directory");
       }
       return new Layer(layer.file, layer.name, true, virtualBytes, 0);
     }

@@ -157,7 +157,8 @@ public record StoredLiveRecords(Workspaces workspaces) implements LiveRecords {
     change((workspace, catalog) -> {
       LiveEntry entry = requirePresent(workspace.rights(), catalog, live);
       if (!LiveNames.of(workspace.rights(), catalog).shown(entry).equals(name)) {
-        throw new LibraryException("another host has just taken over '" + name + "'");
+        throw new LibraryException(
+            "another host has just taken over the live image '" + name + "'");
       }
       return new TakeOver(workspace, catalog).of(entry, preparation);
     });

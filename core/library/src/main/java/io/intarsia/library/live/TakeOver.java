@@ -31,14 +31,14 @@ record TakeOver(Workspace workspace, Catalog catalog) {
               + live.name()
               + "' is open on host "
               + home.host()
-              + ": close it there first; if that host has just failed, try again in 30 seconds");
+              + ": close it there first, or, if that host has just failed, try again in 30 seconds");
     }
     LiveBase base = live.base();
     if (base == null) {
       throw new LibraryException(
-          "the live image '"
+          "cannot take over the live image '"
               + live.name()
-              + "' was created empty and never committed: its only data is on host "
+              + "': it was created empty and never committed, so all of its data is on host "
               + home.host());
     }
     byte[] key = StoredLiveRecords.newKey(workspace);

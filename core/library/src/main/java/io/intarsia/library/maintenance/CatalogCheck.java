@@ -29,7 +29,7 @@ public final class CatalogCheck {
     } catch (ClusterException e) {
       throw e; // a database that does not answer is no damage
     } catch (StoreException e) {
-      return new Problem(file, "it cannot be compared with the records: " + e.getMessage());
+      return new Problem(file, "it cannot be compared with the store's records: " + e.getMessage());
     }
   }
 
@@ -73,8 +73,9 @@ public final class CatalogCheck {
     String difference = rebuilt.firstDifference(catalog);
     return difference == null
         ? null
-        : "it differs from the records; run 'intarsia rebuild catalog': "
-            + difference.replace(System.lineSeparator(), " | ");
+        : "it differs from the store's records ("
+            + difference.replace(System.lineSeparator(), " | ")
+            + "); run 'intarsia rebuild catalog'";
   }
 
   /** A concurrent commit causes a temporary difference, so the comparison is repeated. */

@@ -99,7 +99,8 @@ final class Entry {
     ended.removeIf(each -> each.image != image || (link != null && !link.equals(each.link())));
     ended.removeIf(each -> version != NONE && !each.readable.contains(version));
     if (ended.isEmpty()) {
-      throw new LibraryException("there is no such publication; 'intarsia publish' lists them");
+      throw new LibraryException(
+          "no matching publication was found; run 'intarsia publish' to list the publications");
     }
     for (Entry each : ended) {
       each.readable.remove(version);
@@ -107,7 +108,9 @@ final class Entry {
         all.remove(each);
       } else if (each.defaultVersion() == version) {
         throw new LibraryException(
-            "version " + version + " is the default: first choose another with 'intarsia default'");
+            "version "
+                + version
+                + " is the default; to unpublish it, first choose another with 'intarsia default'");
       }
     }
   }

@@ -81,7 +81,9 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       if (ServiceFiles.read(workspace, DISABLED) != null) {
         throw new LibraryException("an administrator has disabled publishing");
       } else if (!request.backups() && file.isBackup(found.image().id(), found.number())) {
-        throw new LibraryException("a VM backup may hold secrets; confirm with --allow-backups");
+        throw new LibraryException(
+            "this version is a VM backup and may contain secrets; add --allow-backups to"
+                + " publish it anyway");
       }
       Entry entry = Entry.of(request, found, record, present(workspace, found.image().id()));
       entry.hash = hash(name);
@@ -96,7 +98,9 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       entry.expires = request.seconds() == 0 ? Entry.NONE : now + request.seconds();
       file.replay(new ArrayList<>(List.of(entry))); // computing the digests can take minutes
       if (!entry.readable.contains((long) found.number())) {
-        throw new LibraryException("not published: it was just renamed, removed or given away");
+        throw new LibraryException(
+            "nothing was published: the image was renamed, removed or transferred to another"
+                + " owner while its checksums were being computed");
       }
       file.change(entry::addTo);
       return new Published(

@@ -29,9 +29,9 @@ public record PathReference(ImageReference image, @Nullable String partition, by
     int pathStart = text.indexOf(":/") + 1;
     if (colon < 0 || pathStart == 0) {
       throw new LibraryException(
-          "'"
+          "invalid path '"
               + new String(bytes, StandardCharsets.UTF_8)
-              + "': specify a path as NAME[@VERSION]:/path or NAME[@VERSION]:PART:/path");
+              + "': expected NAME[@VERSION]:/path or NAME[@VERSION]:PART:/path");
     }
     ImageReference image = ImageReference.parse(text.substring(0, colon));
     String partition =

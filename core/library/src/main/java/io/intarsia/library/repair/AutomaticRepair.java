@@ -41,7 +41,8 @@ public final class AutomaticRepair {
               .versions()
               .keySet();
       if (!after.containsAll(before)) {
-        notes.add("lost data was stored again, which repaired earlier versions");
+        notes.add(
+            "the new version contains data that the store had lost; earlier versions were repaired");
       }
       if (!after.isEmpty()) {
         notes.add("the store has damaged versions; run 'intarsia verify' to list them");

@@ -75,7 +75,9 @@ final class RecordRepair {
     }
     if (contradicted != null && !lost.isEmpty()) {
       // for example, the catalog of a copy of this store that has diverged
-      notes.add("the damaged records were not restored: the catalog contradicts " + contradicted);
+      notes.add(
+          "cannot restore the damaged records: the catalog does not match the intact record "
+              + contradicted);
       return List.of();
     }
     return lost;

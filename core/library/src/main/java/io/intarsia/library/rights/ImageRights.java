@@ -177,7 +177,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireSending() throws NotAllowedException {
     if (!principal.atMost().allowsVersions()) {
-      throw beyondToken("it is read-only");
+      throw beyondToken("the token is read-only");
     }
   }
 
@@ -189,7 +189,7 @@ public record ImageRights(Principal principal) {
   public void requireNewImages() throws NotAllowedException {
     requireSending();
     if (!principal.atMost().images().isEmpty()) {
-      throw beyondToken("it is limited to specific images and cannot create new ones");
+      throw beyondToken("the token is limited to specific images and cannot create new ones");
     }
   }
 
@@ -220,7 +220,7 @@ public record ImageRights(Principal principal) {
   }
 
   private static NotAllowedException beyondToken(String why) {
-    return new NotAllowedException("your token does not allow that: " + why);
+    return new NotAllowedException("your token does not permit this operation: " + why);
   }
 
   /**
@@ -231,7 +231,7 @@ public record ImageRights(Principal principal) {
   public void requireAdministrator() throws NotAllowedException {
     if (!principal.administrator()) {
       throw new NotAllowedException(
-          "only administrators may do that, because it affects the images of all users");
+          "only administrators may perform this operation, because it affects all users' images");
     }
     if (principal.isLimited()) {
       throw beyondToken(
@@ -247,7 +247,8 @@ public record ImageRights(Principal principal) {
   public void requireOverview() throws NotAllowedException {
     if (!seesAll()) {
       throw principal.administrator()
-          ? beyondToken("it is limited to specific images, but this operation covers all images")
+          ? beyondToken(
+              "the token is limited to specific images, but the operation covers all images")
           : new NotAllowedException("only administrators may see information about all images");
     }
   }
@@ -261,7 +262,8 @@ public record ImageRights(Principal principal) {
    */
   public void requireUser(String name) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(name)) {
-      throw new NotAllowedException("only administrators may do that for other users");
+      throw new NotAllowedException(
+          "only administrators may perform this operation for another user");
     }
     if (principal.isLimited()) {
       throw beyondToken("managing passwords and tokens requires an unrestricted token");
@@ -277,7 +279,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireAdding(String name, @Nullable Image image) throws LibraryException {
     if (!principal.atMost().allowsVersions(name)) {
-      throw beyondToken("it may not write to image '" + name + "'");
+      throw beyondToken("the token has no write access to image '" + name + "'");
     }
     if (image == null) {
       return;
@@ -352,8 +354,8 @@ public record ImageRights(Principal principal) {
       throw isGiven(needed, image.owner(), image.details())
           ? beyondToken(
               (principal.atMost().allowsVersions(image.name())
-                      ? "it may only read and add versions of image '"
-                      : "it may not change image '")
+                      ? "the token can only read and add versions of image '"
+                      : "the token cannot change image '")
                   + image.name()
                   + "'")
           : lacking(needed, image);
@@ -363,7 +365,8 @@ public record ImageRights(Principal principal) {
   /** Checks that the user may publish an image, which no access list can grant. */
   public void requireOwner(Image image) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(image.owner())) {
-      throw new NotAllowedException("only the image's owner or an administrator may do that");
+      throw new NotAllowedException(
+          "only the image's owner or an administrator may perform this operation");
     }
     require(AccessRight.ADMIN, image);
   }

@@ -46,7 +46,7 @@ public record PathPattern(ObjectSource objects, VersionTree tree) {
     }
     if (found.isEmpty()) {
       throw new NotFoundException(
-          "nothing matches '"
+          "no file matches '"
               + new String(pattern.path(), StandardCharsets.UTF_8)
               + (top.problem() == null ? "'" : "': " + top.problem()));
     }

@@ -52,7 +52,8 @@ final class SpaceWalk {
       throws LibraryException {
     long entries = entries(view);
     if (entries > Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 2 / BYTES_PER_ENTRY)) {
-      throw new LibraryException("there is not enough memory for " + entries + " index entries");
+      throw new LibraryException(
+          "not enough memory to measure a store with " + entries + " index entries");
     }
     this.view = view;
     this.reader = reader;

@@ -77,7 +77,7 @@ record Finishing(
 
   static LibraryException incomplete() {
     return new LibraryException(
-        "part of the version was not received or has since been garbage-collected: push it again");
+        "part of the version was not received or has since been garbage-collected: repeat the push");
   }
 
   /** The same version in this image, or null; fails if it is another image of the same name. */

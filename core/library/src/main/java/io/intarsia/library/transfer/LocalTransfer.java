@@ -53,8 +53,8 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       SharedNames names = names(workspace);
       if (names instanceof KeyedNames && !workspace.isWritable()) {
         throw new LibraryException(
-            "an encrypted store must be writable to send versions, because it records their IDs"
-                + " in other stores");
+            "cannot send versions from a read-only encrypted store, because it must record the"
+                + " IDs that they have in other stores");
       }
       Fingerprint id = names.open(found.manifest());
       return Offering.of(workspace, names, found, id);

@@ -134,11 +134,13 @@ public record PushAll(
     }
     if (!others.isEmpty()) {
       throw new LibraryException(
-          String.join(", ", others)
-              + " at the destination "
-              + (others.size() == 1 ? "is a different image" : "are different images")
-              + " with the same name: rename the image on one side, or push single versions with"
-              + " --as NAME");
+          "the destination already has "
+              + (others.size() == 1
+                  ? "a different image with the same name"
+                  : "different images with the same names")
+              + ": "
+              + String.join(", ", others)
+              + "; rename the image in one store, or push individual versions with --as NAME");
     }
   }
 }

@@ -150,7 +150,7 @@ public final class MountedSystem {
       }
       if (target == null || target.entry().type() != source.entry().type()) {
         throw new LibraryException(
-            "the mount point is missing; the files are in " + source.fileSystem().partition());
+            "the mount point does not exist; the files are in " + source.fileSystem().partition());
       }
       mounts.mount(point, source);
     } catch (LibraryException e) {
@@ -199,10 +199,11 @@ public final class MountedSystem {
       if (isMounted) {
         return null;
       }
-      throw new LibraryException("with the option noauto; the files are in " + names);
+      throw new LibraryException("the entry has the noauto option; the files are in " + names);
     }
     if (places.size() > 1 && !lenient) {
-      throw new LibraryException("that matches " + names + "; choose one with NAME:PART:/path");
+      throw new LibraryException(
+          "that device matches " + names + "; choose one with NAME:PART:/path");
     }
     FileSystemManifest fs = places.getFirst().fileSystem();
     if (fs == null) {
@@ -223,7 +224,8 @@ public final class MountedSystem {
       return named == null ? "/" : named;
     }
     if (line.options().stream().anyMatch(option -> option.startsWith("subvolid="))) {
-      throw new LibraryException("subvolid is not supported; the files are in " + partition);
+      throw new LibraryException(
+          "the subvolid option is not supported; the files are in " + partition);
     }
     byte[] chosen = fs.defaultRoot();
     return chosen == null ? "/" : new String(chosen, StandardCharsets.UTF_8);

@@ -184,7 +184,8 @@ public final class StoredFileSystems {
       throw new LibraryException(
           (named.isEmpty()
                   ? "this version has no supported file system"
-                  : "this version has several file systems but no root file system; specify one of "
+                  : "this version has several file systems but no recognizable root file system;"
+                      + " specify one of "
                       + names())
               + problems);
     }

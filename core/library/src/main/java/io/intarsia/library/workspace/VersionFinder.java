@@ -122,7 +122,7 @@ public final class VersionFinder {
       String state =
           version == null
               ? "has no version " + number
-              : "had a version " + number + ", which was removed";
+              : "no longer has version " + number + ", which was removed";
       throw new NoSuchVersionException(
           "image '"
               + image.name()
@@ -216,8 +216,8 @@ public final class VersionFinder {
       throw new NoSuchVersionException(
           "there is no image '"
               + digits
-              + "', and no version ID or disk SHA-256 starts with these digits; run 'intarsia digest"
-              + " NAME' to compute a missing SHA-256");
+              + "', and no version ID or disk SHA-256 starts with these digits; if a disk's"
+              + " SHA-256 has not been computed yet, run 'intarsia digest NAME'");
     }
     return all;
   }

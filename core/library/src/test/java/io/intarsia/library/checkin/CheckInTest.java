@@ -269,7 +269,7 @@ class CheckInTest {
 
     assertThatThrownBy(() -> library.checkIn(CheckInRequest.of(disk, "changing"), changing))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("changed while it was read");
+        .hasMessageContaining("changed while it was being read");
     assertThat(library.list()).isEmpty();
   }
 

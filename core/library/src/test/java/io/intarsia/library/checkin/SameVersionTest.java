@@ -340,7 +340,7 @@ class SameVersionTest {
     Once change = new Once(() -> Files.write(disk, new byte[1], StandardOpenOption.APPEND));
     assertThatThrownBy(() -> library.checkIn(CheckInRequest.of(disk, "image"), change))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("changed while it was read");
+        .hasMessageContaining("changed while it was being read");
     assertThat(library.versions("image")).hasSize(1);
   }
 

@@ -166,7 +166,7 @@ class ExtractHostileTest {
     assertThat(tree.extract(root, into))
         .hasSize(2)
         .anySatisfy(note -> assertThat(note).startsWith("other extended attributes"))
-        .allSatisfy(note -> assertThat(note).endsWith("files, the first is /a"));
+        .allSatisfy(note -> assertThat(note).endsWith("files, including /a"));
   }
 
   @Test

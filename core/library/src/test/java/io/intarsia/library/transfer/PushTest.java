@@ -102,7 +102,7 @@ class PushTest {
             new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE)
                 .run(sent -> {}))
         .isInstanceOf(LibraryException.class)
-        .hasMessageContaining("'base' at the destination is a different image");
+        .hasMessageContaining("a different image with the same name: 'base'");
   }
 
   @Test

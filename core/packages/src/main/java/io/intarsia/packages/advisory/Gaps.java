@@ -33,7 +33,7 @@ final class Gaps {
     }
     if (!names.isEmpty()) {
       String registry = names.getFirst().ecosystem().family();
-      return registry + ": none of the files contains advisories for " + registry;
+      return registry + ": none of the advisory files covers " + registry;
     }
     return each.manager().equals("java")
         ? "java: the archives do not specify a group id"

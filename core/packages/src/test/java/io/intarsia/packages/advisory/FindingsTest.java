@@ -185,7 +185,7 @@ class FindingsTest {
     assertThat(compare(DEBIAN, debian, python.withPath("/usr/lib/python3/PKG-INFO")).gaps())
         .isEmpty();
     assertThat(compare(DEBIAN, debian, python.withPath("/srv/PKG-INFO")).gaps())
-        .containsExactly("1 package of PyPI: none of the files contains advisories for PyPI");
+        .containsExactly("1 package of PyPI: none of the advisory files covers PyPI");
     assertThat(compare(DEBIAN, debian, new InstalledPackage("cargo", "thing", "1.0")).gaps())
         .containsExactly("1 package of cargo: not supported by this version of Intarsia");
     assertThat(compare(null).gaps()).containsExactly("no package database was found");

@@ -95,7 +95,7 @@ public record KeyChanges(KeyRing keys, BlobStore raw, Coordination coordination)
     for (KeySlot slot : file.slots()) {
       if (slot.isFor(secret) && SlotKey.of(secret, slot).unwrap(slot, file.storeId()) != null) {
         throw new KeyException(
-            "this key already opens the store, as key " + slot.id() + ": specify a different one");
+            "the new key is already key " + slot.id() + " of this store: specify a different one");
       }
     }
   }

@@ -57,7 +57,8 @@ public final class KeyRing implements StoreKeys {
         return keys;
       }
     }
-    throw new KeyException("the key is wrong: it does not unlock any of the store's key slots");
+    throw new KeyException(
+        "wrong passphrase or key: it does not unlock any of the store's key slots");
   }
 
   private static @Nullable KeyRing open(

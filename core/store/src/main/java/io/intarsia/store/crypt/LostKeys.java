@@ -32,7 +32,7 @@ public final class LostKeys {
         KeyFile.KEY,
         "it is missing, and so is "
             + KeyFile.COPY
-            + "; this encrypted store cannot be read without them: restore one of them from a"
-            + " backup of the store");
+            + "; this encrypted store cannot be read without one of these two files: restore"
+            + " either from a backup of the store");
   }
 }

@@ -9,6 +9,6 @@ public final class TooNewException extends StoreException {
             + found
             + ", but this program supports only versions up to "
             + newestKnown
-            + ": use a newer Intarsia");
+            + ": use a newer version of Intarsia");
   }
 }

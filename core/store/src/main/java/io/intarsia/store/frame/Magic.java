@@ -46,7 +46,7 @@ public final class Magic {
           "the checksum is wrong"
               + (found == version
                   ? ""
-                  : ", or another version of Intarsia wrote it in format version "
+                  : ", or another version of Intarsia wrote the file in format version "
                       + found
                       + " (this program uses "
                       + version

@@ -57,8 +57,8 @@ final class PackFindings {
     int more = problems.size() - 1;
     return switch (more) {
       case 0 -> first;
-      case 1 -> first + ", and 1 more frame";
-      default -> first + ", and " + more + " more frames";
+      case 1 -> first + "; 1 more frame is affected";
+      default -> first + "; " + more + " more frames are affected";
     };
   }
 

@@ -113,7 +113,7 @@ class KeyChangesTest {
         new Secret[] {random(1), passphrase(recoveryKey), passphrase("correct horse\n")}) {
       assertThatThrownBy(() -> changes.add(known))
           .isInstanceOf(KeyException.class)
-          .hasMessageContaining("already opens the store, as key ");
+          .hasMessageContaining("the new key is already key ");
     }
     assertThat(changes.list()).hasSize(3);
   }

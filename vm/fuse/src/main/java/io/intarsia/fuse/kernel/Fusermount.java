@@ -107,9 +107,8 @@ record Fusermount(Native system) {
     if (error != 0) {
       throw new IOException(
           (int) error == ENOENT
-              ? ""
-                  + PROGRAM
-                  + " was not found; users other than root need it to mount: install fuse3"
+              ? PROGRAM
+                  + " was not found, and only root can mount without it: install the fuse3 package"
               : PROGRAM + ": " + system.message((int) error));
     }
     return process.get(ValueLayout.JAVA_INT, 0);

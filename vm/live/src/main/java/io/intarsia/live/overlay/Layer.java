@@ -123,7 +123,7 @@ final class Layer implements Closeable {
             && Arrays.equals(header, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
             && LittleEndian.i64(header, CHECKED_BYTES) == TwinCrc.of(header, 0, CHECKED_BYTES);
     if (!sound) {
-      throw new IOException(bitmap(directory) + " is damaged: wrong magic or checksum");
+      throw new IOException(bitmap(directory) + " is damaged: wrong magic number or checksum");
     }
     if (LittleEndian.u16(header, 8) > VERSION) {
       throw new IOException(directory + " was written by a newer Intarsia");

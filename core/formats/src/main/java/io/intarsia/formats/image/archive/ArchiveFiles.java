@@ -35,7 +35,7 @@ public record ArchiveFiles(String where, List<Member> members, String directory,
   public Backing open(String name) throws IOException {
     List<Member> parts = parts(name);
     if (parts.isEmpty()) {
-      throw new MalformedException(where, "it has no member '" + name + "'");
+      throw new MalformedException(where, "the archive does not contain '" + name + "'");
     }
     for (Member part : parts) {
       opened.add(part.name());

@@ -15,7 +15,7 @@ public final class Archives {
 
   /** Advice for a disk that was mistaken for an archive. */
   public static final String NO_ARCHIVE =
-      "if the file really is a disk, check it in uncompressed with --format raw";
+      "if the file is actually a raw disk, use --format raw (decompress it first if necessary)";
 
   private static final int MAX_NAMED = 10;
   private static final int SECTOR = 512;
@@ -87,7 +87,7 @@ public final class Archives {
     String holds = members.isEmpty() ? "" : " (" + names + ")";
     return (found.isEmpty()
             ? "an archive without a disk image" + holds
-            : "an archive of %d disk images%s; unpack it and check in each of them"
+            : "an archive of %d disk images%s; unpack it and check in each disk image"
                 .formatted(found.size(), holds))
         + "; "
         + NO_ARCHIVE;

@@ -62,7 +62,7 @@ record ApplianceArchive(
             + bytes
             + " bytes); the limit is "
             + (Attachment.MAX_BYTES >> 20)
-            + " MiB. Check in the disks separately");
+            + " MiB. Unpack the archive and check in the disks separately");
   }
 
   private static Attachment attachment(String where, Member member) throws IOException {

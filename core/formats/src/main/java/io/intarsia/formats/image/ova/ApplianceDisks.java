@@ -69,13 +69,14 @@ final class ApplianceDisks implements AutoCloseable {
       } else {
         throw new MalformedException(
             where,
-            "it has no member '"
+            "the disk '"
                 + disk.file()
-                + "'; use --skip-manifest to check in the remaining disks");
+                + "' is missing from the archive; use --skip-manifest to check in the remaining disks");
       }
     }
     if (disks.isEmpty()) {
-      throw new MalformedException(where, "none of its disks is in the archive");
+      throw new MalformedException(
+          where, "the archive contains none of the disks that its OVF descriptor lists");
     }
     return missing;
   }

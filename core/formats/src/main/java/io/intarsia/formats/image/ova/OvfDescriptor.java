@@ -91,7 +91,7 @@ record OvfDescriptor(List<Disk> disks) {
     String name = file == null ? "" : attribute(file, "href");
     if (file == null || name.isEmpty()) {
       throw new MalformedException(
-          where, "the disk " + id + " refers to a file that is not listed");
+          where, "the disk " + id + " refers to a file that the OVF descriptor does not list");
     }
     return new Disk(name, 0, !attribute(file, "chunkSize").isEmpty());
   }

@@ -101,11 +101,11 @@ record OvfManifest(List<Line> lines) {
           file.description(),
           "its "
               + line.algorithm
-              + " is "
+              + " checksum is "
               + found
-              + ", but the manifest says "
+              + ", but the OVA manifest lists "
               + line.digest
-              + "; if it was changed on purpose, use --skip-manifest");
+              + "; if the file was changed on purpose, use --skip-manifest");
     }
   }
 }

@@ -115,9 +115,9 @@ record Qcow2Header(
         int bit = Qcow2Layout.KNOWN_FEATURES + Long.numberOfTrailingZeros(unknown);
         throw new UnsupportedException(
             where,
-            "the incompatible feature "
+            "the qcow2 incompatible feature "
                 + extensions.nameOfIncompatible(bit)
-                + " of qcow2 is not supported");
+                + " is not supported");
       }
     }
 

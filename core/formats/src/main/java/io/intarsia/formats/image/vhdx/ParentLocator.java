@@ -70,7 +70,8 @@ record ParentLocator(String name, Set<String> linkages) {
       throws MalformedException {
     String name = relative == null ? absolute : relative;
     if (name == null) {
-      throw new MalformedException(where, "it has a parent, but the parent's file name is missing");
+      throw new MalformedException(
+          where, "it is a differencing disk, but does not record the file name of its parent");
     }
     return name;
   }

@@ -64,8 +64,9 @@ public final class VmdkImage extends ContainerImage {
     if (header != null && (descriptor == null || descriptor.extents().isEmpty())) {
       throw new UnsupportedException(
           file.description(),
-          "it is one extent of a split VMDK disk; check in the small .vmdk descriptor file instead,"
-              + " and pass its directory to --allow-backing; use --format vmdk to store only this extent");
+          "it is one extent of a split VMDK disk; check in the small .vmdk descriptor file"
+              + " instead, and pass its directory to --allow-backing; to store only this extent,"
+              + " use --format vmdk");
     }
   }
 
@@ -106,7 +107,8 @@ public final class VmdkImage extends ContainerImage {
     String name = descriptor.parentName();
     if (name == null) {
       throw new MalformedException(
-          file.description(), "it has a parent, but the parent's file name is missing");
+          file.description(),
+          "it is a delta disk, but does not record the file name of its parent");
     }
     BackingFiles.Backing backing = files.open(name);
     DiskImage parent = opener.openOrClose(backing, null);

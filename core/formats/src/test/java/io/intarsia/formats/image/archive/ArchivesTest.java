@@ -198,7 +198,7 @@ class ArchivesTest {
     Files.delete(directory.resolve("archive"));
     assertThatThrownBy(() -> open(tar("--exclude=sparse/files")))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContainingAll("2 disk images", "a.raw", "b.qcow2", "each of them");
+        .hasMessageContainingAll("2 disk images", "a.raw", "b.qcow2", "each disk image");
   }
 
   /** Who wrote an archive over the beginning of a disk has a disk still. */

@@ -116,7 +116,7 @@ class ApplianceImageTest {
     assertThatThrownBy(() -> open(bad))
         .isInstanceOf(MalformedException.class)
         .hasMessageContaining("> disk")
-        .hasMessageContaining("the manifest says");
+        .hasMessageContaining("the OVA manifest lists");
   }
 
   @Test
@@ -293,7 +293,8 @@ class ApplianceImageTest {
   @Test
   void missingAndCutMembersAreRefused() {
     byte[] missing = new TestAppliance().add("box.ovf", TestAppliance.descriptor("disk")).bytes();
-    assertThatThrownBy(() -> open(missing)).hasMessageContaining("no member 'disk'");
+    assertThatThrownBy(() -> open(missing))
+        .hasMessageContaining("'disk' is missing from the archive");
     byte[] whole =
         new TestAppliance()
             .add("box.ovf", TestAppliance.descriptor("disk"))
