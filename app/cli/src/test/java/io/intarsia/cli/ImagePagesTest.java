@@ -203,7 +203,8 @@ class ImagePagesTest {
     backUp("vm");
     String file = "/files/vm/1/vm-1.raw";
 
-    assertThat(post("/images/vm/1/publish", "days=public&follow=1")).contains("may contain secrets");
+    assertThat(post("/images/vm/1/publish", "days=public&follow=1"))
+        .contains("may contain secrets");
     assertThat(status(stranger, file)).isEqualTo(404);
     assertThat(post("/images/vm/1/publish", "days=public&follow=1&backups=1"))
         .contains("later defaults", "curl -fLO")
