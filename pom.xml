@@ -41,6 +41,13 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
     <forkCount>1</forkCount>
+    <!-- Test JVMs run much code a few thousand times, and little of it often enough to be optimized. So they leave the interpreter at the
+         usual thresholds, and their first compiler does not collect profiles, which would slow its code down. -->
+    <test-jvm.compiler>
+      -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
+      -XX:Tier3BackEdgeThreshold=20000 -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches
+      -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0
+    </test-jvm.compiler>
     <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use. -->
     <error-prone.unused>
       <!-- Android, Robolectric, RxJava and SWIG -->
@@ -238,7 +245,7 @@
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
             <!-- Bytecode verification is off: each test JVM would verify the same libraries again. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" ${test-jvm.compiler} -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <environmentVariables>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
