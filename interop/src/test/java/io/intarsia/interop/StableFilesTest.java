@@ -59,7 +59,7 @@ class StableFilesTest {
             "dr-xr-xr-x 107/107 0 1970-01-01 00:00 disk/",
             "-r--r--r-- 107/107 " + Files.size(qcow2) + " 1970-01-01 00:00 disk/disk.img");
     Tool.run("tar", "-xf", layer, "-C", directory, "--strip-components=1");
-    assertThat(directory.resolve("disk.img")).hasSameBinaryContentAs(qcow2);
+    assertThat(Files.mismatch(directory.resolve("disk.img"), qcow2)).isEqualTo(-1);
 
     String pinnedQcow2 = "17ae5f86fd8668a652a077829c4284e5fc35fca38c3180987e77d7a50459cffb";
     String pinnedLayer = "0e94d63e2ad76bba54fda8be94c96c3ce3e6a60c90284e5331a372bddb52b1f2";

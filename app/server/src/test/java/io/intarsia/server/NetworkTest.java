@@ -125,7 +125,7 @@ class NetworkTest {
           OutputStream.nullOutputStream(),
           Progress.none());
     }
-    assertThat(copy).hasBinaryContent(bytes);
+    assertThat(Files.readAllBytes(copy)).isEqualTo(bytes);
   }
 
   /** A disk arrives, and comes back, although connections break meanwhile. */

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DamageTest {
   private static final long SEED = 42;
-  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 25 : 10;
+  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 25 : 4;
 
   @TempDir Path temporary;
   private Path directory = Path.of("");

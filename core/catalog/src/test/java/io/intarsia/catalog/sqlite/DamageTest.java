@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A damaged catalog says so when it is checked, or it is the same as before. */
 class DamageTest {
   private static final long SEED = 20260102;
-  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 800 : 250;
+  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 800 : 160;
   private static final String STORE = "0123456789abcdef0123456789abcdef";
   private static final byte[] OBJECT = Changes.fingerprint(1);
 

@@ -107,9 +107,8 @@ public final class Qemu {
     for (long at = 0; at < model.length; ) {
       long data = source.nextData(at);
       assertThat(data).isBetween(at, (long) model.length);
-      for (int i = (int) at; i < data; i++) {
-        assertThat(model[i]).isZero();
-      }
+      byte[] hole = Arrays.copyOfRange(model, (int) at, (int) data);
+      assertThat(hole).isEqualTo(new byte[hole.length]);
       at = source.nextHole(data);
       assertThat(at).isBetween(Math.min(data + 1, model.length), (long) model.length);
     }

@@ -120,6 +120,6 @@ class ChangedDiskTest {
         new CheckOutRequest(ImageReference.parse("image"), out, "raw", 0, true),
         new ByteArrayOutputStream(),
         Progress.none());
-    assertThat(out).hasSameBinaryContentAs(disks.resolve("after"));
+    assertThat(Files.mismatch(out, disks.resolve("after"))).isEqualTo(-1);
   }
 }

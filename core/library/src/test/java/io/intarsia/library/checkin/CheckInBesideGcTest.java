@@ -49,7 +49,7 @@ class CheckInBesideGcTest {
           new CheckOutRequest(ImageReference.parse("packed"), out, "raw", 0, true),
           new ByteArrayOutputStream(),
           Progress.none());
-      assertThat(out).hasSameBinaryContentAs(disk);
+      assertThat(Files.mismatch(out, disk)).isEqualTo(-1);
     }
     try (Stream<Path> left = Files.list(store.resolve("tmp"))) {
       assertThat(left).isEmpty();

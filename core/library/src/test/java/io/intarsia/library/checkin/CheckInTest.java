@@ -203,7 +203,7 @@ class CheckInTest {
   void standardInputIsSpooled() throws IOException {
     byte[] disk = Seeded.disk(Seeded.random(), 3_000_001);
     checkInStandardInput(disk);
-    assertThat(checkOut("in", "raw")).hasBinaryContent(disk);
+    assertThat(Files.readAllBytes(checkOut("in", "raw"))).isEqualTo(disk);
     try (var left = Files.list(library.directory().resolve("tmp"))) {
       assertThat(left.filter(f -> f.toString().contains("stdin"))).isEmpty();
     }

@@ -83,7 +83,7 @@ class SpooledDiskTest {
       assertThat(watch.readable).isEmpty();
       assertThat(result.virtualBytes()).isEqualTo(disk.length);
       assertThat(result.dataBytes()).isLessThan(disk.length / 2);
-      assertThat(checkedOut(library)).hasBinaryContent(disk);
+      assertThat(Files.readAllBytes(checkedOut(library))).isEqualTo(disk);
     }
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,15 +27,21 @@ class FatDamageTest {
 
   @TempDir Path directory = Path.of("");
 
+  private static byte[] intact = {};
+
   /** A FAT16 with a file of ten clusters and a directory of several. */
-  private byte[] image() throws IOException {
-    FatImage image =
-        FatImage.make(directory, 20000, "-F 16 -s 4 -n LABEL").put("/FILE", FILE_BYTES);
+  @BeforeAll
+  static void makeImage(@TempDir Path scratch) throws IOException {
+    FatImage image = FatImage.make(scratch, 20000, "-F 16 -s 4 -n LABEL").put("/FILE", FILE_BYTES);
     image.mtools("mmd", "::SUB");
     for (int i = 0; i < 40; i++) {
       image.put("/SUB/one of many files with long names " + i, i);
     }
-    return image.bytes();
+    intact = image.bytes();
+  }
+
+  private static byte[] image() {
+    return intact.clone();
   }
 
   private static BootSector boot(byte[] image) throws IOException {

@@ -28,6 +28,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class Qcow2ReadTest {
   private static final int SIZE = (5 << 20) + 1536;
 
+  /** Needs two L2 tables with clusters of 4 KiB, and two clusters of L1 table with 512 bytes. */
+  private static final int SIZE_FOR_SMALL_CLUSTERS = (9 << 18) + 1536;
+
   @TempDir Path directory = Path.of("");
   private Random random = new Random(0);
 
@@ -68,7 +71,7 @@ class Qcow2ReadTest {
         "cluster_size=64k,lazy_refcounts=on,refcount_bits=1"
       })
   void readsAllKindsPlainAndCompressed(String options) throws IOException {
-    byte[] model = Qemu.disk(random, SIZE);
+    byte[] model = Qemu.disk(random, options.contains("=2M") ? SIZE : SIZE_FOR_SMALL_CLUSTERS);
     Path raw = Files.write(directory.resolve("raw"), model);
     Path plain = directory.resolve("plain.qcow2");
     Path compressed = directory.resolve("compressed.qcow2");
