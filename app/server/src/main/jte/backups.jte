@@ -1,35 +1,35 @@
-@import io.intarsia.library.backup.BackupCheck
-@import io.intarsia.library.backup.BackupStatus
-@import io.intarsia.server.page.Address
-@import io.intarsia.server.page.Frame
-@import io.intarsia.server.page.Part
-@import io.intarsia.server.page.Shown
-@import java.time.Instant
-@import java.util.Locale
+@import io.intarsia.library.backup.*
+@import io.intarsia.server.page.*
+@import io.intarsia.server.start.Nights
 @param Frame frame
 @param Part<BackupStatus> vms
-@param Instant oldest
+@param Nights nights
 @template.layout(frame = frame, content = @`
 @if(vms.total() == 0)
 <p>No VM has been backed up to an image that you can read. To back up all VMs of a libvirt host, run this command there:</p>
-<pre class="command">sudo intarsia --store ${frame.server()} backup --all</pre>
+<pre class="command">sudo intarsia --store ${io.intarsia.bytes.ShellQuoting.of(frame.server())} backup --all</pre>
 @else
-<table class="cards">
-<thead><tr><th scope="col">VM</th><th scope="col">Host</th><th scope="col">State</th><th scope="col">Last good backup</th><th scope="col">Last error and warnings</th></tr></thead>
+<p class="muted">Select a VM to restore it, or to get files and disks from its backups.</p>
+<p class="legend muted">@for(var kind : Nights.Outcome.values())<span class="nowrap"><svg class="nights" viewBox="0 0 10 20" aria-hidden="true"><path class="${BackupCheck.text(kind)}" d="M1 1${kind.shape}"></path></svg> ${kind == Nights.Outcome.WARNED ? "with warnings" : kind == Nights.Outcome.NONE ? "not due" : BackupCheck.text(kind)}</span> @endfor</p>
+<div class="scroll"><table class="cards vms">
+<thead><tr><th scope="col">VM</th><th scope="col">State</th><th scope="col">Last 30 nights</th><th scope="col">Last good backup</th><th scope="col">Verified</th><th scope="col">Boot test</th><th scope="col">Off-site copy</th></tr></thead>
 <tbody>
 @for(BackupStatus vm : vms.items())
 <tr>
-<th scope="row" class="name">${Shown.name(vm.vm())}</th>
-<td class="name host" data-label="on">${Shown.name(vm.host())}</td>
-<td class="nowrap"><span class="${vm.state(oldest) == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${vm.state(oldest).name().toLowerCase(Locale.ROOT)}</span></td>
-<td class="name">@if(vm.lastGood() != null)<a href="${Address.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}">${vm.lastGood().image() + "@" + vm.lastGood().version()}</a> <span class="nowrap">${Shown.time(vm.lastGood().time().toString())}</span>@if(vm.consistency() != null) <span class="badge">${Shown.name(vm.consistency())}</span>@endif@endif
-@for(BackupCheck check : vm.checks())<div class="muted">${BackupCheck.text(check.kind())}: ${BackupCheck.text(check.outcome())}, <span class="nowrap">${Shown.time(check.time().toString())}</span></div>@endfor</td>
-<td class="${vm.failed() || !vm.warnings().isEmpty() ? "name wide" : "name wide muted"}">@if(vm.lastError() != null)<span class="nowrap">${Shown.time(vm.lastError().time().toString())}</span> ${Shown.name(vm.lastError().text())}@endif@for(String warning : vm.warnings())<div>Warning: ${Shown.name(warning)}</div>@endfor</td>
+<th scope="row" class="name"><a href="${vm.image().isEmpty() ? null : Address.of("backups", vm.image()).with("uuid", vm.uuid()).toString()}">${Shown.name(vm.vm())}</a> <span class="muted">${Shown.name(vm.host())}</span></th>
+<td class="nowrap">!{var state = vm.state(BackupStatus.USUAL_MAX_AGE);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></td>
+<td class="wide">@template.nights(nights = nights, vm = vm)
+@if(vm.failed() && vm.lastError() != null)<div class="warning">${Shown.name(vm.lastError().text())}</div>@endif
+@for(String warning : vm.warnings())<div class="warning">Warning: ${Shown.name(warning)}</div>@endfor</td>
+<td class="nowrap wide" data-label="last good">@if(vm.lastGood() != null)<a href="${Address.of("images", vm.lastGood().image(), vm.lastGood().version()).toString()}#restore">${Shown.time(vm.lastGood().time().toString())}</a>@else<span class="muted">none</span>@endif</td>
+<td data-label="verified">@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED))</td>
+<td data-label="boot test">@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED))</td>
+<td data-label="off-site">@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE))</td>
 </tr>
 @endfor
 </tbody>
-</table>
+</table></div>
 @template.pager(part = vms)
-<p class="muted">A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
+<p class="muted">The rightmost night is the current one; it starts at noon. A backup is old after ${BackupStatus.USUAL_MAX_AGE.toHours()} hours. <code>intarsia backups --forget VM</code> removes a deleted VM from the list.</p>
 @endif
 `)

@@ -12,6 +12,7 @@
 @param InstalledSoftware software
 @param Downloads downloads
 @param String before
+@param io.intarsia.store.StoreLocation store
 !{String reference = details.summary().image() + "@" + details.summary().version();}
 !{var system = software == null ? null : software.system();}
 @template.image(frame = frame, head = head, content = @`
@@ -42,6 +43,7 @@
 <a class="button danger" href="${head.of("remove").toString()}">Remove…</a>
 @endif
 </div>
+@if(details.attachments().stream().anyMatch(file -> new String(file.path(), java.nio.charset.StandardCharsets.UTF_8).equals("/backup.xml")))@template.restore-point(frame = frame, directory = store.directory().toAbsolutePath().toString(), head = head)@endif
 @if(downloads != null)@template.downloads(downloads = downloads)@endif
 <dl class="facts">
 @if(system != null)

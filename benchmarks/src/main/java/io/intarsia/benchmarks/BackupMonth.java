@@ -139,7 +139,8 @@ public final class BackupMonth {
             2000 + random.nextInt(40_000),
             readBytes));
     if (night % 7 == 5) {
-      backups.record(vm, new BackupCheck(Kind.VERIFIED, made.version(), time, Outcome.PASSED, ""));
+      backups.record(
+          vm, new BackupCheck(Kind.VERIFIED, made.version(), time, Outcome.PASSED, "", null));
     }
     if (night % 10 == index % 10 && !vm.equals("vpn")) {
       backups.record(vm, bootTest(made.version(), time, !vm.equals("wiki") || night < 25));
@@ -148,7 +149,12 @@ public final class BackupMonth {
       backups.record(
           vm,
           new BackupCheck(
-              Kind.OFFSITE, made.version(), time, Outcome.PASSED, "ssh://vault/srv/intarsia"));
+              Kind.OFFSITE,
+              made.version(),
+              time,
+              Outcome.PASSED,
+              "ssh://vault/srv/intarsia",
+              null));
     }
     store.library().removeAllBut(vm, new Retention(0, 14, 4, 0), false);
   }

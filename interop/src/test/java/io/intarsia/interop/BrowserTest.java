@@ -2,11 +2,24 @@ package io.intarsia.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.FileSource;
+import io.intarsia.formats.image.Attachment;
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BootOutput;
+import io.intarsia.library.checkin.CheckInRequest;
+import io.intarsia.library.checkin.GivenMachine;
+import io.intarsia.library.progress.Progress;
 import io.intarsia.server.PageAddresses;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +52,7 @@ class BrowserTest {
   private static String job = "";
 
   @BeforeAll
-  static void serve() {
+  static void serve() throws IOException {
     Tool.script(
         directory,
         """
@@ -51,6 +64,7 @@ class BrowserTest {
     cli.good("checkin", directory.resolve("first"), "web", "--derived-from", "base@1");
     cli.good("checkin", directory.resolve("second"), "base");
     cli.good("clone", "base", "vm");
+    backUp(directory.resolve("store"));
     System.setProperty(LAUNCHER, "../intarsia"); // the server finds the manual beside it
     server = new Served("serve", cli.store(), "--listen", "127.0.0.1:0");
     browser = new Browser(server.said("url"));
@@ -63,6 +77,46 @@ class BrowserTest {
     browser.click("Run gc");
     browser.await("freed");
     job = browser.path();
+  }
+
+  /** Makes the version base@3 a VM's backup, whose boot test has failed. */
+  private static void backUp(Path store) throws IOException {
+    try (Library library = Libraries.open(store);
+        FileSource disk = FileSource.open(directory.resolve("second"))) {
+      List<Attachment> files = List.of(new Attachment("backup.xml", new byte[1]));
+      CheckInRequest request =
+          CheckInRequest.of(directory, "base").withoutPaths().withKeepDefault(true);
+      library.checkIn(
+          new GivenMachine(List.of(new GivenMachine.Disk(disk, 512, null)), files, null),
+          request,
+          Progress.none());
+      library
+          .backups()
+          .report(
+              new BackupAttempt(
+                  "my vm",
+                  new UUID(0, 1) + "",
+                  "kvm1",
+                  "base",
+                  3,
+                  null,
+                  List.of(),
+                  "frozen",
+                  75_000,
+                  2048));
+      BootOutput output = new BootOutput("Kernel panic", new byte[1]);
+      library
+          .backups()
+          .record(
+              "base",
+              new BackupCheck(
+                  BackupCheck.Kind.BOOTED,
+                  3,
+                  Instant.now(),
+                  BackupCheck.Outcome.FAILED,
+                  "",
+                  output));
+    }
   }
 
   @AfterAll
@@ -147,6 +201,18 @@ class BrowserTest {
     browser.click("Send a test message");
     browser.await("returned status 404");
     assertThat(browser.text()).doesNotContain("no-such-hook");
+  }
+
+  @Test
+  void aRestorePointCanBeVerified() {
+    browser.open("/backups");
+    browser.follow("my vm", "Kernel panic");
+    browser.await("1 min 15 s");
+    browser.follow("Restore", "restore base@3 --copy");
+    browser.click("Verify");
+    browser.await("no damage");
+    browser.open("/backups/base");
+    browser.await("✓");
   }
 
   @Test

@@ -44,7 +44,8 @@ class BackupsTest {
           .backups()
           .record(
               image,
-              new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, "why"));
+              new BackupCheck(
+                  BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, "why", null));
     }
   }
 

@@ -56,12 +56,23 @@ class BootCommandsTest {
     List<GivenMachine.Disk> disks = new ArrayList<>();
     for (byte[] content : contents) {
       String target = "sd" + (char) ('a' + disks.size());
-      targets.add(new StoredMachine.Disk(target, "", false));
+      targets.add(new StoredMachine.Disk(target, "", false, "", "", ""));
       disks.add(new GivenMachine.Disk(new MemorySource(target, content), 512, null));
     }
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {
       library.checkIn(
-          new GivenMachine(disks, new StoredMachine(definition, "", targets, null).files(), null),
+          new GivenMachine(
+              disks,
+              new StoredMachine(
+                      definition,
+                      "",
+                      targets,
+                      null,
+                      false,
+                      new StoredMachine.Origin("", "", ""),
+                      List.of())
+                  .files(),
+              null),
           new CheckInRequest(
               null, name, null, null, FreeSpace.KEEP, Set.of(), true, List.of(), null),
           Progress.none());

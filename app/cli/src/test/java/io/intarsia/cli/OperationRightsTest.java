@@ -411,7 +411,8 @@ class OperationRightsTest {
           return user.library.backups().list();
         });
     BackupCheck check =
-        new BackupCheck(BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.FAILED, "");
+        new BackupCheck(
+            BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.FAILED, "", null);
     of(
         STRANGER,
         "BackupRecords.record(String,BackupCheck)",

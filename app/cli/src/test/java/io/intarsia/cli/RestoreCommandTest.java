@@ -82,8 +82,11 @@ class RestoreCommandTest {
         new StoredMachine(
             definition,
             "",
-            List.of(new StoredMachine.Disk("vda", "", false)),
-            variables.toByteArray());
+            List.of(new StoredMachine.Disk("vda", "", false, "", "", "")),
+            variables.toByteArray(),
+            false,
+            new StoredMachine.Origin("", "", ""),
+            List.of());
     GivenMachine.Disk disk =
         new GivenMachine.Disk(new MemorySource("vda", new byte[1 << 20]), 512, null);
     try (Library library = Libraries.open(home.resolve(".intarsia"))) {

@@ -46,12 +46,6 @@ public record StoredMachine(
   private static final String METADATA = "backup.xml";
   private static final String VARIABLES = "nvram.gz";
 
-  /** A VM without autostart, of unknown origin. */
-  public StoredMachine(
-      String definition, String checkpoint, List<Disk> disks, byte @Nullable [] variables) {
-    this(definition, checkpoint, disks, variables, false, new Origin("", "", ""), List.of());
-  }
-
   /**
    * A stored disk.
    *
@@ -68,11 +62,7 @@ public record StoredMachine(
       boolean inCheckpoint,
       String dirtyBitmap,
       String fingerprint,
-      String backing) {
-    public Disk(String target, String source, boolean inCheckpoint) {
-      this(target, source, inCheckpoint, "", "", "");
-    }
-  }
+      String backing) {}
 
   /**
    * Where and how the backup was taken. Each value is empty if the backup does not record it.

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -210,7 +211,7 @@ final class BackupCommand extends LibraryCommand {
   /** A VM that fails does not stop the others. */
   private BackupReport backUp(Library library, Vm each, String host) throws InterruptedIOException {
     String image = name.orElse(ImageName.plain(each));
-    VmWarnings warnings = new VmWarnings(each.name(), program.progress());
+    var warnings = new VmWarnings(each.name(), program.progress(), new CopyOnWriteArrayList<>());
     BackupResult result = null;
     try {
       image = name.isAbsent() ? ImageName.of(library, each) : image;

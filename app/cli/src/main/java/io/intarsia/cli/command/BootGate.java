@@ -3,9 +3,11 @@ package io.intarsia.cli.command;
 import io.intarsia.boot.probe.BootResult;
 import io.intarsia.boot.probe.BootTest;
 import io.intarsia.boot.qemu.Qemu;
+import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.command.ExitStatus;
 import io.intarsia.command.Intarsia;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.checkin.CheckInResult;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -51,8 +53,9 @@ final class BootGate {
     ImageReference version = new ImageReference(made.image(), made.version());
     program.hint("testing whether " + version + " boots");
     BootResult result;
+    var test = new BootTest(library, VmOptions.DEFAULT, BootTest.DEFAULT_TIMEOUT, program::note);
     try {
-      result = new BootTest(library, program::note).run(version);
+      result = test.run(version);
     } catch (IOException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
@@ -60,8 +63,8 @@ final class BootGate {
       return reject(version, "could not run: " + e.getMessage());
     }
     Path log = BootEvidence.save(program, result, null).consoleLog();
-    if (result.outcome() != BootResult.Outcome.PASSED) {
-      String what = result.outcome() == BootResult.Outcome.FAILED ? "failed" : "was inconclusive";
+    if (result.outcome() != Outcome.PASSED) {
+      String what = result.outcome() == Outcome.FAILED ? "failed" : "was inconclusive";
       return reject(version, what + ": " + result.reason() + (log == null ? "" : "; see " + log));
     }
     program.hint(version + " boots: " + result.reason());

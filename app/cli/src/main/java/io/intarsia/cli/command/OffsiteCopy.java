@@ -37,7 +37,7 @@ record OffsiteCopy(Library from, Library to, RateLimit limit, Progress progress)
       }
       try {
         push(good, listener);
-        new BackupCheck(Kind.OFFSITE, good.version(), good.time(), Outcome.PASSED, address)
+        new BackupCheck(Kind.OFFSITE, good.version(), good.time(), Outcome.PASSED, address, null)
             .recordIn(from.backups(), good.image(), progress);
         if (!retention.equals(Retention.NOTHING)) {
           to.removeAllBut(good.image(), retention, false);

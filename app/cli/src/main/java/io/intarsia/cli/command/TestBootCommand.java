@@ -48,7 +48,7 @@ final class TestBootCommand extends VmCommand {
     }
     byte[] screenshot = Objects.requireNonNullElse(result.screenshot(), new byte[0]);
     BootOutput out = new BootOutput(result.consoleLog(), screenshot);
-    record(library, result.image(), Outcome.valueOf(result.outcome().name()), result.reason(), out);
+    record(library, result.image(), result.outcome(), result.reason(), out);
     print(result, BootEvidence.save(program, result, output.orNull()));
     return switch (result.outcome()) {
       case PASSED -> ExitStatus.DONE;
@@ -58,27 +58,23 @@ final class TestBootCommand extends VmCommand {
   }
 
   private void record(
-      Library library,
-      ImageReference booted,
-      Outcome outcome,
-      String reason,
-      @Nullable BootOutput out) {
-    Integer version = booted.version();
+      Library library, ImageReference of, Outcome outcome, String why, @Nullable BootOutput out) {
+    Integer version = of.version();
     if (version != null && !Thread.currentThread().isInterrupted()) {
-      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, reason, out)
-          .recordIn(library.backups(), booted.name(), program.progress());
+      new BackupCheck(BackupCheck.Kind.BOOTED, version, Instant.now(), outcome, why, out)
+          .recordIn(library.backups(), of.name(), program.progress());
     }
   }
 
   private void print(BootResult result, BootEvidence files) throws IOException {
     double seconds = result.duration().toMillis() / 1000.0;
     printReport(
-        result.outcome() == BootResult.Outcome.PASSED,
+        result.outcome() == Outcome.PASSED,
         json ->
             json.object()
                 .put("image", result.image().name())
                 .put("version", Objects.requireNonNull(result.image().version()))
-                .put("result", result.outcome().text())
+                .put("result", BackupCheck.text(result.outcome()))
                 .put("reason", result.reason())
                 .putSeconds("seconds", seconds)
                 .put(
@@ -91,7 +87,7 @@ final class TestBootCommand extends VmCommand {
               "%s: %s after %s: %s"
                   .formatted(
                       result.image(),
-                      result.outcome().text(),
+                      BackupCheck.text(result.outcome()),
                       Durations.text(seconds),
                       result.reason()));
           if (files.consoleLog() != null) {

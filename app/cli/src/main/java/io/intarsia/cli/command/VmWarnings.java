@@ -2,14 +2,9 @@ package io.intarsia.cli.command;
 
 import io.intarsia.library.progress.Progress;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Collects the warnings about one VM, and shows each under the VM's name. */
 record VmWarnings(String vm, Progress shown, List<String> all) implements Progress {
-  VmWarnings(String vm, Progress shown) {
-    this(vm, shown, new CopyOnWriteArrayList<>());
-  }
-
   @Override
   public void begin(String what, long totalBytes) {
     shown.begin(what, totalBytes);

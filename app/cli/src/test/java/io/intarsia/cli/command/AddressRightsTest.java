@@ -7,6 +7,9 @@ import io.intarsia.catalog.AccessRight;
 import io.intarsia.cli.TestBox;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BootOutput;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.rights.Principal;
@@ -34,6 +37,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -107,6 +112,19 @@ class AddressRightsTest {
           List.of(
               new AccessGrant("reader.test", AccessRight.READ),
               new AccessGrant("writer.test", AccessRight.WRITE)));
+      owner.backups().report(new BackupAttempt("vm", new UUID(0, 1) + "", "h", "secret", 1, null));
+      BootOutput output = new BootOutput("", new byte[1]);
+      owner
+          .backups()
+          .record(
+              "secret",
+              new BackupCheck(
+                  BackupCheck.Kind.BOOTED,
+                  1,
+                  Instant.now(),
+                  BackupCheck.Outcome.PASSED,
+                  "",
+                  output));
       live.createEmpty("machine", 1 << 16);
     }
     server =

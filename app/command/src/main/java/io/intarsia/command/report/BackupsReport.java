@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
     new Columns<BackupStatus>()
         .left("VM", vm -> MessageLine.of(vm.vm()))
         .left("HOST", vm -> MessageLine.of(vm.host()))
-        .left("STATE", this::state)
+        .left("STATE", vm -> BackupCheck.text(vm.state(maxAge)))
         .left("LAST GOOD", vm -> lastGood(vm.lastGood()))
         .left("TIME (UTC)", vm -> vm.lastGood() == null ? "-" : Times.text(vm.lastGood().time()))
         .left(
@@ -79,7 +78,7 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
         .put("uuid", vm.uuid())
         .put("host", vm.host())
         .put("image", vm.image())
-        .put("state", state(vm))
+        .put("state", BackupCheck.text(vm.state(maxAge)))
         .put("tried", vm.tried().toString())
         .put("good", good == null ? null : good.image() + "@" + good.version())
         .put("goodTime", good == null ? null : good.time().toString())
@@ -98,10 +97,6 @@ public record BackupsReport(List<BackupStatus> vms, Duration maxAge) {
           .endObject();
     }
     json.endArray().endObject();
-  }
-
-  private String state(BackupStatus vm) {
-    return vm.state(maxAge).name().toLowerCase(Locale.ROOT);
   }
 
   private static String lastGood(@Nullable GoodBackup good) {

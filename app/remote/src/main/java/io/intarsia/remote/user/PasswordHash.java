@@ -1,6 +1,7 @@
 package io.intarsia.remote.user;
 
 import io.intarsia.remote.account.TryLaterException;
+import io.intarsia.store.crypt.Argon2id;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -8,8 +9,6 @@ import java.text.Normalizer;
 import java.util.Base64;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
-import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,20 +78,10 @@ public final class PasswordHash {
       throw new TryLaterException("the server is stopping: try again later");
     }
     try {
-      Argon2BytesGenerator generator = new Argon2BytesGenerator();
-      generator.init(
-          new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-              .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-              .withMemoryAsKB(memoryKib)
-              .withIterations(passes)
-              .withParallelism(1)
-              .withSalt(salt)
-              .build());
-      byte[] key = new byte[KEY_BYTES];
       // keyboards encode the same letter differently, and forms add whitespace
       String typed = Normalizer.normalize(password.strip(), Normalizer.Form.NFC);
-      generator.generateBytes(typed.getBytes(StandardCharsets.UTF_8), key);
-      return key;
+      return new Argon2id(memoryKib, passes, 1)
+          .derive(typed.getBytes(StandardCharsets.UTF_8), salt);
     } finally {
       PLACES.release();
     }

@@ -75,7 +75,7 @@ public final class Shown {
   }
 
   /** Keeps line breaks and tabs, and replaces other control characters by numeric escapes. */
-  static String text(String text) {
+  public static String text(String text) {
     return ControlCharacters.replace(
         text,
         point -> {

@@ -1,5 +1,6 @@
 package io.intarsia.server.page;
 
+import io.intarsia.library.backup.StoredBackups;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.view.VersionDetails;
@@ -24,6 +25,7 @@ final class VersionPage {
     ImageHead head = ImageHead.of(visit, ImageHead.VERSIONS, version.version());
     Map<String, Object> values = new HashMap<>(Map.of("head", head, "details", details));
     values.put("downloads", Downloads.of(visit.library(), head));
+    values.put("store", ((StoredBackups) visit.library().backups()).workspaces().location());
     values.put("software", software(visit, version));
     values.put("before", before(visit, version));
     visit.show(version.image() + " " + version.version(), "version.jte", values);

@@ -40,7 +40,7 @@ public record Visit(
   }
 
   /** The version named in the URL, by number, {@code latest} or {@code default}. */
-  ImageReference version() throws IOException {
+  public ImageReference version() throws IOException {
     return version("image", "version");
   }
 

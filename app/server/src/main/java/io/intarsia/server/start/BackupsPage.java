@@ -6,22 +6,22 @@ import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 
 /** Lists the backups of each VM, starting with those that need attention. */
 final class BackupsPage {
-  private static final int PAGE_SIZE = 100;
+  private static final int PAGE_SIZE = 50;
 
   private BackupsPage() {}
 
   static void show(Visit visit) throws IOException {
     Instant oldest = Instant.now().minus(BackupStatus.USUAL_MAX_AGE);
-    List<BackupStatus> vms =
+    var vms =
         visit.library().backups().list().stream()
             .sorted(Comparator.comparing(vm -> vm.state(oldest) == BackupStatus.State.GOOD))
             .toList();
-    visit.show(
-        "Backups", "backups.jte", Map.of("vms", Part.of(visit, vms, PAGE_SIZE), "oldest", oldest));
+    Part<BackupStatus> shown = Part.of(visit, vms, PAGE_SIZE);
+    Nights nights = Nights.of(visit.library(), shown.items(), Instant.now());
+    visit.show("Backups", "backups.jte", Map.of("vms", shown, "nights", nights));
   }
 }

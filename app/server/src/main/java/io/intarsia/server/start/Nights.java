@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The last 30 nights of some VMs. A night lasts from noon to noon in the server's time zone.
@@ -21,20 +22,26 @@ public record Nights(List<LocalDate> dates, Map<BackupStatus, List<BackupRun>> r
   private static final int COUNT = 30;
 
   public enum Outcome {
-    SUCCEEDED,
+    SUCCEEDED("h8v18h-8z"),
     /** There is a backup, but also a warning or a failed attempt. */
-    WARNED,
-    FAILED,
-    MISSED,
+    WARNED("m0 18h8l-4-18z"),
+    FAILED("m0 4l8 10m0-10l-8 10"),
+    MISSED("m.5 .5h7v17h-7z"),
     /** Before the VM's first attempt, or still to come. */
-    NONE
+    NONE("m3 8h2v2h-2z");
+
+    /** A relative SVG path of 8 by 18 units, so that color is not the only difference. */
+    public final String shape;
+
+    Outcome(String shape) {
+      this.shape = shape;
+    }
   }
 
   public static Nights of(Library library, List<BackupStatus> vms, Instant now) throws IOException {
     LocalDate end = evening(now).plusDays(1);
-    return new Nights(
-        end.minusDays(COUNT).datesUntil(end).toList(),
-        ((StoredBackups) library.backups()).runs(vms));
+    List<LocalDate> dates = end.minusDays(COUNT).datesUntil(end).toList();
+    return new Nights(dates, ((StoredBackups) library.backups()).runs(vms));
   }
 
   public List<BackupRun> runs(BackupStatus vm) {
@@ -45,23 +52,17 @@ public record Nights(List<LocalDate> dates, Map<BackupStatus, List<BackupRun>> r
   public List<Outcome> of(BackupStatus vm) {
     var byNight = runs(vm).stream().collect(Collectors.groupingBy(run -> evening(run.time())));
     LocalDate first = byNight.keySet().stream().min(LocalDate::compareTo).orElse(LocalDate.MAX);
-    return dates.stream()
-        .map(date ->
-            outcome(
-                byNight.getOrDefault(date, List.of()),
-                date.isAfter(first) && date.isBefore(dates.getLast())))
-        .toList();
+    return dates.stream().map(date -> outcome(date, byNight.get(date), first)).toList();
   }
 
-  private static Outcome outcome(List<BackupRun> runs, boolean wasDue) {
-    if (runs.isEmpty()) {
-      return wasDue ? Outcome.MISSED : Outcome.NONE;
+  private Outcome outcome(LocalDate date, @Nullable List<BackupRun> runs, LocalDate first) {
+    if (runs == null) {
+      return date.isAfter(first) && date.isBefore(dates.getLast()) ? Outcome.MISSED : Outcome.NONE;
     }
     if (runs.stream().allMatch(run -> run.error() != null)) {
       return Outcome.FAILED;
     }
-    boolean isClean =
-        runs.stream().allMatch(run -> run.error() == null && run.warnings().isEmpty());
+    boolean isClean = runs.stream().allMatch(it -> it.error() == null && it.warnings().isEmpty());
     return isClean ? Outcome.SUCCEEDED : Outcome.WARNED;
   }
 

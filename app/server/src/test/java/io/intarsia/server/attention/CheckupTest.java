@@ -105,7 +105,12 @@ class CheckupTest {
         .record(
             "base",
             new BackupCheck(
-                BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.FAILED, "panic"));
+                BackupCheck.Kind.BOOTED,
+                1,
+                Instant.now(),
+                BackupCheck.Outcome.FAILED,
+                "panic",
+                null));
     assertThat(commands(library, now)).containsExactly("vm: intarsia test-boot base");
   }
 

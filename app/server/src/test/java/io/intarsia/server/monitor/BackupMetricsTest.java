@@ -37,7 +37,12 @@ class BackupMetricsTest {
           .record(
               "web",
               new BackupCheck(
-                  BackupCheck.Kind.BOOTED, 1, Instant.now(), BackupCheck.Outcome.UNKNOWN, ""));
+                  BackupCheck.Kind.BOOTED,
+                  1,
+                  Instant.now(),
+                  BackupCheck.Outcome.UNKNOWN,
+                  "",
+                  null));
       for (String name : List.of("anna.test", "bert.test")) {
         try (Library user = Libraries.forUser(library, new Principal(name, Set.of(), false))) {
           user.backups()

@@ -6,6 +6,8 @@ import io.intarsia.catalog.ImageLabel;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.backup.BackupCheck;
+import io.intarsia.library.backup.BootOutput;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.checkin.FreeSpace;
 import io.intarsia.library.progress.Progress;
@@ -24,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,7 +70,7 @@ class HostileImageTest {
   /** Every sign of markup in a page must be one of these. */
   private static final Pattern MARK =
       Pattern.compile(
-          "<!doctype html>|</[a-z0-9]+>|<([a-z0-9]+)((?:\\s+[a-z-]+(?:=\"[^\"<]*\")?)*)\\s*>");
+          "<!doctype html>|</[a-z0-9]+>|<([a-z0-9]+)((?:\\s+[a-zA-Z-]+(?:=\"[^\"<]*\")?)*)\\s*>");
 
   private static final Pattern LINK = Pattern.compile(" (?:href|src|action)=\"([^\"]*)\"");
   private static final Pattern EVENT = Pattern.compile("\\son[a-z]+(=|$)");
@@ -130,6 +133,32 @@ class HostileImageTest {
                 MARKUP,
                 1,
                 1));
+    library
+        .backups()
+        .report(
+            new BackupAttempt(
+                MARKUP,
+                new UUID(0, 1) + "",
+                MARKUP,
+                "odd",
+                1,
+                MARKUP,
+                List.of(MARKUP),
+                MARKUP,
+                1,
+                1));
+    BootOutput shown = new BootOutput(MARKUP + "\u001b", new byte[1]);
+    library
+        .backups()
+        .record(
+            "odd",
+            new BackupCheck(
+                BackupCheck.Kind.BOOTED,
+                1,
+                Instant.now(),
+                BackupCheck.Outcome.FAILED,
+                MARKUP,
+                shown));
     library.reportScan(
         "<script>",
         List.of(ScanOutcome.of(new ImageReference("odd", 1), true, List.of(MARKUP + "\u0007"))));
@@ -191,6 +220,7 @@ class HostileImageTest {
             "/",
             "/?kind=scan",
             "/backups",
+            "/backups/odd",
             "/findings",
             "/images",
             "/?label=%3Cscript%3E",

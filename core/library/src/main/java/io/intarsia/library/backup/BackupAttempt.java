@@ -2,6 +2,7 @@ package io.intarsia.library.backup;
 
 import io.intarsia.bytes.Passwords;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,10 +67,7 @@ public record BackupAttempt(
   }
 
   static String line(String text, int maxLength) {
-    StringBuilder line = new StringBuilder();
-    text.codePoints()
-        .limit(maxLength)
-        .forEach(c -> line.appendCodePoint(Character.isISOControl(c) ? ' ' : c));
-    return line.toString();
+    var line = text.codePoints().limit(maxLength).map(c -> Character.isISOControl(c) ? ' ' : c);
+    return line.mapToObj(Character::toString).collect(Collectors.joining());
   }
 }

@@ -38,11 +38,7 @@ public record BackupCheck(
     detail = BackupAttempt.line(Passwords.hidden(detail), 500);
   }
 
-  public BackupCheck(Kind kind, int version, Instant time, Outcome outcome, String detail) {
-    this(kind, version, time, outcome, detail, null);
-  }
-
-  /** The name of a kind or an outcome in output. */
+  /** The name of a kind, an outcome or a state in output. */
   public static String text(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
   }

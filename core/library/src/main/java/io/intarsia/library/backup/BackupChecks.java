@@ -32,7 +32,8 @@ record BackupChecks(Workspace workspace) {
         int number = (int) made.version().number();
         if (!made.time().isAfter(start) && isPresent(entry, number)) {
           Outcome outcome = lost.contains(image + "@" + number) ? Outcome.FAILED : others;
-          record(entry, new BackupCheck(BackupCheck.Kind.VERIFIED, number, start, outcome, ""));
+          record(
+              entry, new BackupCheck(BackupCheck.Kind.VERIFIED, number, start, outcome, "", null));
           break;
         }
       }

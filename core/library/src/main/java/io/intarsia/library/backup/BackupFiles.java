@@ -101,58 +101,53 @@ record BackupFiles(Workspace workspace) {
     ServiceFiles.changeOrBeginAnew(workspace, name, _ -> BOOT_LIST.encode(output));
   }
 
-  /** Changes the histories in a VM's file, then drops those that belong to no entry. */
-  void changeHistories(String uuid, Change<BackupHistory> change) throws IOException {
-    change(
-        HISTORY_LIST,
-        HISTORIES + shard(uuid),
-        all -> {
-          change.apply(all);
-          var keys = entries(ENTRIES + shard(uuid)).stream().map(BackupEntry::key).toList();
-          all.removeIf(each -> !keys.contains(each.key()));
-          all.replaceAll(each -> each.limitedTo(BackupHistory.MAX_FILE_BYTES / all.size()));
-        });
-  }
-
   /** Changes the entries in a VM's file. A damaged file is replaced: it must not block reports. */
   void change(String uuid, Change<BackupEntry> change) throws IOException {
-    change(ENTRY_LIST, ENTRIES + shard(uuid), change);
+    change(ENTRY_LIST, ENTRIES + shard(uuid), change, _ -> {});
   }
 
   /** Changes the details in a VM's file, then drops those that no entry refers to. */
   void changeDetails(String uuid, Change<BackupDetails> change) throws IOException {
-    change(
-        DETAILS_LIST,
-        DETAILS + shard(uuid),
-        details -> {
-          change.apply(details);
+    Change<BackupDetails> prune =
+        all -> {
           List<BackupEntry> entries = entries(ENTRIES + shard(uuid));
-          details.replaceAll(
-              each -> entries.stream().anyMatch(each::isLatestOf) ? each : each.withoutWarnings());
-          details.removeIf(
-              each -> each.warnings().isEmpty() && entries.stream().noneMatch(each::isListedIn));
-        });
+          all.replaceAll(
+              it -> entries.stream().anyMatch(it::isLatestOf) ? it : it.withoutWarnings());
+          all.removeIf(it -> it.warnings().isEmpty() && entries.stream().noneMatch(it::isListedIn));
+        };
+    change(DETAILS_LIST, DETAILS + shard(uuid), change, prune);
   }
 
   /** Changes the checks in a VM's file, then drops those that belong to no entry. */
   void changeChecks(String uuid, Change<StoredCheck> change) throws IOException {
-    change(
-        CHECK_LIST,
-        CHECKS + shard(uuid),
-        checks -> {
-          change.apply(checks);
+    Change<StoredCheck> prune =
+        all -> {
           List<BackupEntry> entries = entries(ENTRIES + shard(uuid));
-          checks.removeIf(each -> entries.stream().noneMatch(each::belongsTo));
-        });
+          all.removeIf(each -> entries.stream().noneMatch(each::belongsTo));
+        };
+    change(CHECK_LIST, CHECKS + shard(uuid), change, prune);
   }
 
-  private <T> void change(EntryList<T> list, String name, Change<T> change) throws IOException {
+  /** Changes the histories in a VM's file, then drops those that belong to no entry. */
+  void changeHistories(String uuid, Change<BackupHistory> change) throws IOException {
+    Change<BackupHistory> prune =
+        all -> {
+          var keys = entries(ENTRIES + shard(uuid)).stream().map(BackupEntry::key).toList();
+          all.removeIf(each -> !keys.contains(each.key()));
+          all.replaceAll(each -> each.limitedTo(BackupHistory.MAX_FILE_BYTES / all.size()));
+        };
+    change(HISTORY_LIST, HISTORIES + shard(uuid), change, prune);
+  }
+
+  private <T> void change(EntryList<T> list, String name, Change<T> change, Change<T> prune)
+      throws IOException {
     ServiceFiles.changeOrBeginAnew(
         workspace,
         name,
         before -> {
           List<T> contents = list.decode(name, before);
           change.apply(contents);
+          prune.apply(contents);
           return list.encode(contents);
         });
   }

@@ -32,7 +32,6 @@ final class BackupReport {
   private static final int MAX_PER_USER = 256;
 
   private static final int HISTORY_DAYS = 35;
-
   private final Workspace workspace;
   private final ImageRights rights;
   private final BackupAttempt attempt;

@@ -89,21 +89,23 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         checks.stream().filter(each -> each.belongsTo(entry)).map(StoredCheck::check).toList());
   }
 
-  /** Adds the backups that an older release made, even if retention has removed them. */
+  /** Adds what an older release left: its last error, and its backups even if they are removed. */
   List<BackupRun> runs(BackupEntry entry, List<BackupRun> recorded) throws IOException {
     List<BackupRun> runs = new ArrayList<>(recorded);
     List<Integer> known = recorded.stream().map(BackupRun::version).toList();
-    String message = BackupRun.MESSAGE + entry.vm() + ", ";
+    String start = BackupRun.MESSAGE + entry.vm() + ", ";
     for (Version each : catalog.versions(entry.imageId(), true)) {
       int number = (int) each.id().number();
       // A failed backup removes its version at once.
       boolean wasKept =
           each.removedAt() == null || each.removedAt().isAfter(each.created().plusSeconds(3600));
-      if (wasKept
-          && !known.contains(number)
-          && String.valueOf(each.message()).startsWith(message)) {
+      if (wasKept && !known.contains(number) && String.valueOf(each.message()).startsWith(start)) {
         runs.add(new BackupRun(each.created(), number, null, List.of(), null, 0, 0));
       }
+    }
+    var error = entry.error();
+    if (error != null && recorded.stream().noneMatch(run -> run.time().equals(error.time()))) {
+      runs.add(new BackupRun(error.time(), 0, error.text(), List.of(), null, 0, 0));
     }
     return runs;
   }

@@ -29,6 +29,7 @@ record StoredCheck(String uuid, long imageId, BackupCheck check) {
             (int) body.varint(Integer.MAX_VALUE),
             BackupEntry.time(body),
             Outcome.values()[(int) body.varint(Outcome.values().length - 1)],
-            Texts.read(body)));
+            Texts.read(body),
+            null));
   }
 }

@@ -352,7 +352,8 @@ class StoredBackupsTest {
       assertThat(stored.screenshot()).containsExactly(1);
       assertThat(((StoredBackups) stranger.backups()).bootOutput(only(library))).isNull();
       backups.record(
-          "web", new BackupCheck(Kind.BOOTED, 1, Instant.ofEpochSecond(3), Outcome.PASSED, ""));
+          "web",
+          new BackupCheck(Kind.BOOTED, 1, Instant.ofEpochSecond(3), Outcome.PASSED, "", null));
       assertThat(backups.bootOutput(only(library))).isNull();
       backups.forget("web");
       assertThat(files("service/backup-boots")).isEmpty();

@@ -10,7 +10,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  * @param passes 1 to {@link #MAX_PASSES}
  * @param lanes 1 to {@link #MAX_LANES}
  */
-record Argon2id(int memoryKib, int passes, int lanes) {
+public record Argon2id(int memoryKib, int passes, int lanes) {
   /** A higher limit would let a malicious key file exhaust the host's memory. */
   static final int MAX_MEMORY_KIB = 256 << 10;
 
@@ -30,7 +30,7 @@ record Argon2id(int memoryKib, int passes, int lanes) {
   }
 
   /** A key of {@link Primitives#KEY_LENGTH} bytes. */
-  byte[] derive(byte[] passphrase, byte[] salt) {
+  public byte[] derive(byte[] passphrase, byte[] salt) {
     Argon2BytesGenerator generator = new Argon2BytesGenerator();
     generator.init(
         new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)

@@ -18,7 +18,14 @@ class PlacesTest {
 
   private Places places(String vm, String target, boolean copies) throws IOException {
     StoredMachine machine =
-        new StoredMachine("", "", List.of(new StoredMachine.Disk(target, "", false)), null);
+        new StoredMachine(
+            "",
+            "",
+            List.of(new StoredMachine.Disk(target, "", false, "", "", "")),
+            null,
+            false,
+            new StoredMachine.Origin("", "", ""),
+            List.of());
     return Places.of(vm, machine, copies, directory, directory);
   }
 

@@ -30,7 +30,9 @@ class DiskPlanTest {
         .isEqualTo(new DiskPlan.Checkpoint("point"));
     assertFull(after(WITH_CHECKPOINT), running(Set.of("point"), Set.of()), "does not have");
     assertFull(
-        after(new Disk("vda", SOURCE, false)), running(Set.of(), Set.of("point")), "no dirty");
+        after(new Disk("vda", SOURCE, false, "", "", "")),
+        running(Set.of(), Set.of("point")),
+        "no dirty");
   }
 
   @Test
@@ -52,7 +54,8 @@ class DiskPlanTest {
     assertThat(DiskPlan.choose(after(WITH_FINGERPRINT), stopped("print", Set.of())))
         .isEqualTo(new DiskPlan.Unchanged());
     assertFull(after(WITH_FINGERPRINT), stopped("other", Set.of()), "have changed");
-    assertFull(after(new Disk("vda", SOURCE, false)), stopped("", Set.of()), "no way to tell");
+    assertFull(
+        after(new Disk("vda", SOURCE, false, "", "", "")), stopped("", Set.of()), "no way to tell");
   }
 
   @Test

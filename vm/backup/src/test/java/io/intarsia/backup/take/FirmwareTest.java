@@ -27,7 +27,16 @@ class FirmwareTest {
             Xml.parse("<domain><name>web</name><os firmware='efi'/></domain>"),
             new Directories("qemu:///session", Map.of("HOME", home.toString())),
             Progress.none());
-    assertThat(new StoredMachine("", "", List.of(), variables).openVariables())
+    assertThat(
+            new StoredMachine(
+                    "",
+                    "",
+                    List.of(),
+                    variables,
+                    false,
+                    new StoredMachine.Origin("", "", ""),
+                    List.of())
+                .openVariables())
         .hasContent("boot order");
   }
 }

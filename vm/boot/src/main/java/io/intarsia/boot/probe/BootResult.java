@@ -1,14 +1,15 @@
 package io.intarsia.boot.probe;
 
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.reference.ImageReference;
 import java.time.Duration;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a boot test.
  *
  * @param image with its version number
+ * @param outcome unknown if the guest gave no signal in time, or cannot be tested
  * @param reason a phrase for people, such as {@code login prompt}; never text from the guest
  * @param consoleLog the last MiB of the serial console, without control characters
  * @param screenshot the final screen as a PNG file; null if there is none
@@ -19,17 +20,4 @@ public record BootResult(
     String reason,
     Duration duration,
     String consoleLog,
-    byte @Nullable [] screenshot) {
-
-  public enum Outcome {
-    PASSED,
-    FAILED,
-    /** The guest gave no signal in time, or cannot be tested. */
-    UNKNOWN;
-
-    /** The name in output: {@code passed}, {@code failed} or {@code unknown}. */
-    public String text() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-}
+    byte @Nullable [] screenshot) {}

@@ -4,7 +4,6 @@ import io.intarsia.boot.machine.GuestFiles;
 import io.intarsia.boot.machine.Machine;
 import io.intarsia.boot.machine.Machines;
 import io.intarsia.boot.machine.UnsupportedGuestException;
-import io.intarsia.boot.probe.BootResult.Outcome;
 import io.intarsia.boot.qemu.Clones;
 import io.intarsia.boot.qemu.ConsoleLog;
 import io.intarsia.boot.qemu.Launch;
@@ -12,6 +11,7 @@ import io.intarsia.boot.qemu.Qemu;
 import io.intarsia.boot.qemu.Scratch;
 import io.intarsia.boot.qemu.VmOptions;
 import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -32,11 +32,6 @@ public record BootTest(
 
   /** How long a guest must stay up after its first sign of success. */
   private static final Duration PROBATION = Duration.ofSeconds(5);
-
-  /** A test with the default options and timeout. */
-  public BootTest(Library library, Consumer<String> notes) {
-    this(library, VmOptions.DEFAULT, DEFAULT_TIMEOUT, notes);
-  }
 
   /**
    * Tests a version. An interrupt stops the VM and discards the clones.

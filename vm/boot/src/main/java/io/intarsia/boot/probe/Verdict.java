@@ -1,7 +1,7 @@
 package io.intarsia.boot.probe;
 
 import io.intarsia.boot.probe.AgentWatch.State;
-import io.intarsia.boot.probe.BootResult.Outcome;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

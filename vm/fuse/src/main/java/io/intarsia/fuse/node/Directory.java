@@ -5,9 +5,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The entries of a directory, each with a stable position. Thread-safe. */
 public interface Directory {
-  /** Positions are below it. */
-  int MAX_POSITION = (1 << 28) - 2;
-
   /** An entry; its name is not to be changed. */
   record Entry(int position, byte[] name, Node node) {}
 

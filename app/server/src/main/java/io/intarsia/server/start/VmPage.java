@@ -1,0 +1,83 @@
+package io.intarsia.server.start;
+
+import io.intarsia.library.backup.BackupRun;
+import io.intarsia.library.backup.BackupStatus;
+import io.intarsia.library.backup.StoredBackups;
+import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.VersionSummary;
+import io.intarsia.server.api.CommandWork;
+import io.intarsia.server.http.Entrance;
+import io.intarsia.server.page.Address;
+import io.intarsia.server.page.Part;
+import io.intarsia.server.page.Shown;
+import io.intarsia.server.page.Visit;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.jetty.io.Content;
+import org.jspecify.annotations.Nullable;
+
+/** The restore points and checks of one VM. */
+final class VmPage {
+  private static final int PAGE_SIZE = 100;
+
+  private VmPage() {}
+
+  static void show(Visit visit) throws IOException {
+    BackupStatus vm = find(visit);
+    if (vm == null) { // it was forgotten, or its backups were pushed here
+      visit.redirect(Address.of("images", visit.library().image(visit.part("image")).name()));
+      return;
+    }
+    Nights nights = Nights.of(visit.library(), List.of(vm), Instant.now());
+    Map<Integer, VersionSummary> versions = new HashMap<>();
+    try {
+      visit.library().versions(vm.image()).forEach(each -> versions.put(each.version(), each));
+    } catch (NoSuchVersionException e) {
+      // All attempts have failed, or all backups were removed.
+    }
+    List<BackupRun> runs =
+        nights.runs(vm).stream()
+            .sorted(Comparator.comparing(BackupRun::time).reversed())
+            .filter(run -> versions.containsKey(run.version()) || run.error() != null)
+            .toList();
+    var values =
+        new HashMap<String, Object>(Map.of("vm", vm, "nights", nights, "versions", versions));
+    values.put("runs", Part.of(visit, runs, PAGE_SIZE));
+    values.put("boot", ((StoredBackups) visit.library().backups()).bootOutput(vm));
+    visit.show(Shown.name(vm.vm()), "backup-vm.jte", values);
+  }
+
+  static void screenshot(Visit visit) throws IOException {
+    BackupStatus vm = find(visit);
+    var boot = vm == null ? null : ((StoredBackups) visit.library().backups()).bootOutput(vm);
+    if (boot == null) {
+      throw Entrance.nothingAt(visit.request());
+    }
+    var headers = visit.response().getHeaders().put("Content-Type", "image/png");
+    headers.put("X-Content-Type-Options", "nosniff").put("Cache-Control", "no-store");
+    Content.Sink.write(visit.response(), true, ByteBuffer.wrap(boot.screenshot()));
+  }
+
+  /** Verifies a version in a job. */
+  static void verify(Visit visit) throws IOException {
+    VersionSummary version = visit.library().show(visit.version()).summary();
+    String name = version.image() + "@" + version.version();
+    var work = CommandWork.of(List.of("verify", "--", name));
+    var job = visit.jobs().start(visit.user(), "verify", name, null, work);
+    visit.redirect(Address.of("jobs", job.id()));
+  }
+
+  /** The UUID is optional, and tells apart VMs that share an image. */
+  private static @Nullable BackupStatus find(Visit visit) throws IOException {
+    String uuid = visit.value("uuid");
+    return visit.library().backups().list().stream()
+        .filter(vm -> vm.image().equals(visit.part("image")) && vm.uuid().startsWith(uuid))
+        .max(Comparator.comparing(BackupStatus::tried))
+        .orElse(null);
+  }
+}

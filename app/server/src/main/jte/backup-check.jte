@@ -1,0 +1,8 @@
+@import io.intarsia.library.backup.BackupCheck
+@import io.intarsia.server.page.Shown
+@param BackupCheck check
+@param boolean isLong = false
+@if(check == null)<span class="muted">never</span>@else
+@if(check.outcome() != BackupCheck.Outcome.PASSED)<span class="badge problem">${BackupCheck.text(check.outcome())}</span>@else<span class="good">✓</span>@endif <span class="nowrap">${Shown.time(check.time().toString()).substring(0, isLong ? 20 : 10)}</span>
+@if(isLong)<span class="muted">· version ${check.version()}@if(!check.detail().isEmpty()) · ${Shown.name(check.detail())}@endif</span>@endif
+@endif

@@ -1,0 +1,44 @@
+@import io.intarsia.library.backup.*
+@import io.intarsia.server.page.*
+@param Frame frame
+@param BackupStatus vm
+@param io.intarsia.server.start.Nights nights
+@param Part<BackupRun> runs
+@param java.util.Map<Integer, io.intarsia.library.history.VersionSummary> versions
+@param BootOutput boot
+@template.layout(frame = frame, content = @`
+<dl class="facts">
+<dt>State</dt><dd>!{var state = vm.state(BackupStatus.USUAL_MAX_AGE);}<span class="${state == BackupStatus.State.GOOD ? "badge" : "badge problem"}">${BackupCheck.text(state)}</span></dd>
+<dt>Host</dt><dd>${Shown.name(vm.host())} <span class="muted">· UUID ${vm.uuid()}</span></dd>
+<dt>30 nights</dt><dd>@template.nights(nights = nights, vm = vm)</dd>
+<dt>Verified</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.VERIFIED), isLong = true)</dd>
+<dt>Boot test</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.BOOTED), isLong = true)</dd>
+<dt>Off-site copy</dt><dd>@template.backup-check(check = vm.check(BackupCheck.Kind.OFFSITE), isLong = true)</dd>
+</dl>
+@if(boot != null)
+<details class="boot" open="${vm.bootFailed()}"><summary>Screen and console of the last boot test</summary>
+@if(boot.screenshot().length > 0)<img src="${Address.of("backups", vm.image(), "screenshot").with("uuid", vm.uuid()).toString()}" alt="The guest's screen at the end of the test">@endif
+<pre class="content" tabindex="0">${boot.console().isBlank() ? "The guest wrote nothing to its serial console." : Shown.text(boot.console())}</pre>
+</details>
+@endif
+<h2>Restore points and failed attempts</h2>
+<div class="scroll"><table class="cards restore-points">
+<thead><tr><th scope="col">Time</th><th scope="col">Backup</th><th scope="col">Consistency</th><th scope="col" class="number">Duration</th><th scope="col" class="number">Read</th><th scope="col" class="number">Stored</th><th scope="col">Actions</th></tr></thead>
+<tbody>
+@for(var run : runs.items())
+!{var point = versions.get(run.version()); String page = Address.of("images", vm.image(), run.version()).toString();}
+<tr>
+<th scope="row">${Shown.time(run.time().toString())}</th>
+<td class="name wide">@if(point != null)<a href="${page}">${vm.image() + "@" + run.version()}</a>@if(point.lost() > 0) <span class="badge problem">damaged</span>@endif@endif @if(run.error() != null)<div><span class="badge problem">failed</span> ${Shown.name(run.error())}</div>@endif
+@for(String warning : run.warnings())<div class="warning">Warning: ${Shown.name(warning)}</div>@endfor</td>
+<td data-label="consistency">@if(run.consistency() != null)${Shown.name(run.consistency())}@endif</td>
+<td class="number" data-label="took">@if(run.millis() > 0)${run.millis() < 1000 ? "< 1 s" : Shown.duration(java.time.Duration.ofMillis(run.millis()))}@endif</td>
+<td class="number" data-label="read">@if(run.millis() > 0 && point != null)${Shown.size(run.readBytes())}@endif</td>
+<td class="number" data-label="stored">@if(point != null)${Shown.size(point.storedBytes())}@endif</td>
+<td class="nowrap wide">@if(point != null)<a href="${page}#restore">Restore</a> · <a href="${page}/files">Files</a> · <a href="${page}#download">Download</a>@endif</td>
+</tr>
+@endfor
+</tbody>
+</table></div>
+@template.pager(part = runs)
+`)
