@@ -28,13 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A new store whose clock can be set, so that it can be given a history. */
 final class SeededStore implements AutoCloseable {
-  private static final String DOMAIN =
-      """
-      <domain type='kvm'><name>%s</name><uuid>%s</uuid><memory unit='MiB'>256</memory>
-      <os><type>hvm</type></os><devices><disk type='file' device='disk'><driver name='qemu' type='qcow2'/>
-      <source file='/var/lib/libvirt/images/%1$s.qcow2'/><target dev='vda' bus='virtio'/></disk></devices></domain>
-      """;
-
   private final Library library;
   private volatile Instant now = Instant.now();
 
@@ -65,7 +58,7 @@ final class SeededStore implements AutoCloseable {
       throws IOException {
     List<Attachment> files =
         List.of(
-            attachment("domain.xml", DOMAIN.formatted(vm, uuid)),
+            attachment("domain.xml", domain(vm, uuid)),
             attachment("backup.xml", "<backup><disk target='vda'/></backup>"));
     try (FileSource bytes = FileSource.open(disk)) {
       return library.checkIn(
@@ -73,6 +66,15 @@ final class SeededStore implements AutoCloseable {
           request(null, vm, base, BackupRun.MESSAGE + vm + ", with frozen file systems"),
           Progress.none());
     }
+  }
+
+  private static String domain(String vm, String uuid) {
+    return """
+    <domain type='kvm'><name>%s</name><uuid>%s</uuid><memory unit='MiB'>256</memory>
+    <os><type>hvm</type></os><devices><disk type='file' device='disk'><driver name='qemu' type='qcow2'/>
+    <source file='/var/lib/libvirt/images/%1$s.qcow2'/><target dev='vda' bus='virtio'/></disk></devices></domain>
+    """
+        .formatted(vm, uuid);
   }
 
   private static Attachment attachment(String name, String text) {
