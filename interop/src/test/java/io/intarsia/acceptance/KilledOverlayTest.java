@@ -108,6 +108,8 @@ class KilledOverlayTest {
                 Path.of(System.getProperty("java.home", ""), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Xmx100m",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",

@@ -207,6 +207,8 @@ public final class Cli {
         Path.of(System.getProperty("java.home", ""), "bin", "java").toString(),
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-BytecodeVerificationRemote",
         "-Xmx300m",
         "-XX:-UsePerfData",
         "-Xlog:disable",

@@ -90,7 +90,7 @@ class QuarantineTest {
     Path store = directory.resolve(name);
     return encrypted
         ? Libraries.createEncrypted(
-                store, StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[] {'k'}))
+                store, StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[32]))
             .library()
         : Libraries.create(store, 1 << 16);
   }

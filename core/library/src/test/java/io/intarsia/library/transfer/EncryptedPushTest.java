@@ -20,7 +20,7 @@ class EncryptedPushTest {
 
   private Library encrypted(String name) throws IOException {
     return Libraries.createEncrypted(
-            directory.resolve(name), StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[] {'k'}))
+            directory.resolve(name), StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[32]))
         .library();
   }
 
