@@ -50,7 +50,8 @@ public final class Intarsia extends Command {
                   "--store",
                   "DIR|URL|unix:PATH|FILE.toml",
                   "The store to use: a directory, a server's URL or socket, ssh://[USER@]HOST[:PORT]/PATH, or a cluster"
-                      + " file. Default: $INTARSIA_STORE, config.toml or ~/.intarsia; see 'intarsia help where'.")
+                      + " file. Default: $INTARSIA_STORE, then the store named in config.toml, then ~/.intarsia;"
+                      + " see 'intarsia help where'.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Path> keyFile =

@@ -40,7 +40,7 @@ final class ListCommand extends LibraryCommand {
         "list",
         "List the images in the store.",
         "SIZE is the size of the default version's disks. EXCLUSIVE is the space in the store that only this"
-            + " image uses, and SHARED is its share of the space that several images use. Only administrators see"
+            + " image uses. SHARED is its portion of the data that it has in common with others. Only administrators see"
             + " these two columns. A ~ marks an estimate; run 'intarsia stats' to update it.",
         "The list also shows which versions 'verify' or 'repair' found to be damaged.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");

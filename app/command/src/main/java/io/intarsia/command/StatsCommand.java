@@ -28,8 +28,8 @@ final class StatsCommand extends LibraryCommand {
         "stats",
         "Show the size of the store and what uses the space.",
         "EXCLUSIVE is the space that only this image uses. Removing the image and running 'gc' frees about that"
-            + " much, unless a live image was cloned from the image. SHARED is the image's share of the space that"
-            + " several images use. The row '(other)' covers metadata and unused data that 'gc' has not yet freed."
+            + " much, unless a live image was cloned from the image. Data that several images have in common is"
+            + " divided among them as SHARED. The row '(other)' covers metadata and unused data that 'gc' has not yet freed."
             + " All rows add up to the size of the store.",
         "The reported saving is relative to storing every version as a separate sparse file.");
     examples("intarsia stats", "intarsia stats debian", "intarsia --json stats");

@@ -60,7 +60,7 @@ final class RunCommand extends VmCommand {
             + " libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
-            + " image, which you can commit or discard. In that case, the exit status is 1 if the VM does not shut"
+            + " image, which you can commit or discard. Without --rm, the exit status is 1 if the VM does not shut"
             + " down within --timeout.");
     withoutJson();
     synopsis("NAME[@V] [-- COMMAND...]");

@@ -93,7 +93,7 @@ final class TransferCommand extends LibraryCommand {
         },
         "Copy versions to another store.",
         "Only data missing from the destination is sent, and"
-            + " changed files are sent as deltas.",
+            + " changed files inside an image are sent as deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 
@@ -104,8 +104,8 @@ final class TransferCommand extends LibraryCommand {
         "pull",
         new String[] {"intarsia pull debian /backup/store", "intarsia pull --all /backup/store"},
         "Copy versions from another store.",
-        "Only data missing from this store is fetched, and"
-            + " changed files are fetched as deltas.",
+        "Only data missing from the destination is fetched, and"
+            + " changed files inside an image are fetched as deltas.",
         "To resume an interrupted transfer, run the command again.");
   }
 

@@ -66,13 +66,13 @@ public final class VerifiedDownload {
     if (expected.checksum != null && !actual.equals(expected.checksum)) {
       download.discard();
       throw new LibraryException(
-          "checksum mismatch: %s has the %s %s, but %s requires %s%s; nothing was stored"
+          "checksum mismatch for %s: expected %s %s (from %s), got %s%s; nothing was stored"
               .formatted(
                   address,
                   actual.algorithm(),
-                  actual.hex(),
-                  isListed ? source.withoutSecrets().checksums() : "--sha256",
                   expected.checksum.hex(),
+                  isListed ? source.withoutSecrets().checksums() : "--sha256",
+                  actual.hex(),
                   download.caveat().isEmpty() ? "" : " (" + download.caveat() + ")"));
     }
     if (expected.checksum == null && !download.caveat().isEmpty()) {

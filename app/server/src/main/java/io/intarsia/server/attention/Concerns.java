@@ -64,6 +64,14 @@ public final class Concerns {
     return concerns;
   }
 
+  private static String name(BackupCheck.Kind kind) {
+    return switch (kind) {
+      case VERIFIED -> "verification";
+      case BOOTED -> "boot test";
+      case OFFSITE -> "off-site copy";
+    };
+  }
+
   /** The cause lasts until the VM has a new good backup, whether attempts fail or never run. */
   static List<Concern> backups(List<BackupStatus> vms, Instant now) {
     List<Concern> concerns = new ArrayList<>();
@@ -79,10 +87,9 @@ public final class Concerns {
         String why =
             vm.failed() && error != null ? " The last attempt failed: " + error.text() : "";
         for (BackupCheck check : vm.checks()) {
-          String outcome = BackupCheck.text(check.outcome());
-          last +=
-              " Last %s: %s, %s."
-                  .formatted(BackupCheck.text(check.kind()), Times.withZone(check.time()), outcome);
+          if (check.outcome() == BackupCheck.Outcome.FAILED) {
+            last += " Its last %s failed.".formatted(name(check.kind()));
+          }
         }
         boolean boot = state == BackupStatus.State.UNBOOTABLE;
         concerns.add(

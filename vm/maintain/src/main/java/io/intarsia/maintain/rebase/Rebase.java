@@ -159,11 +159,10 @@ public record Rebase(Library library, LiveImages images) {
     }
     throw new LibraryException(
         wasRemoved
-            ? "the version of "
+            ? image
+                + " is derived from a version of "
                 + base.name()
-                + " that "
-                + image
-                + " is derived from has been removed; try 'intarsia undelete'"
+                + " that has been removed; try 'intarsia undelete'"
             : image
                 + " is not derived from a version of "
                 + base.name()

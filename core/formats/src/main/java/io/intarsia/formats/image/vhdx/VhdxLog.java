@@ -235,7 +235,7 @@ final class VhdxLog {
       long length = zeros ? LittleEndian.i64(bytes, at + 8) : SECTOR;
       if (place % SECTOR != 0 || !Ranges.fits(place, length, patched.size())) {
         throw new MalformedException(
-            file.description(), "the VHDX log writes outside the file, at byte " + place);
+            file.description(), "a VHDX log entry points outside the file, to byte " + place);
       }
       if (zeros) {
         patched.putZeros(place, length);

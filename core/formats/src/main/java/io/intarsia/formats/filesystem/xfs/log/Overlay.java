@@ -54,7 +54,7 @@ final class Overlay extends OverlaySource {
   void require(long offset, long length) throws MalformedException {
     if (!Ranges.fits(offset, length, size())) {
       throw new MalformedException(
-          description(), "the log writes outside the file system at offset " + offset);
+          description(), "a journal entry points past the end, to offset " + offset);
     }
   }
 
