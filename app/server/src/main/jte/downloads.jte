@@ -16,7 +16,7 @@
 @endfor
 @if(downloads.original() != null)<dt>Original file</dt><dd><a href="${stem + downloads.original()}">${version.image()}-${version.version()}${downloads.original()}</a></dd>@endif
 @if(downloads.isBox())<dt>Vagrant</dt><dd><a href="${Address.of("vagrant", version.image(), version.version() + ".box").toString()}" download="${version.image()}-${version.version()}.box">box</a></dd>@endif
-<dt>Checksums</dt><dd><a href="${folder}SHA256SUMS">SHA256SUMS</a> <span class="muted">The first download of this file or of a qcow2 starts after the disk has been read once.</span></dd>
+<dt>Checksums</dt><dd><a href="${folder}SHA256SUMS">SHA256SUMS</a><br><span class="muted">The first qcow2 or checksum download takes a while to start, because the server reads the whole disk first.</span></dd>
 @if(origin != null)
 !{String url = Downloads.web(origin.source().url());}
 !{String list = origin.source().checksums();}

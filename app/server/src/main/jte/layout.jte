@@ -25,7 +25,7 @@
 @endfor
 </nav>
 <form class="search" role="search" action="${Address.of("search").toString()}">
-<input type="search" name="q" value="${frame.search()}" aria-label="Search all images" placeholder="Images, files, packages" maxlength="200">
+<input type="search" name="q" value="${frame.search()}" aria-label="Search all images" placeholder="Images, files…" maxlength="200">
 <button class="quiet">Search</button>
 </form>
 <span class="user"><a href="${Address.of("account").toString()}">${frame.user().name()}</a> · <a href="${Address.of("logout").toString()}">Log out</a></span>

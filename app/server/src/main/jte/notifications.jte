@@ -9,7 +9,7 @@
 @param NotifySettings settings
 !{var mail = settings.mail();}
 @template.layout(frame = frame, content = @`
-<p>The server can send the alerts on the <a href="${Address.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) Neither is configured.@endif</p>
+<p>The server can send the alerts on the <a href="${Address.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) No recipient is configured yet.@endif</p>
 @if(!channels.isEmpty())
 <table class="cards">
 <thead><tr><th scope="col">Channel</th><th scope="col">Recipient</th><th scope="col">Last message</th></tr></thead>

@@ -22,9 +22,9 @@ public final class Shown {
     return SizeText.of(bytes);
   }
 
-  /** With spaces as thousands separators. */
+  /** With thousands separators. */
   public static String count(long number) {
-    return String.format(Locale.ROOT, "%,d", number).replace(',', '\u202F');
+    return String.format(Locale.ROOT, "%,d", number);
   }
 
   /** Formats an RFC 3339 time to the minute, in UTC. */
