@@ -1,6 +1,7 @@
 @import io.intarsia.server.page.Address
 @import io.intarsia.remote.protocol.Failure
 @param Failure failure
+@param String version = ""
 <!doctype html>
 <html lang="en">
 <head>
@@ -15,8 +16,14 @@
 <nav aria-label="Main"><a class="home" href="${Address.of().toString()}"><img src="${Address.of("assets", "icon.svg").toString()}" alt="" width="20" height="20">Intarsia</a></nav>
 </header>
 <main id="content">
+@if(failure.kind() == Failure.Kind.DAMAGED)
+<h1>${version.isEmpty() ? "Stored data" : version} is damaged</h1>
+<p class="problem">Run <kbd>${("intarsia verify " + version).strip()}</kbd> to see what is affected. An administrator can try to recover the data with <kbd>intarsia repair</kbd>.</p>
+<details><summary>Details</summary><p class="warning">${failure.message()}</p></details>
+@else
 <h1>Request failed</h1>
 <p class="problem">${failure.message()}</p>
+@endif
 <p><a href="${Address.of("images").toString()}">All images</a></p>
 </main>
 </body>

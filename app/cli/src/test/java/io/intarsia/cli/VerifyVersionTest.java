@@ -2,12 +2,21 @@ package io.intarsia.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.library.Libraries;
+import io.intarsia.library.Library;
+import io.intarsia.library.backup.BackupAttempt;
+import io.intarsia.library.maintenance.RecoveryService;
+import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.Principal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +52,32 @@ class VerifyVersionTest {
     byte[] bytes = Files.readAllBytes(pack);
     Arrays.fill(bytes, from, to, (byte) 0);
     Files.write(pack, bytes);
+  }
+
+  @Test
+  void damageOfTheNewestBackupNeedsAttentionWhoeverFindsIt() throws IOException {
+    checkIn("web", 2);
+    checkIn("web", 1);
+    Run.good(home, "access", "web", "--grant", "anna:read");
+    try (Library library = Libraries.open(home.resolve(".intarsia"));
+        Library anna = Libraries.forUser(library, new Principal("anna", Set.of(), false))) {
+      String uuid = new UUID(0, 1).toString();
+      library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 2, null));
+      library.backups().report(new BackupAttempt("web", uuid, "kvm1", "web", 3, null));
+      RecoveryService.of(anna).verify(new ImageReference("web", 3), Progress.none());
+      assertThat(Run.good(home, "backups").text()).contains("web@3", "passed");
+
+      byte[] intact = Files.readAllBytes(pack);
+      overwrite(100_000, 900_000);
+      assertThat(Run.at(home, "verify", "twin").status()).isEqualTo(3);
+      Run damaged = Run.at(home, "backups");
+      assertThat(damaged.status()).isOne();
+      assertThat(damaged.text()).containsSubsequence("damaged", "web@2", "failed");
+
+      Files.write(pack, intact);
+      Run.good(home, "verify");
+      assertThat(Run.good(home, "backups").text()).containsSubsequence("good", "web@3", "passed");
+    }
   }
 
   private long lost(String name) {

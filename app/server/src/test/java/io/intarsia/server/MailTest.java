@@ -99,7 +99,7 @@ class MailTest {
         new MimeMessage(
             Session.getInstance(new Properties()), new ByteArrayInputStream(received.getFirst()));
     assertThat(mail.getSentDate()).isNotNull();
-    assertThat(mail.getSubject()).isEqualTo("Intarsia: 1 VM has no good backup");
+    assertThat(mail.getSubject()).isEqualTo("Intarsia: 1 VM has a backup problem");
     assertThat(mail.getContent().toString())
         .contains("- Büro; .; Bcc: x has no good backup.", "https://images.example.org/");
   }

@@ -22,7 +22,7 @@ public record Concern(
   public enum Kind {
     UNREADABLE("Part of the library cannot be read", "Parts of the library cannot be read"),
     DAMAGE("Damage was found", "Damage was found"),
-    BACKUP("1 VM has no good backup", "%s VMs have no good backup"),
+    BACKUP("1 VM has a backup problem", "%s VMs have backup problems"),
     DISK("The disk is running out of space", "The disk is running out of space"),
     NODE("1 node or server is not responding", "%s nodes or servers are not responding"),
     JOB("1 scheduled job failed", "%s scheduled jobs failed"),

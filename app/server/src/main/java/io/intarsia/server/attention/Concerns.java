@@ -92,15 +92,18 @@ public final class Concerns {
           }
         }
         boolean boot = state == BackupStatus.State.UNBOOTABLE;
+        boolean damaged = state == BackupStatus.State.DAMAGED;
+        long since = good == null ? 0 : good.time().getEpochSecond();
         concerns.add(
             new Concern(
                 Kind.BACKUP,
-                vm.uuid() + " " + (boot ? "boot" : good == null ? 0 : good.time().getEpochSecond()),
+                vm.uuid() + " " + (boot ? "boot" : damaged ? "damaged" : since),
                 vm.vm(),
                 (vm.host().isEmpty() ? "" : "on " + vm.host() + " ") + last + why,
                 List.of("backups"),
-                boot
-                    ? "intarsia test-boot " + ShellQuoting.of(vm.image())
+                boot || damaged
+                    ? (boot ? "intarsia test-boot " : "intarsia verify ")
+                        + ShellQuoting.of(vm.image())
                     : "intarsia backup "
                         + ShellQuoting.of(vm.vm().startsWith("-") ? vm.uuid() : vm.vm())));
       }

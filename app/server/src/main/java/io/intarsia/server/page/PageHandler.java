@@ -11,6 +11,8 @@ import io.intarsia.server.upload.Uploads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -19,6 +21,8 @@ import org.eclipse.jetty.util.Callback;
 
 /** Dispatches to the given pages. Any other path is not found. */
 public final class PageHandler extends Handler.Abstract {
+  private static final Pattern VERSION_PAGE = Pattern.compile(".*/images/([\\w.-]+)/(\\d+)");
+
   private final List<Page> pages;
   private final DatabaseWatch database;
   private final Entrance entrance;
@@ -54,7 +58,10 @@ public final class PageHandler extends Handler.Abstract {
           String to = request.getHttpURI().getPathQuery();
           Visit.redirect(response, Address.of("login").with("to", to));
         } else {
-          Visit.send(response, failure.kind().status(), "failure.jte", Map.of("failure", failure));
+          Matcher page = VERSION_PAGE.matcher(request.getHttpURI().getPath());
+          String version = page.matches() ? page.group(1) + "@" + page.group(2) : "";
+          Map<String, Object> values = Map.of("failure", failure, "version", version);
+          Visit.send(response, failure.kind().status(), "failure.jte", values);
         }
         callback.succeeded();
       }

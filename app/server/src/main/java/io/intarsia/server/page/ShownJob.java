@@ -61,9 +61,7 @@ public record ShownJob(Job job, Duration took) {
 
   /** The current step's progress, from 0 to 100; null if unknown. */
   public @Nullable Integer percent() {
-    return job.totalBytes() <= 0
-        ? null
-        : Math.clamp(100 * job.doneBytes() / job.totalBytes(), 0, 100);
+    return !hasTotal() ? null : Math.clamp(100 * job.doneBytes() / job.totalBytes(), 0, 100);
   }
 
   /** The current step, such as {@code checking in: 1.2 GiB of 4.0 GiB}. */
@@ -73,9 +71,12 @@ public record ShownJob(Job job, Duration took) {
       return "";
     }
     String done = SizeText.of(job.doneBytes());
-    return step
-        + ": "
-        + (job.totalBytes() <= 0 ? done : done + " of " + SizeText.of(job.totalBytes()));
+    return step + ": " + (hasTotal() ? done + " of " + SizeText.of(job.totalBytes()) : done);
+  }
+
+  /** An estimate that has been exceeded is not shown. */
+  private boolean hasTotal() {
+    return job.totalBytes() > 0 && job.doneBytes() <= job.totalBytes();
   }
 
   /** Such as {@code 3 min 12 s}. */

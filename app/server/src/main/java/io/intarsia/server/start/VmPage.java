@@ -65,8 +65,8 @@ final class VmPage {
 
   /** Verifies a version in a job. */
   static void verify(Visit visit) throws IOException {
-    VersionSummary version = visit.library().show(visit.version()).summary();
-    String name = version.image() + "@" + version.version();
+    visit.library().image(visit.part("image")); // checks access without reading damaged metadata
+    String name = visit.version().toString();
     var work = CommandWork.of(List.of("verify", "--", name));
     var job = visit.jobs().start(visit.user(), "verify", name, null, work);
     visit.redirect(Address.of("jobs", job.id()));

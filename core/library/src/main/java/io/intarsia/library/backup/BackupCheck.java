@@ -21,6 +21,9 @@ public record BackupCheck(
     Outcome outcome,
     String detail,
     @Nullable BootOutput output) {
+  static final String NOT_RECORDED =
+      "cannot record this result, so 'intarsia backups' will not show it: ";
+
   public enum Kind {
     VERIFIED,
     BOOTED,
@@ -43,13 +46,16 @@ public record BackupCheck(
     return value.name().toLowerCase(Locale.ROOT);
   }
 
+  boolean isFailureSince(int oldestVersion) {
+    return outcome == Outcome.FAILED && version >= oldestVersion;
+  }
+
   /** A failure to record is only a warning, because the result stands. */
   public void recordIn(BackupRecords backups, String image, Progress progress) {
     try {
       backups.record(image, this);
     } catch (IOException e) {
-      progress.note(
-          "cannot record this result, so 'intarsia backups' will not show it: " + e.getMessage());
+      progress.note(NOT_RECORDED + e.getMessage());
     }
   }
 }

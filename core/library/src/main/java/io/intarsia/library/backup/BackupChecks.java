@@ -11,12 +11,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Records checks in the backup list. Versions that the list does not name are ignored. */
 record BackupChecks(Workspace workspace) {
-  void record(String image, BackupCheck check) throws IOException {
+  /** A result that the user merely reports requires write permission. */
+  void record(String image, BackupCheck check, boolean isReported) throws IOException {
     for (BackupEntry entry : entries()) {
       BackupView view = new BackupView(workspace.rights(), workspace.catalog());
       VersionId version = new VersionId(entry.imageId(), check.version());
       boolean isListed = entry.made().stream().anyMatch(made -> made.version().equals(version));
-      if (isListed && view.image(entry).name().equals(image) && view.mayReplace(entry)) {
+      if (isListed
+          && view.image(entry).name().equals(image)
+          && (!isReported || view.mayReplace(entry))) {
         record(entry, check);
       }
     }

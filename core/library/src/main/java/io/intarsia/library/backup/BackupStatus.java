@@ -72,7 +72,9 @@ public record BackupStatus(
     /** The last good backup is too old, or is dated in the future, so that its age is unknown. */
     OLD,
     /** A boot test failed, and none has passed since. */
-    UNBOOTABLE
+    UNBOOTABLE,
+    /** A backup failed verification, and there is no newer good one. */
+    DAMAGED
   }
 
   /**
@@ -89,6 +91,10 @@ public record BackupStatus(
     }
     if (lastGood.time().isBefore(oldest) || isDatedInFuture()) {
       return State.OLD;
+    }
+    BackupCheck verified = check(BackupCheck.Kind.VERIFIED);
+    if (verified != null && verified.isFailureSince(lastGood.version())) {
+      return State.DAMAGED;
     }
     return bootFailed() ? State.UNBOOTABLE : State.GOOD;
   }

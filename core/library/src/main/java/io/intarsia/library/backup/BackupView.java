@@ -5,6 +5,8 @@ import io.intarsia.catalog.Image;
 import io.intarsia.catalog.ImageDetails;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
+import io.intarsia.library.backup.BackupCheck.Kind;
+import io.intarsia.library.backup.BackupCheck.Outcome;
 import io.intarsia.library.backup.BackupEntry.Made;
 import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.damage.DamageMarks;
@@ -13,7 +15,9 @@ import io.intarsia.library.rights.ImageRights;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Entries as a user sees them now, after images were renamed, removed, damaged or transferred. */
@@ -60,6 +64,10 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     details.stream()
         .filter(each -> each.isLatestOf(entry))
         .forEach(each -> warnings.addAll(each.warnings()));
+    Map<Kind, BackupCheck> latest = new EnumMap<>(Kind.class);
+    checks.stream()
+        .filter(each -> each.belongsTo(entry))
+        .forEach(each -> latest.put(each.check().kind(), each.check()));
     GoodBackup good = null;
     String consistency = null;
     List<Made> made = entry.made();
@@ -72,6 +80,10 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         for (BackupDetails each : details) {
           consistency = id.equals(each.version()) ? each.consistency() : consistency;
         }
+      } else if (marks.lost(id) > 0 && isPresent(id)) { // any read may have found the damage
+        int number = (int) id.number();
+        var known = new BackupCheck(Kind.VERIFIED, number, now, Outcome.FAILED, "damaged", null);
+        latest.merge(Kind.VERIFIED, known, (old, _) -> old.isFailureSince(number) ? old : known);
       }
     }
     return new BackupStatus(
@@ -86,7 +98,7 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
         warnings,
         consistency,
         now,
-        checks.stream().filter(each -> each.belongsTo(entry)).map(StoredCheck::check).toList());
+        List.copyOf(latest.values()));
   }
 
   /** Adds what an older release left: its last error, and its backups even if they are removed. */
@@ -110,9 +122,13 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     return runs;
   }
 
-  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {
+  private boolean isPresent(VersionId id) throws IOException {
     Version version = catalog.version(id);
-    if (version == null || !version.present() || marks.versions().containsKey(id)) {
+    return version != null && version.present();
+  }
+
+  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {
+    if (!isPresent(id) || marks.versions().containsKey(id)) {
       return null;
     }
     Image image = images.get(id.imageId());

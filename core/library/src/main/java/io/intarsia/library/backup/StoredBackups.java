@@ -37,7 +37,16 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
 
   @Override
   public void record(String image, BackupCheck check) throws IOException {
-    workspaces.run(workspace -> new BackupChecks(workspace).record(image, check));
+    workspaces.run(workspace -> new BackupChecks(workspace).record(image, check, true));
+  }
+
+  /** Records a verification that this process ran, even for a reader. It never fails. */
+  public void recordVerified(String image, BackupCheck check, Progress progress) {
+    try {
+      workspaces.run(workspace -> new BackupChecks(workspace).record(image, check, false));
+    } catch (IOException e) {
+      progress.note(BackupCheck.NOT_RECORDED + e.getMessage());
+    }
   }
 
   /**
@@ -49,8 +58,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
     try {
       workspaces.run(workspace -> new BackupChecks(workspace).recordAll(damages, start));
     } catch (IOException e) {
-      progress.note(
-          "cannot record this result, so 'intarsia backups' will not show it: " + e.getMessage());
+      progress.note(BackupCheck.NOT_RECORDED + e.getMessage());
     }
   }
 

@@ -18,8 +18,10 @@ public record StoredRecovery(Workspaces workspaces) implements RecoveryService {
   public Verified verify(ImageReference version, Progress progress) throws IOException {
     Verified done = workspaces.call(each -> new VerifyVersion(each, progress).run(version));
     Outcome outcome = done.result().damaged().isEmpty() ? Outcome.PASSED : Outcome.FAILED;
-    new BackupCheck(BackupCheck.Kind.VERIFIED, done.version(), Instant.now(), outcome, "", null)
-        .recordIn(new StoredBackups(workspaces), done.image(), progress);
+    var check =
+        new BackupCheck(
+            BackupCheck.Kind.VERIFIED, done.version(), Instant.now(), outcome, "", null);
+    new StoredBackups(workspaces).recordVerified(done.image(), check, progress);
     return done;
   }
 

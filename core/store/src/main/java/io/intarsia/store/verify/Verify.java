@@ -224,7 +224,7 @@ public final class Verify {
     }
     for (long number = 1; number <= last; number++) {
       try {
-        checked(records.read(number).length);
+        checkedBytes.addAndGet(records.read(number).length); // the total is not yet known
       } catch (DamagedException e) {
         damages.add(RecordFile.key(number), e.what());
       } catch (StoreException e) {
