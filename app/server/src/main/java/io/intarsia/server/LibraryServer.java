@@ -38,6 +38,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -50,6 +51,7 @@ import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.LocalConnector;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -75,6 +77,7 @@ public final class LibraryServer implements AutoCloseable {
    */
   private static final int MAX_TASKS = 4 * MAX_CONNECTIONS;
 
+  private static final int MANY_IMAGES = 200;
   private static final int MAX_HEADER_BYTES = 16 << 10;
   private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
@@ -176,6 +179,9 @@ public final class LibraryServer implements AutoCloseable {
     server.setRequestLog(lines == null ? null : new RequestLines(lines));
     server.setStopTimeout(Long.MAX_VALUE);
     try {
+      if (library.list().size() >= MANY_IMAGES) {
+        warmUp(library, jobs, uploads);
+      }
       server.start();
       settings.schedules().forEach(scheduler::follow);
       scheduler.everyMinute(((UsageHistory.Recorder) library)::recordUsage);
@@ -194,6 +200,22 @@ public final class LibraryServer implements AutoCloseable {
               + "': "
               + (e.getCause() == null ? e : e.getCause()).getMessage(),
           e);
+    }
+  }
+
+  /** Renders the main pages in memory, so that the first visitor finds them compiled. */
+  private static void warmUp(Library library, Jobs jobs, Uploads uploads) throws Exception {
+    // no user has this name, so nobody is handed the background results of these requests
+    Entrance entrance = new Entrance(library, _ -> new Principal("", Set.of(), true), _ -> {});
+    Server server = new Server();
+    LocalConnector connector = new LocalConnector(server);
+    server.addConnector(connector);
+    server.setHandler(new PageHandler(Pages.ALL, library, entrance, jobs, uploads));
+    try (AutoCloseable _ = server::stop) {
+      server.start();
+      for (String path : List.of("/images", "/store", "/search?q=x", "/", "/backups", "/")) {
+        connector.getResponse("GET " + path + " HTTP/1.0\r\n\r\n");
+      }
     }
   }
 

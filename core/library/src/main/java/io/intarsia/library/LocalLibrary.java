@@ -207,8 +207,8 @@ final class LocalLibrary
   }
 
   Map<String, Image> images() throws IOException {
-    return workspaces.call(
-        workspace -> workspace.read(catalog -> VersionLists.readable(workspace.rights(), catalog)));
+    return workspaces.call(workspace ->
+        workspace.read(catalog -> VersionLists.readable(workspace.rights(), catalog.images())));
   }
 
   Principal principal() {
@@ -535,7 +535,7 @@ final class LocalLibrary
   public ProvenanceNode provenance(ImageReference image) throws IOException {
     return workspaces.call(workspace -> {
       VersionFinder.Found found = find(workspace, image);
-      return workspace.read(catalog -> Provenance.tree(workspace.rights(), catalog, found));
+      return Provenance.tree(workspace.rights(), workspace.snapshot(), found.version());
     });
   }
 

@@ -1,6 +1,7 @@
 package io.intarsia.store;
 
 import io.intarsia.bytes.DirectoryOwner;
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.store.blob.BlobStore;
 import io.intarsia.store.blob.DirectoryBlobs;
 import io.intarsia.store.error.StoreExistsException;
@@ -17,8 +18,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** A store in a directory of this host. */
 record DirectoryLocation(Path root) implements StoreLocation {
@@ -28,6 +31,11 @@ record DirectoryLocation(Path root) implements StoreLocation {
       List.of("packs", "index", "records", "sessions", "locks", "tmp");
 
   private static final List<String> DATA = List.of("packs", "records");
+
+  /** By directory and modification time: their files are only added, replaced or deleted. */
+  private static final RecentlyUsed<List<Object>, Long> SIZES = new RecentlyUsed<>(4096);
+
+  private static final Pattern IMMUTABLE = Pattern.compile("records|(packs|heal)/[0-9a-f]{2}");
 
   @Override
   public void prepare() throws IOException {
@@ -101,13 +109,25 @@ record DirectoryLocation(Path root) implements StoreLocation {
 
   @Override
   public long storedBytes(String folder) throws IOException {
+    return walk(root.resolve(folder));
+  }
+
+  private long walk(Path top) throws IOException {
     long[] bytes = new long[1];
     Files.walkFileTree(
-        root.resolve(folder),
+        top,
         new SimpleFileVisitor<>() {
-          // it may hold uncommitted writes to live images
           @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
+              throws IOException {
+            Instant changed = attributes.lastModifiedTime().toInstant();
+            if (!folder.equals(top)
+                && IMMUTABLE.matcher(root.relativize(folder).toString()).matches()
+                && changed.isBefore(Instant.now().minusSeconds(10))) { // timestamps are coarse
+              bytes[0] += SIZES.get(List.of(folder, changed), () -> walk(folder));
+              return FileVisitResult.SKIP_SUBTREE;
+            }
+            // it may hold uncommitted writes to live images
             return folder.equals(root.resolve("live"))
                 ? FileVisitResult.SKIP_SUBTREE
                 : FileVisitResult.CONTINUE;

@@ -15,7 +15,6 @@ import io.intarsia.nbd.TlsIdentity;
 import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.server.LibraryServer;
 import io.intarsia.server.ServerSettings;
-import io.intarsia.server.attention.Checkup;
 import io.intarsia.server.glance.KeystoneUsers;
 import io.intarsia.server.issuer.IssuerSettings;
 import io.intarsia.server.job.BackgroundText;
@@ -29,7 +28,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -150,8 +148,6 @@ final class ServeCommand extends LibraryCommand {
   protected int run(Library library) throws IOException {
     System.clearProperty(MoreHeapException.ALLOWED); // a restart would disconnect all clients
     library.list(); // asks for the key, if one is needed
-    Checkup.of(library, null, Instant.now()); // warms up the JIT for the start page
-    library.log(null, null); // and for the activity page
     ListenAddress address = network();
     OutwardConnections outward = new OutwardConnections(program.streams().environment());
     Path path = socket.isAbsent() ? null : socket.get().toAbsolutePath();

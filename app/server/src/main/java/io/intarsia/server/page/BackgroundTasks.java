@@ -49,9 +49,9 @@ public final class BackgroundTasks {
    * @return null if it is still running
    */
   public static <T> @Nullable T await(
-      Visit visit, Class<T> type, Object what, int waitSeconds, Callable<T> work)
+      Visit visit, Class<T> type, Object what, int waitMillis, Callable<T> work)
       throws IOException {
-    long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+    long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     return awaitEach(visit, type, what, List.of(work), endNanos).getFirst().orElse(null);
   }
 

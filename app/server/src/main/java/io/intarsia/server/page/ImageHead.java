@@ -45,8 +45,12 @@ public record ImageHead(
   /** The header for a version, or for the default version if it is 0. */
   static ImageHead of(Visit visit, String tab, int version) throws IOException {
     ImageSummary image = visit.library().image(visit.part("image"));
+    return of(visit, tab, image, version, visit.library().derived(image.name()).size());
+  }
+
+  static ImageHead of(Visit visit, String tab, ImageSummary image, int version, int derived)
+      throws IOException {
     int shown = version == 0 ? image.defaultVersion() : version;
-    int derived = visit.library().derived(image.name()).size();
     return new ImageHead(image, visit.user(), base(visit, image), shown, derived, tab);
   }
 

@@ -38,7 +38,7 @@ final class VersionPage {
         visit,
         InstalledSoftware.class,
         "software " + image,
-        1,
+        1000,
         () -> visit.library().software(image));
   }
 

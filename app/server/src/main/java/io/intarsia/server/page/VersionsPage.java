@@ -23,8 +23,9 @@ final class VersionsPage {
 
   /** Versions of other images that are derived from it. */
   static void derived(Visit visit) throws IOException {
-    ImageHead head = ImageHead.of(visit, ImageHead.DERIVED);
-    List<VersionSummary> versions = visit.library().derived(head.image().name());
+    var image = visit.library().image(visit.part("image"));
+    List<VersionSummary> versions = visit.library().derived(image.name());
+    ImageHead head = ImageHead.of(visit, ImageHead.DERIVED, image, 0, versions.size());
     var values = Map.of("head", head, "versions", Part.of(visit, versions, PAGE_SIZE));
     visit.show("Images derived from " + head.image().name(), "derived.jte", values);
   }

@@ -1,5 +1,6 @@
 package io.intarsia.server.start;
 
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.backup.BackupStatus;
 import io.intarsia.library.history.LogEntry;
 import io.intarsia.library.overview.StoreUse;
@@ -13,6 +14,7 @@ import io.intarsia.server.start.Nights.Outcome;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,19 +28,26 @@ public record Dashboard(
     @Nullable Usage usage, List<Bar> nights, List<ShownJob> running, List<LogEntry> activity) {
   private static final int ROWS = 7;
   private static final int MANY_IMAGES = 200;
+  private static final RecentlyUsed<Object, List<Bar>> NIGHTS = new RecentlyUsed<>(8);
 
-  /** Null while it is being computed. With many images, the alerts do not wait for it. */
+  /** Null while it is being computed. With many images, the alerts wait only briefly. */
   static @Nullable Dashboard await(Visit visit, Checkup checkup) throws IOException {
-    int wait = checkup.images() < MANY_IMAGES ? 1 : 0;
-    return BackgroundTasks.await(visit, Dashboard.class, "figures", wait, () -> of(visit, checkup));
+    int millis = checkup.images() < MANY_IMAGES ? 1000 : 150;
+    return BackgroundTasks.await(
+        visit, Dashboard.class, "figures", millis, () -> of(visit, checkup));
   }
 
   private static Dashboard of(Visit visit, Checkup checkup) throws IOException {
     StoreUse use = checkup.use();
     var running = visit.jobs().list(visit.user()).stream().filter(job -> !job.isFinished());
+    // the bars change only with a new night, or with an attempt for a VM that this user sees
+    List<Object> key = new ArrayList<>(List.of(Nights.evening(Instant.now())));
+    for (BackupStatus vm : checkup.vms()) {
+      key.add(Arrays.asList(vm.uuid(), vm.image(), vm.tried(), vm.lastGood(), vm.failed()));
+    }
     return new Dashboard(
         use == null || visit.user().isLimited() ? null : Usage.of(visit.library().stats(), use),
-        nights(visit, checkup.vms()),
+        NIGHTS.get(List.of(visit.library().directory(), key), () -> nights(visit, checkup.vms())),
         running.limit(ROWS).map(ShownJob::of).toList(),
         visit.library().log(null, null).reversed().stream().limit(ROWS).toList());
   }

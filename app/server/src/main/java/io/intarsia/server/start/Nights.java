@@ -66,7 +66,7 @@ public record Nights(List<LocalDate> dates, Map<BackupStatus, List<BackupRun>> r
     return isClean ? Outcome.SUCCEEDED : Outcome.WARNED;
   }
 
-  private static LocalDate evening(Instant time) {
+  static LocalDate evening(Instant time) {
     return time.atZone(ZoneId.systemDefault()).toLocalDateTime().minusHours(12).toLocalDate();
   }
 }

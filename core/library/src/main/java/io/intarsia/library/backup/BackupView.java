@@ -12,6 +12,7 @@ import io.intarsia.library.backup.BackupStatus.GoodBackup;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,9 +22,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Entries as a user sees them now, after images were renamed, removed, damaged or transferred. */
-record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
+record BackupView(ImageRights rights, ImagesById images) {
   BackupView(ImageRights rights, Catalog catalog) {
-    this(rights, catalog, new ImagesById(catalog));
+    this(rights, new ImagesById(catalog));
   }
 
   /** The image whose permissions apply to an entry. A missing image belongs to the reporter. */
@@ -58,6 +59,7 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
       List<BackupDetails> details,
       List<StoredCheck> checks,
       DamageMarks marks,
+      CatalogSnapshot snapshot,
       Instant now)
       throws IOException {
     List<String> warnings = new ArrayList<>();
@@ -73,14 +75,14 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     List<Made> made = entry.made();
     for (int i = 0; i < made.size() && good == null; i++) {
       VersionId id = made.get(i).version();
-      Image image = imageIfGood(id, marks);
+      Image image = imageIfGood(id, marks, snapshot);
       if (image != null) {
         Instant time = time(made.subList(i, made.size()), now, warnings);
         good = new GoodBackup(image.name(), (int) id.number(), time);
         for (BackupDetails each : details) {
           consistency = id.equals(each.version()) ? each.consistency() : consistency;
         }
-      } else if (marks.lost(id) > 0 && isPresent(id)) { // any read may have found the damage
+      } else if (marks.lost(id) > 0 && snapshot.isPresent(id)) { // any read may have found it
         int number = (int) id.number();
         var known = new BackupCheck(Kind.VERIFIED, number, now, Outcome.FAILED, "damaged", null);
         latest.merge(Kind.VERIFIED, known, (old, _) -> old.isFailureSince(number) ? old : known);
@@ -102,11 +104,11 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
   }
 
   /** Adds what an older release left: its last error, and its backups even if they are removed. */
-  List<BackupRun> runs(BackupEntry entry, List<BackupRun> recorded) throws IOException {
+  List<BackupRun> runs(BackupEntry entry, List<BackupRun> recorded, CatalogSnapshot snapshot) {
     List<BackupRun> runs = new ArrayList<>(recorded);
     List<Integer> known = recorded.stream().map(BackupRun::version).toList();
     String start = BackupRun.MESSAGE + entry.vm() + ", ";
-    for (Version each : catalog.versions(entry.imageId(), true)) {
+    for (Version each : snapshot.versions(entry.imageId())) {
       int number = (int) each.id().number();
       // A failed backup removes its version at once.
       boolean wasKept =
@@ -122,13 +124,9 @@ record BackupView(ImageRights rights, Catalog catalog, ImagesById images) {
     return runs;
   }
 
-  private boolean isPresent(VersionId id) throws IOException {
-    Version version = catalog.version(id);
-    return version != null && version.present();
-  }
-
-  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks) throws IOException {
-    if (!isPresent(id) || marks.versions().containsKey(id)) {
+  private @Nullable Image imageIfGood(VersionId id, DamageMarks marks, CatalogSnapshot snapshot)
+      throws IOException {
+    if (!snapshot.isPresent(id) || marks.versions().containsKey(id)) {
       return null;
     }
     Image image = images.get(id.imageId());

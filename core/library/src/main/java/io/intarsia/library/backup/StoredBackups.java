@@ -6,7 +6,9 @@ import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.error.NoSuchVersionException;
+import io.intarsia.library.history.ImagesById;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
 import io.intarsia.store.Store;
@@ -72,14 +74,15 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       var checks = files.checks().stream().collect(Collectors.groupingBy(StoredCheck::uuid));
       Instant now = workspace.now();
       DamageMarks marks = KnownDamage.of(workspace);
+      CatalogSnapshot snapshot = workspace.snapshot();
       return workspace.read(catalog -> {
-        BackupView view = new BackupView(workspace.rights(), catalog);
+        var view = new BackupView(workspace.rights(), new ImagesById(catalog, snapshot.images()));
         List<BackupStatus> list = new ArrayList<>();
         for (BackupEntry entry : entries) {
           if (view.maySee(entry)) {
             List<BackupDetails> own = details.getOrDefault(entry.uuid(), List.of());
             List<StoredCheck> ownChecks = checks.getOrDefault(entry.uuid(), List.of());
-            list.add(view.status(entry, own, ownChecks, marks, now));
+            list.add(view.status(entry, own, ownChecks, marks, snapshot, now));
           }
         }
         list.sort(Comparator.comparing(BackupStatus::vm).thenComparing(BackupStatus::uuid));
@@ -92,7 +95,10 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
   public Map<BackupStatus, List<BackupRun>> runs(List<BackupStatus> vms) throws IOException {
     var wanted = vms.stream().collect(Collectors.groupingBy(BackupStatus::uuid));
     return workspaces.call(workspace -> {
-      BackupView view = new BackupView(workspace.rights(), workspace.catalog());
+      CatalogSnapshot snapshot = workspace.snapshot();
+      var view =
+          new BackupView(
+              workspace.rights(), new ImagesById(workspace.catalog(), snapshot.images()));
       BackupFiles files = new BackupFiles(workspace);
       Map<String, List<BackupRun>> recorded = new HashMap<>();
       files.histories().forEach(each -> recorded.put(each.key(), each.runs()));
@@ -100,7 +106,7 @@ public record StoredBackups(Workspaces workspaces) implements BackupRecords {
       for (BackupEntry entry : files.all()) {
         for (BackupStatus vm : wanted.getOrDefault(entry.uuid(), List.of())) {
           if (view.maySee(entry) && view.image(entry).name().equals(vm.image())) {
-            runs.put(vm, view.runs(entry, recorded.getOrDefault(entry.key(), List.of())));
+            runs.put(vm, view.runs(entry, recorded.getOrDefault(entry.key(), List.of()), snapshot));
           }
         }
       }

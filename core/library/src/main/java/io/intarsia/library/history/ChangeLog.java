@@ -66,7 +66,7 @@ public final class ChangeLog {
 
   private void read(Instant since) throws IOException {
     Instant last = Instant.MIN;
-    for (long number = 1; number <= catalog.lastRecord(); number++) {
+    for (long number = 1, end = catalog.lastRecord(); number <= end; number++) {
       VersionRecord entry = record(number);
       if (entry == null) {
         continue;
@@ -109,8 +109,14 @@ public final class ChangeLog {
   /** Reads a record; null if it is damaged, which {@code verify} reports. */
   private @Nullable VersionRecord record(long number) throws IOException {
     try {
-      byte[] kept = catalog.record(number);
-      return VersionRecordCodec.decode(kept == null ? workspace.records().read(number) : kept);
+      var decoded = workspace.decodedRecords();
+      return decoded.get(
+          number,
+          () -> {
+            byte[] kept = catalog.record(number);
+            return VersionRecordCodec.decode(
+                kept == null ? workspace.records().read(number) : kept);
+          });
     } catch (StoreException e) {
       return null;
     }

@@ -22,6 +22,11 @@ public final class ImagesById {
     this.catalog = catalog;
   }
 
+  public ImagesById(Catalog catalog, Map<Long, Image> all) {
+    this(catalog);
+    known.putAll(all);
+  }
+
   public @Nullable Image get(long id) throws CatalogException {
     if (known.size() == MANY && !known.containsKey(id)) {
       catalog.images().forEach(image -> known.putIfAbsent(image.id(), image));

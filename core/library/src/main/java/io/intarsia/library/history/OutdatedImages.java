@@ -40,7 +40,8 @@ public final class OutdatedImages {
 
   /** By name. Where several bases of an image have a newer version, the nearest one counts. */
   public static List<OutdatedImage> of(ImageRights rights, Catalog catalog) throws IOException {
-    OutdatedImages search = new OutdatedImages(VersionLists.readable(rights, catalog).values());
+    OutdatedImages search =
+        new OutdatedImages(VersionLists.readable(rights, catalog.images()).values());
     catalog.eachVersion(search::visit);
     return search.found();
   }

@@ -1,13 +1,10 @@
 package io.intarsia.library.history;
 
-import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.rights.ImageRights;
-import io.intarsia.library.workspace.VersionFinder;
-import java.io.IOException;
-import java.util.ArrayDeque;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,43 +12,34 @@ import java.util.Map;
 
 /** Builds the derivation tree of a version. */
 public final class Provenance {
-  /** A tree with so many versions is read in one query for all versions. */
-  private static final int MANY = 1000;
-
   private Provenance() {}
 
   /** The tree that holds a version, from its oldest ancestor down. */
-  public static ProvenanceNode tree(ImageRights rights, Catalog catalog, VersionFinder.Found asked)
-      throws IOException {
-    Version oldest = asked.version();
-    while (oldest.derivedFrom() != null) {
-      Version parent = catalog.version(oldest.derivedFrom());
-      if (parent == null) {
-        break;
+  public static ProvenanceNode tree(ImageRights rights, CatalogSnapshot snapshot, Version asked) {
+    Version oldest = asked;
+    Map<VersionId, List<Version>> children = new HashMap<>();
+    for (Version version : snapshot.versions().reversed()) {
+      if (version.id().equals(oldest.derivedFrom())) {
+        oldest = version;
       }
-      oldest = parent;
+      if (version.derivedFrom() != null) {
+        children.computeIfAbsent(version.derivedFrom(), _ -> new ArrayList<>()).addFirst(version);
+      }
     }
-    return tree(rights, catalog, oldest, asked.version().id());
+    return tree(rights, snapshot.images(), children, oldest, asked.id());
   }
 
   /** Builds children before parents, without recursion: a chain may have thousands of versions. */
   private static ProvenanceNode tree(
-      ImageRights rights, Catalog catalog, Version root, VersionId asked) throws IOException {
-    List<Version> order = new ArrayList<>();
-    Map<VersionId, List<Version>> children = new HashMap<>();
-    ArrayDeque<Version> todo = new ArrayDeque<>();
-    todo.push(root);
-    while (!todo.isEmpty()) {
-      Version version = todo.pop();
-      order.add(version);
-      if (order.size() < MANY) {
-        children.put(version.id(), catalog.children(version.id()));
-      } else if (order.size() == MANY) {
-        addDescendants(catalog, version, todo, children);
-      }
-      children.getOrDefault(version.id(), List.of()).forEach(todo::push);
+      ImageRights rights,
+      Map<Long, Image> images,
+      Map<VersionId, List<Version>> children,
+      Version root,
+      VersionId asked) {
+    List<Version> order = new ArrayList<>(List.of(root));
+    for (int i = 0; i < order.size(); i++) {
+      order.addAll(children.getOrDefault(order.get(i).id(), List.of()));
     }
-    ImagesById images = new ImagesById(catalog);
     Map<VersionId, ProvenanceNode> nodes = new HashMap<>();
     for (Version version : order.reversed()) {
       List<ProvenanceNode> derived = new ArrayList<>();
@@ -73,26 +61,6 @@ public final class Provenance {
       throw new IllegalStateException("the tree does not contain its root");
     }
     return tree;
-  }
-
-  /** Finds the children of a version, of those that wait, and of all that come from them. */
-  private static void addDescendants(
-      Catalog catalog,
-      Version version,
-      ArrayDeque<Version> waiting,
-      Map<VersionId, List<Version>> children)
-      throws IOException {
-    Map<VersionId, List<Version>> found = new HashMap<>();
-    found.put(version.id(), new ArrayList<>());
-    waiting.forEach(each -> found.put(each.id(), new ArrayList<>()));
-    catalog.eachVersion(each -> {
-      List<Version> siblings = each.derivedFrom() == null ? null : found.get(each.derivedFrom());
-      if (siblings != null) {
-        siblings.add(each);
-        found.put(each.id(), new ArrayList<>());
-      }
-    });
-    children.putAll(found);
   }
 
   /** Consecutive hidden versions are merged, so that their number is not revealed. */

@@ -45,10 +45,9 @@ public record VersionLists(
   }
 
   /** The readable images as catalog entries, without their versions. */
-  public static Map<String, Image> readable(ImageRights rights, Catalog catalog)
-      throws IOException {
+  public static Map<String, Image> readable(ImageRights rights, Iterable<Image> all) {
     Map<String, Image> images = new LinkedHashMap<>();
-    for (Image image : catalog.images()) {
+    for (Image image : all) {
       if (image.versionCount() > 0 && rights.mayRead(image)) {
         images.put(image.name(), image);
       }

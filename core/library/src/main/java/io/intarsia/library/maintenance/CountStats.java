@@ -1,11 +1,10 @@
 package io.intarsia.library.maintenance;
 
-import io.intarsia.catalog.Catalog;
-import io.intarsia.catalog.CatalogException;
-import io.intarsia.catalog.CatalogTotals;
 import io.intarsia.catalog.Image;
 import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionSizes;
 import io.intarsia.library.rights.ImageRights;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.store.StoreStats;
 import java.io.IOException;
@@ -14,38 +13,32 @@ import java.util.List;
 public final class CountStats {
   private CountStats() {}
 
+  /** Images that are files of a live directory are not counted, as lists leave them out, too. */
   public static LibraryStats of(Workspace workspace) throws IOException {
-    CatalogTotals totals = workspace.read(CountStats::totals);
+    CatalogSnapshot snapshot = workspace.snapshot();
+    List<Image> images =
+        snapshot.images().values().stream()
+            .filter(image -> image.versionCount() > 0 && !ImageRights.isOfService(image.name()))
+            .toList();
+    List<VersionSizes> sizes =
+        images.stream()
+            .flatMap(image -> snapshot.versions(image.id()).stream())
+            .filter(Version::present)
+            .map(Version::sizes)
+            .toList();
     StoreStats stats = workspace.store().stats();
     return new LibraryStats(
-        totals.images(),
-        totals.versions(),
-        totals.virtualBytes(),
-        totals.dataBytes(),
+        images.size(),
+        sizes.size(),
+        sizes.stream().mapToLong(VersionSizes::virtualBytes).reduce(0, CountStats::saturatedSum),
+        sizes.stream().mapToLong(VersionSizes::dataBytes).reduce(0, CountStats::saturatedSum),
         stats.chunks(),
         stats.chunkBytes(),
         stats.storedBytes(),
         stats.indexBytes());
   }
 
-  /** Images that are files of a live directory are not counted, as lists leave them out, too. */
-  private static CatalogTotals totals(Catalog catalog) throws CatalogException {
-    CatalogTotals all = catalog.totals();
-    long images = all.images();
-    long versions = all.versions();
-    long virtualBytes = all.virtualBytes();
-    long dataBytes = all.dataBytes();
-    for (Image image : catalog.images()) {
-      if (ImageRights.isOfService(image.name())) {
-        List<Version> own = catalog.versions(image.id(), false);
-        images -= own.isEmpty() ? 0 : 1;
-        versions -= own.size();
-        for (Version version : own) {
-          virtualBytes -= version.sizes().virtualBytes();
-          dataBytes -= version.sizes().dataBytes();
-        }
-      }
-    }
-    return new CatalogTotals(images, versions, virtualBytes, dataBytes);
+  private static long saturatedSum(long sum, long more) {
+    return sum > Long.MAX_VALUE - more ? Long.MAX_VALUE : sum + more;
   }
 }

@@ -1,13 +1,14 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
+import io.intarsia.catalog.Version;
 import io.intarsia.library.damage.DamageMarks;
 import io.intarsia.library.damage.KnownDamage;
 import io.intarsia.library.history.OutdatedImage;
 import io.intarsia.library.history.OutdatedImages;
 import io.intarsia.library.history.VersionLists;
 import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.Workspace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,17 +33,14 @@ public record Overview(
 
   public static Overview of(Workspace workspace) throws IOException {
     DamageMarks marks = KnownDamage.of(workspace);
-    return workspace.read(catalog -> of(workspace, catalog, marks));
-  }
-
-  private static Overview of(Workspace workspace, Catalog catalog, DamageMarks marks)
-      throws IOException {
-    Map<String, Image> images = VersionLists.readable(workspace.rights(), catalog);
+    CatalogSnapshot snapshot = workspace.snapshot();
+    Map<String, Image> images =
+        VersionLists.readable(workspace.rights(), snapshot.images().values());
     Map<Long, String> names =
         images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
     OutdatedImages outdated = new OutdatedImages(images.values());
     List<ImageReference> damaged = new ArrayList<>();
-    catalog.eachVersion(version -> {
+    for (Version version : snapshot.versions()) {
       outdated.visit(version);
       if (version.present()) {
         String name = names.get(version.id().imageId());
@@ -50,7 +48,7 @@ public record Overview(
           damaged.add(new ImageReference(name, (int) version.id().number()));
         }
       }
-    });
+    }
     damaged.sort(Comparator.comparing(ImageReference::name));
     StoreUse use =
         workspace.rights().seesAll()

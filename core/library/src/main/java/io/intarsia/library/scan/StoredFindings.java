@@ -3,11 +3,11 @@ package io.intarsia.library.scan;
 import io.intarsia.catalog.AccessRight;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.Image;
-import io.intarsia.catalog.Version;
 import io.intarsia.catalog.VersionId;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.service.ServiceFiles;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.VersionFinder;
 import io.intarsia.library.workspace.Workspace;
 import io.intarsia.library.workspace.Workspaces;
@@ -124,19 +124,19 @@ public final class StoredFindings {
       }
       return entries.isEmpty()
           ? List.of()
-          : workspace.read(catalog -> seen(workspace.rights(), catalog, entries));
+          : seen(workspace.rights(), workspace.snapshot(), entries);
     });
   }
 
   private static List<ScanFindings> seen(
-      ImageRights rights, Catalog catalog, List<ScanEntry> entries) throws IOException {
+      ImageRights rights, CatalogSnapshot snapshot, List<ScanEntry> entries) {
     Map<Long, List<ScanEntry>> byImage =
         entries.stream().collect(Collectors.groupingBy(entry -> entry.version().imageId()));
     List<ScanFindings> seen = new ArrayList<>();
-    for (Image image : catalog.images()) {
+    for (Image image : snapshot.images().values()) {
       for (ScanEntry entry : byImage.getOrDefault(image.id(), List.of())) {
         boolean isDefault = Objects.equals(image.defaultVersion(), entry.version().number());
-        if (rights.mayRead(image) && (isDefault || isPresent(catalog.version(entry.version())))) {
+        if (rights.mayRead(image) && snapshot.isPresent(entry.version())) {
           seen.add(
               new ScanFindings(
                   image.name(),
@@ -152,10 +152,6 @@ public final class StoredFindings {
       }
     }
     return seen;
-  }
-
-  private static boolean isPresent(@Nullable Version version) {
-    return version != null && version.present();
   }
 
   /**

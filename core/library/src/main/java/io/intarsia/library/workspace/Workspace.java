@@ -1,5 +1,6 @@
 package io.intarsia.library.workspace;
 
+import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.catalog.Catalog;
 import io.intarsia.catalog.CatalogCipher;
 import io.intarsia.catalog.CatalogDamagedException;
@@ -59,6 +60,7 @@ public final class Workspace implements AutoCloseable {
   private final OpenedKeys keys;
   private final ImageRights rights;
   private final StoreCatalog storeCatalog;
+  private CatalogSnapshot.Cache cache = new CatalogSnapshot.Cache();
   private @Nullable Catalog catalog;
   private boolean inMemory;
   private boolean mayBeBehind;
@@ -91,12 +93,13 @@ public final class Workspace implements AutoCloseable {
 
   /** Another one on the same store, with the same keys and rights. */
   public Workspace(Workspace other) {
-    this(other.location, other.keys, other.rights);
+    this(other, other.rights);
   }
 
   /** Creates a workspace with the same store and keys, for a user with different permissions. */
   Workspace(Workspace other, ImageRights rights) {
     this(other.location, other.keys, rights);
+    this.cache = other.cache;
   }
 
   /** Takes over a store that has just been created. */
@@ -313,6 +316,16 @@ public final class Workspace implements AutoCloseable {
       }
       return reading.read(catalogOfRecords(e));
     }
+  }
+
+  /** The current images and versions, for reports that need most of them. */
+  public CatalogSnapshot snapshot() throws IOException {
+    return read(cache::of);
+  }
+
+  /** The records that reports have decoded, by number. */
+  public RecentlyUsed<Long, VersionRecord> decodedRecords() {
+    return cache.records;
   }
 
   /**

@@ -12,6 +12,7 @@ import io.intarsia.catalog.VersionSizes;
 import io.intarsia.library.fixture.Seeded;
 import io.intarsia.library.rights.ImageRights;
 import io.intarsia.library.rights.Principal;
+import io.intarsia.library.workspace.CatalogSnapshot;
 import io.intarsia.library.workspace.VersionFinder;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -47,7 +48,6 @@ class OutdatedImagesTest {
                   case "images" -> List.copyOf(images.values());
                   case "image" -> images.get((Long) arguments[0]);
                   case "version" -> versions.get((VersionId) arguments[0]);
-                  case "children" -> children((VersionId) arguments[0]);
                   case "eachVersion" -> {
                     versions.values().forEach((Consumer<Version>) arguments[0]);
                     yield null;
@@ -75,7 +75,6 @@ class OutdatedImagesTest {
     return versions.values().stream().filter(each -> parent.equals(each.derivedFrom())).toList();
   }
 
-  /** A large tree is read in another way than a small one. */
   @Test
   void aLargeTreeHasEachVersionBelowItsParent() throws IOException {
     Random random = Seeded.random();
@@ -84,11 +83,9 @@ class OutdatedImagesTest {
     while (all.size() < 3000) {
       all.add(add(1 + random.nextInt(400), all.get(random.nextInt(all.size())), true));
     }
-    VersionFinder.Found first =
-        new VersionFinder.Found(
-            requireNonNull(images.get(1L)), requireNonNull(versions.get(all.getFirst())));
-    requireChildren(Provenance.tree(RIGHTS, catalog, first));
-    assertThat(queries).hasSizeLessThan(all.size() / 2);
+    var snapshot = new CatalogSnapshot(1, images, List.copyOf(versions.values()), Map.of());
+    ProvenanceNode tree = Provenance.tree(RIGHTS, snapshot, snapshot.versions().getLast());
+    assertThat(requireChildren(tree)).isEqualTo(all.getFirst());
   }
 
   private VersionId requireChildren(ProvenanceNode node) {
