@@ -4,11 +4,15 @@
 @import io.intarsia.server.page.Frame
 @import io.intarsia.server.page.Shown
 @import java.util.List
+@import java.util.Map
 @param Frame frame
 @param List<Notifications.State> channels
 @param NotifySettings settings
+@param String error
+@param Map<String, String> sent
 !{var mail = settings.mail();}
 @template.layout(frame = frame, content = @`
+@if(!error.isEmpty())<p class="problem" role="alert">Nothing was saved: ${error}. If you entered a webhook URL or a password, enter it again.</p>@endif
 <p>The server can send the alerts on the <a href="${Address.of().toString()}">start page</a> by webhook and e-mail. Each alert is sent once.@if(channels.isEmpty()) No recipient is configured yet.@endif</p>
 @if(!channels.isEmpty())
 <table class="cards">
@@ -30,12 +34,12 @@
 <label>URL <input type="url" name="webhook" placeholder="${settings.webhook() == null ? "https://chat.example.org/hooks/abc" : "unchanged"}"></label>
 @if(settings.webhook() != null)<label class="check"><input type="checkbox" name="remove-webhook" value="yes"> Remove the saved webhook</label>@endif
 <h2>E-mail</h2>
-<label>Recipients (one per line; none turns e-mail off) <textarea name="to" placeholder="ops@example.org">${mail == null ? "" : String.join("\n", mail.to())}</textarea></label>
-<label>Mail server <input name="smtp" autocomplete="off" value="${mail == null ? "" : mail.server()}" placeholder="smtp://USER@mail.example.org:587"></label>
+<label>Recipients (one per line; none turns e-mail off) <textarea name="to" placeholder="ops@example.org">${sent.getOrDefault("to", mail == null ? "" : String.join("\n", mail.to()))}</textarea></label>
+<label>Mail server <input name="smtp" autocomplete="off" value="${sent.getOrDefault("smtp", mail == null ? "" : mail.server())}" placeholder="smtp://USER@mail.example.org:587"></label>
 <label>Password (enter it again if you change the server) <input type="password" name="password" autocomplete="new-password" placeholder="${mail == null || mail.password() == null ? "only with a user" : "unchanged"}"></label>
-<label>Sender <input name="from" value="${mail == null || mail.hasDefaultSender() ? "" : mail.from()}" placeholder="the first recipient"></label>
+<label>Sender <input name="from" value="${sent.getOrDefault("from", mail == null || mail.hasDefaultSender() ? "" : mail.from())}" placeholder="the first recipient"></label>
 <h2>Links in messages</h2>
-<label>URL of this web UI <input type="url" name="link" value="${settings.link()}" placeholder="${frame.server()}"></label>
+<label>URL of this web UI <input type="url" name="link" value="${sent.getOrDefault("link", settings.link())}" placeholder="${frame.server()}"></label>
 <button>Save</button>
 </form>
 `)

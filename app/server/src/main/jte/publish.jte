@@ -14,11 +14,14 @@
 @param PublishService.Published secret
 @param PublishService.Published open
 @param ShownJob job
+@param boolean disabled
+@param String key
 !{String unpublish = Address.of("images", head.image().name(), "unpublish").toString();}
 !{var shown = secret != null ? secret : open;}
 @template.image(frame = frame, head = head, content = @`
 @if(job != null && (!job.job().isFinished() || job.job().error() != null))<p class="notice" role="status"><a href="${job.address().toString()}">Publishing</a> @template.job-state(job = job)</p>@endif
 @if(secret != null)<div class="notice" role="status">Copy your secret link now. It will not be shown again.<pre class="command">${PublishReport.url(frame.server(), secret)}</pre></div>@endif
+@if(disabled)<p class="notice" role="status">An administrator has disabled publishing. All publications and links are suspended until <code>intarsia publish --enable</code>.</p>@endif
 @if(publications.isEmpty())
 <p>This image is not published. Its owner can let anyone download it without a login, also with Proxmox VE, OpenTofu, Packer and KubeVirt.</p>
 @else
@@ -27,7 +30,7 @@
 <tbody>
 @for(var each : publications)
 <tr>
-<th scope="row">@if(each.link() == null)Public@else Secret link <code>${each.link()}</code>@endif</th>
+<th scope="row">@if(each.link() == null)Public@else Secret link <code>${each.link()}</code>@endif@if(disabled) <span class="badge problem">suspended</span>@endif</th>
 <td data-label="versions">@for(int number : each.versions())<a href="${Address.of("images", each.image(), number, "publish").toString()}">${number}</a> @endfor@if(each.followsDefault())and later defaults@endif</td>
 <td data-label="expires">${each.expires() == null ? "never" : Shown.time(each.expires().getEpochSecond())}</td>
 <td>@if(each.link() != null && head.mayPublish())<form method="post" action="${unpublish}"><button class="danger" name="link" value="${each.link()}">Revoke</button></form>@endif</td>
@@ -44,14 +47,14 @@
 @if(!tool.isEmpty())<h3>${tool.split("\n", 2)[0]}</h3><pre class="command">${tool.split("\n", 2)[1]}</pre>@endif
 @endfor
 @endif
-@if(head.mayPublish() && (job == null || job.job().isFinished()))
+@if(head.mayPublish() && !disabled && (job == null || job.job().isFinished()))
 <h2>Publish version ${head.version()}</h2>
 <form class="fields" method="post" action="${head.of("publish").toString()}">
 <p>A published disk reveals everything on it, including keys and deleted files.@if(details.file() != null) The original file is published too, and may hold more than the disk.@endif</p>
 <label>Who can download <select name="days"><option value="public">Anyone</option><option value="1">Secret link for 1 day</option><option value="7" selected>Secret link for 7 days</option><option value="30">Secret link for 30 days</option><option value="0">Secret link that never expires</option></select></label>
 @if(details.summary().isDefault())<label class="check"><input type="checkbox" name="follow" value="1"> Include all later default versions</label>@endif
 @if(details.disks().getFirst().target() != null)<label class="check"><input type="checkbox" name="backups" value="1" required> This is a VM backup. I understand that it may hold passwords, keys and personal data.</label>@endif
-<button>Publish</button>
+<input type="hidden" name="key" value="${key}"><button>Publish</button>
 </form>
 @endif
 `)

@@ -53,7 +53,9 @@
 <a href="${each.last().address().toString()}">${each.last().begun()}</a> @template.job-state(job = each.last())
 @endif
 </td>
-<td><form method="post" action="${Address.of("store", each.kind()).toString()}"><input type="hidden" name="key" value="${key + each.kind()}"><button class="quiet">Run ${each.kind()}</button></form></td>
+<td><form class="fields" method="post" action="${Address.of("store", each.kind()).toString()}"><input type="hidden" name="key" value="${key + each.kind()}">
+@if(each.kind().equals("gc"))<label class="check"><input type="checkbox" required> Delete removed versions permanently</label>@endif
+<button class="quiet">Run ${each.kind()}</button></form></td>
 </tr>
 @endfor
 </tbody>

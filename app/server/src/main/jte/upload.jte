@@ -6,6 +6,9 @@
 @param String image
 @param String key
 @template.layout(frame = frame, content = @`
+@if(!frame.user().atMost().allowsVersions())
+<p>Your token is read-only, so you cannot upload.</p>
+@else
 <form class="fields upload" method="post" action="${Address.of("upload").toString()}" enctype="multipart/form-data">
 <input type="hidden" name="key" value="${key}">
 <label>Image
@@ -28,4 +31,5 @@
 <span role="status"></span>
 </form>
 <script src="${Address.of("assets", "upload.js").toString()}" defer></script>
+@endif
 `)

@@ -82,7 +82,10 @@ final class Browser implements AutoCloseable {
   void click(String text) {
     driver
         .findElement(
-            By.xpath("//main//*[self::a or self::button][normalize-space()='" + text + "']"))
+            By.xpath(
+                "//main//*[self::a or self::button or self::label][normalize-space()='"
+                    + text
+                    + "']"))
         .click();
   }
 

@@ -75,6 +75,9 @@ class BrowserTest {
     browser.await("web");
     browser.open("/store");
     browser.click("Run gc");
+    assertThat(browser.path()).as("without the confirmation").isEqualTo("/store");
+    browser.click("Delete removed versions permanently");
+    browser.click("Run gc");
     browser.await("freed");
     job = browser.path();
   }

@@ -3,12 +3,15 @@ package io.intarsia.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.intarsia.catalog.AccessRight;
 import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.overview.UsageHistory;
 import io.intarsia.library.overview.UsageSample;
 import io.intarsia.library.progress.Progress;
+import io.intarsia.library.reference.ImageReference;
+import io.intarsia.library.rights.AtMost;
 import io.intarsia.library.rights.Principal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,15 +105,31 @@ class DashboardTest {
   }
 
   @Test
+  void pagesOfferOnlyWhatTheUserMayDo() throws Exception {
+    checkIn(ANNA, "web");
+    library.remove(ImageReference.parse("web@1"), false);
+    var readOnly =
+        new Principal(ANNA.name(), Set.of(), false, new AtMost(AccessRight.READ, Set.of()));
+    try (PageVisitor anna = new PageVisitor(library, ANNA);
+        PageVisitor token = new PageVisitor(library, readOnly)) {
+      assertThat(anna.page("/removed")).contains("/web/1/undelete");
+      assertThat(token.page("/removed")).contains("web@1").doesNotContain("/web/1/undelete");
+      assertThat(token.page("/upload")).contains("read-only").doesNotContain("\"/upload\"");
+    }
+  }
+
+  @Test
   void theManualOffersOnlyItsOwnMarkdownFiles() throws Exception {
     Path docs = Files.createDirectories(home.resolve("share/doc/intarsia/docs"));
-    Files.writeString(docs.resolve("README.md"), "## The `gc` command\n<script>");
+    Files.writeString(
+        docs.resolve("README.md"), "## The `gc` command\n<script>\n\n![A picture](a.png)\n");
     Files.writeString(docs.resolve("notes.txt"), "text");
     Files.writeString(home.resolve("share/doc/other.md"), "text");
     System.setProperty("intarsia.launcher", home.resolve("bin/intarsia").toString());
     try (PageVisitor anna = new PageVisitor(library, ANNA)) {
       assertThat(anna.page("/manual/docs/README.md"))
-          .contains("id=\"the-gc-command\"", "&lt;script");
+          .contains("id=\"the-gc-command\"", "&lt;script")
+          .doesNotContain("a.png");
       for (String path :
           List.of("docs/notes.txt", "docs/none.md", "..%2Fother.md", "%2E%2E/other.md")) {
         assertThat(anna.get("/manual/" + path).statusCode()).as(path).isIn(400, 404);

@@ -199,6 +199,19 @@ class ImagePagesTest {
   }
 
   @Test
+  void aRepeatedFormPublishesOnceAndDisablingSuspends() throws Exception {
+    checkIn(disk(1), "web");
+    String key = all(page("/images/web/1/publish"), "name=\"key\" value=\"(\\w+)").getFirst();
+
+    post("/images/web/1/publish", "days=7&key=" + key);
+    post("/images/web/1/publish", "days=7&key=" + key);
+
+    assertThat(PublishService.of(library).list()).hasSize(1);
+    PublishService.of(library).setEnabled(false);
+    assertThat(page("/images/web/1/publish")).contains(">suspended<").doesNotContain(">Publish<");
+  }
+
+  @Test
   void aBackupIsPublishedOnlyWithAConfirmation() throws Exception {
     backUp("vm");
     String file = "/files/vm/1/vm-1.raw";

@@ -55,7 +55,9 @@ class NotifyCommandTest {
                   "hunter2"));
       assertThat(root.page("/notifications")).contains("b@example.org").doesNotContain("hunter2");
       assertThat(root.post("/notifications", mail)).isEqualTo("/notifications");
-      assertThat(root.post("/notifications", mail + "2")).contains("and a password");
+      assertThat(root.post("/notifications", mail + "2"))
+          .contains("and a password", "value=\"smtp://me@127.0.0.1:12\"")
+          .doesNotContain("--smtp");
       assertThat(root.post("/notifications", mail + "&webhook=ftp://127.0.0.1/hunter2"))
           .contains("invalid URL")
           .doesNotContain("hunter2");

@@ -98,7 +98,7 @@ public final class Jobs implements AutoCloseable {
    */
   public Job start(Principal user, String kind, String object, @Nullable String key, JobWork work)
       throws IOException {
-    Job known = key == null ? null : find(user, kind, object, key);
+    Job known = key == null || key.isEmpty() ? null : find(user, kind, object, key);
     if (known != null) {
       return known;
     }

@@ -60,7 +60,8 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(
-          "give both a user (smtp://USER@HOST) and a password (--smtp-password-file), or neither");
+          "give both a user (smtp://USER@HOST) and a password, or neither; a saved password"
+              + " must be given again when the mail server's URL changes");
     }
     for (String each : to) {
       address(each);

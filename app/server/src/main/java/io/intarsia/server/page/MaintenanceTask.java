@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 public record MaintenanceTask(String kind, @Nullable ShownJob last) {
   public String what() {
     return switch (kind) {
-      case "gc" -> "frees the space of unreferenced data";
+      case "gc" ->
+          "frees the space of removed versions, which then cannot be undeleted (except those that"
+              + " the undelete.days setting still protects)";
       case "verify" -> "reads all data and checks it for damage";
       default -> "repacks data for faster reads";
     };

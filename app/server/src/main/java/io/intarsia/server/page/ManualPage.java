@@ -35,9 +35,12 @@ final class ManualPage {
     if (documents == null
         || !name.matches("([\\w-]{1,99}/){0,5}[\\w-]{1,99}\\.md")
         || !Files.isRegularFile(documents.resolve(name))) {
-      throw new NotFoundException("this page is not part of the manual installed on the server");
+      throw new NotFoundException(
+          "this page is not part of the manual installed on the server; benchmarks, CONTRIBUTING.md"
+              + " and other files outside docs/ are in the source distribution");
     }
-    Node page = PARSER.parse(Files.readString(documents.resolve(name)));
+    String markdown = Files.readString(documents.resolve(name));
+    Node page = PARSER.parse(markdown.replaceAll("(?m)^!\\[.*\\)$", "")); // pictures are not served
     String title = page.getFirstChild() instanceof Heading first ? text(first) : "Manual";
     visit.show(title, "manual.jte", Map.of("html", RENDERER.render(page)));
   }

@@ -40,6 +40,7 @@ public final class Navigation {
     return ALL.stream()
         .filter(link -> !link.forAdministrators() || frame.user().administrator())
         .filter(link -> !link.first().equals("nodes") || frame.isCluster())
+        .filter(link -> !link.first().equals("upload") || frame.user().atMost().allowsVersions())
         .toList();
   }
 }

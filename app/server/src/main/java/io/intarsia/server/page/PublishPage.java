@@ -6,6 +6,7 @@ import io.intarsia.library.error.NotAllowedException;
 import io.intarsia.library.publish.PublishService;
 import io.intarsia.library.publish.PublishService.Publication;
 import io.intarsia.library.publish.PublishService.Published;
+import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.stable.StableFiles;
 import io.intarsia.remote.protocol.MalformedMessageException;
@@ -41,7 +42,10 @@ final class PublishPage {
       UNSEEN.forget(key(visit, head));
     }
     values.put("job", job == null ? null : ShownJob.of(job));
-    values.put("open", open(visit, head, publications));
+    boolean disabled = ((StoredPublications) PublishService.of(visit.library())).isDisabled();
+    values.put("disabled", disabled);
+    values.put("key", FormKey.random());
+    values.put("open", disabled ? null : open(visit, head, publications));
     values.put("publications", publications);
     visit.show("Publishing " + head.image().name(), "publish.jte", values);
   }
@@ -86,7 +90,7 @@ final class PublishPage {
           new JobResult("published", image.name() + "@" + made.version()).tell(progress);
           return null;
         };
-    var job = visit.jobs().start(visit.user(), "publish", image.name(), null, work);
+    var job = visit.jobs().start(visit.user(), "publish", image.name(), visit.form("key"), work);
     visit.redirect(head.of("publish").with("job", job.id()));
   }
 

@@ -21,8 +21,20 @@ final class RemovedPage {
         visit.library().removed(image.isEmpty() ? null : image).stream()
             .sorted(Comparator.comparing(each -> String.valueOf(each.removed())))
             .toList();
-    var values = Map.of("versions", Part.of(visit, versions.reversed(), PAGE_SIZE));
+    Part<VersionSummary> part = Part.of(visit, versions.reversed(), PAGE_SIZE);
+    List<String> images = part.items().stream().map(VersionSummary::image).distinct().toList();
+    var allowed = images.stream().filter(name -> mayUndelete(visit, name)).toList();
+    var values = Map.of("versions", part, "allowed", allowed, "key", FormKey.random());
     visit.show("Removed versions" + (image.isEmpty() ? "" : " of " + image), "removed.jte", values);
+  }
+
+  private static boolean mayUndelete(Visit visit, String image) {
+    try {
+      RecoveryService.of(visit.library()).purge(image, List.of()); // only checks the permission
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   static void undelete(Visit visit) throws IOException {
@@ -30,7 +42,7 @@ final class RemovedPage {
     // purging nothing makes the same permission check, before a job is created
     RecoveryService.of(visit.library()).purge(version.name(), List.of());
     var work = CommandWork.of(List.of("undelete", "--", version.toString()));
-    var job = visit.jobs().start(visit.user(), "undelete", version.name(), null, work);
+    var job = visit.jobs().start(visit.user(), "undelete", version.name(), visit.form("key"), work);
     visit.redirect(Address.of("jobs", job.id()));
   }
 }

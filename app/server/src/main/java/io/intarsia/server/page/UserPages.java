@@ -38,6 +38,10 @@ final class UserPages {
   static void show(Visit visit) throws IOException {
     try (AccountService accounts = Accounts.of(visit.library())) {
       Account account = find(accounts, visit.part("user"));
+      if (!visit.user().administrator()) {
+        visit.redirect(Address.of("account")); // other users see only their own account
+        return;
+      }
       visit.show(
           account.name(),
           "user.jte",

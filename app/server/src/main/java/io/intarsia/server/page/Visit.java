@@ -97,7 +97,7 @@ public record Visit(
   }
 
   /**
-   * Renders a page.
+   * Renders a page, with status 200 unless an error status has been set.
    *
    * @param template its name in {@code src/main/jte}; it must have a {@code frame} parameter
    * @param values its other parameters
@@ -110,7 +110,7 @@ public record Visit(
     all.put(
         "frame",
         new Frame(title, user, path, server, value("q"), BuildInfo.read().version(), isCluster));
-    send(response, HttpStatus.OK_200, template, all);
+    send(response, Math.max(response.getStatus(), HttpStatus.OK_200), template, all);
   }
 
   /** Redirects, as after every change. */

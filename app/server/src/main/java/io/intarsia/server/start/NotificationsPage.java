@@ -1,5 +1,6 @@
 package io.intarsia.server.start;
 
+import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.rights.Principal;
 import io.intarsia.remote.client.OutwardConnections;
 import io.intarsia.remote.protocol.Failure;
@@ -11,6 +12,7 @@ import io.intarsia.server.page.Address;
 import io.intarsia.server.page.Visit;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -25,25 +27,38 @@ final class NotificationsPage {
   }
 
   static void show(Visit visit) throws IOException {
+    show(visit, "", Map.of());
+  }
+
+  private static void show(Visit visit, String error, Map<String, String> sent) throws IOException {
     Notifications all = of(visit);
     visit.show(
         "Notifications",
         "notifications.jte",
-        Map.of("channels", all.states(), "settings", all.settings()));
+        Map.of("channels", all.states(), "settings", all.settings(), "error", error, "sent", sent));
   }
 
   static void save(Visit visit) throws IOException {
     Notifications all = of(visit);
     String url = visit.form("webhook"); // reads the whole form before the store is locked
     String link = visit.form("link");
-    all.change(old -> {
-      Webhook kept = visit.form("remove-webhook").isEmpty() ? old.webhook() : null;
-      return new NotifySettings(
-          url.isEmpty() ? kept : Webhook.of(url),
-          mail(visit, old.mail()),
-          link.isEmpty() ? null : NotifySettings.checkedLink(link));
-    });
-    visit.redirect(Address.of("notifications"));
+    try {
+      all.change(old -> {
+        Webhook kept = visit.form("remove-webhook").isEmpty() ? old.webhook() : null;
+        return new NotifySettings(
+            url.isEmpty() ? kept : Webhook.of(url),
+            mail(visit, old.mail()),
+            link.isEmpty() ? null : NotifySettings.checkedLink(link));
+      });
+      visit.redirect(Address.of("notifications"));
+    } catch (LibraryException e) {
+      Map<String, String> sent = new HashMap<>();
+      for (String field : List.of("to", "smtp", "from", "link")) {
+        sent.put(field, visit.form(field));
+      }
+      visit.response().setStatus(Failure.of(e).kind().status());
+      show(visit, Failure.of(e).message(), sent);
+    }
   }
 
   private static @Nullable Mail mail(Visit visit, @Nullable Mail old) throws IOException {

@@ -117,6 +117,10 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
     });
   }
 
+  public boolean isDisabled() throws IOException {
+    return workspaces.call(workspace -> ServiceFiles.read(workspace, DISABLED) != null);
+  }
+
   @Override
   public void setEnabled(boolean enabled) throws IOException {
     workspaces.rights().requireAdministrator();

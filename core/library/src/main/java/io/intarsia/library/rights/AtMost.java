@@ -30,7 +30,7 @@ public record AtMost(AccessRight right, Set<String> images) {
   }
 
   /** Whether the limit allows adding versions to at least one image. */
-  boolean allowsVersions() {
+  public boolean allowsVersions() {
     return right.includes(AccessRight.WRITE);
   }
 
