@@ -209,6 +209,7 @@ class ImagePagesTest {
     assertThat(PublishService.of(library).list()).hasSize(1);
     PublishService.of(library).setEnabled(false);
     assertThat(page("/images/web/1/publish")).contains(">suspended<").doesNotContain(">Publish<");
+    assertThat(page("/images")).contains(">suspended<");
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.intarsia.bytes.RecentlyUsed;
 import io.intarsia.library.Library;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.publish.PublishService;
+import io.intarsia.library.publish.StoredPublications;
 import io.intarsia.library.reference.ImageReference;
 import io.intarsia.library.space.SpaceReport;
 import java.io.IOException;
@@ -38,6 +39,9 @@ public record ImageRow(ImageSummary image, String system, long exclusiveBytes, S
       for (var each : PublishService.of(library).list()) {
         String kind = each.link() == null ? "public" : "secret link";
         published.merge(each.image(), kind, (a, b) -> a.equals(b) ? a : "public");
+      }
+      if (((StoredPublications) PublishService.of(library)).isDisabled()) {
+        published.replaceAll((_, _) -> "suspended");
       }
     } catch (IOException e) {
       images.forEach(image -> published.put(image.name(), "unknown")); // the store is damaged
