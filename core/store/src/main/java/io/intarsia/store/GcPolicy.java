@@ -45,4 +45,9 @@ public record GcPolicy(int rewriteBelow, int slack, int auto, int keepDays, int 
   public GcPolicy(int rewriteBelow, int slack, int auto, int keepDays) {
     this(rewriteBelow, slack, auto, keepDays, 0);
   }
+
+  /** Uses the default retention of deleted objects. */
+  public GcPolicy(int rewriteBelow, int slack, int auto) {
+    this(rewriteBelow, slack, auto, DEFAULT.keepDays);
+  }
 }

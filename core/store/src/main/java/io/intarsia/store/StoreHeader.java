@@ -43,4 +43,8 @@ public record StoreHeader(String id, StoreOptions options, boolean isEncrypted) 
   public int chunkSize() {
     return options.chunkSize();
   }
+
+  public int frameSize() {
+    return options.frameSize();
+  }
 }

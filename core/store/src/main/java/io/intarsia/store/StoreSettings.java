@@ -27,7 +27,12 @@ public record StoreSettings(
     this(options, gc, checksFrames, heals, 0);
   }
 
-  /** Enables frame checks and parity. */
+  /** Enables parity. */
+  public StoreSettings(StoreOptions options, GcPolicy gc, boolean checksFrames) {
+    this(options, gc, checksFrames, true);
+  }
+
+  /** Enables frame checks. */
   public StoreSettings(StoreOptions options, GcPolicy gc) {
     this(options, gc, true, true);
   }

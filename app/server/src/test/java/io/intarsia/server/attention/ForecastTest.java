@@ -33,7 +33,7 @@ class ForecastTest {
 
   private static Room room(List<UsageSample> history) {
     UsageSample last = history.getLast();
-    StoreUse use = new StoreUse(history, new StoreUse.Disk(last.freeBytes(), TOTAL), 0);
+    StoreUse use = new StoreUse(List.of(), new StoreUse.Disk(last.freeBytes(), TOTAL), 0, history);
     return Objects.requireNonNull(Room.of(use, last.day()));
   }
 

@@ -205,7 +205,7 @@ class SchemaTest {
     for (Catalogs.Mode mode : Catalogs.Mode.values()) {
       assertThatThrownBy(() -> SqliteCatalog.open(file, mode, CatalogCipher.none()))
           .isInstanceOf(CatalogTooNewException.class)
-          .hasMessageContaining("schema 6");
+          .hasMessageContaining("schema version 6");
     }
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
   }

@@ -40,9 +40,11 @@ public record Overview(
         images.values().stream().collect(Collectors.toMap(Image::id, Image::name));
     OutdatedImages outdated = new OutdatedImages(images.values());
     List<ImageReference> damaged = new ArrayList<>();
+    List<StoreUse.Added> added = new ArrayList<>();
     for (Version version : snapshot.versions()) {
       outdated.visit(version);
       if (version.present()) {
+        added.add(StoreUse.Added.by(version));
         String name = names.get(version.id().imageId());
         if (name != null && marks.versions().containsKey(version.id())) {
           damaged.add(new ImageReference(name, (int) version.id().number()));
@@ -53,9 +55,10 @@ public record Overview(
     StoreUse use =
         workspace.rights().seesAll()
             ? new StoreUse(
-                UsageHistory.read(workspace),
+                added,
                 StoreUse.Disk.of(workspace.location()),
-                marks.packs().size())
+                marks.packs().size(),
+                UsageHistory.read(workspace))
             : null;
     return new Overview(images, damaged, outdated.found(), use);
   }

@@ -1,21 +1,39 @@
 package io.intarsia.library.overview;
 
+import io.intarsia.catalog.Version;
+import io.intarsia.catalog.VersionSizes;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The space usage and health of a store.
  *
- * @param history daily samples, oldest first
+ * @param versions all existing versions, including those of the live directory
  * @param disk the disk that contains the store; null for a cluster, whose bucket has no known size
  * @param damagedPacks according to the last verification, including packs whose damage affects no
  *     version
+ * @param history daily samples, oldest first
  */
-public record StoreUse(List<UsageSample> history, @Nullable Disk disk, int damagedPacks) {
+public record StoreUse(
+    List<Added> versions, @Nullable Disk disk, int damagedPacks, List<UsageSample> history) {
+  public StoreUse(List<Added> versions, @Nullable Disk disk, int damagedPacks) {
+    this(versions, disk, damagedPacks, List.of());
+  }
+
+  /** What a version has added to the store. */
+  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {
+    static Added by(Version version) {
+      VersionSizes sizes = version.sizes();
+      return new Added(
+          version.id().imageId(), version.created(), sizes.virtualBytes(), sizes.storedBytes());
+    }
+  }
+
   /** The size of a file system. */
   public record Disk(long freeBytes, long totalBytes) {
     static @Nullable Disk of(StoreLocation location) throws IOException {

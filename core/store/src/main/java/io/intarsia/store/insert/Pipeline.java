@@ -116,6 +116,11 @@ public final class Pipeline {
     return Math.min(2 * processors + 2, MAX_IN_FLIGHT_BYTES / (2 * frameSize));
   }
 
+  public void addChunk(Fingerprint fingerprint, byte[] bytes, int offset, int length)
+      throws IOException {
+    addChunk(fingerprint, bytes, offset, length, null);
+  }
+
   /** Adds a chunk that is not pending; a base must be no longer than a frame. Writer thread. */
   public void addChunk(
       Fingerprint fingerprint, byte[] bytes, int offset, int length, @Nullable Base base)
