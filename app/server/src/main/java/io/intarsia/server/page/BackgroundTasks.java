@@ -129,9 +129,8 @@ public final class BackgroundTasks {
       }
     }
     throw new RefusedException(
-        new Failure(
-            Failure.Kind.BUSY,
-            "the server is still processing your earlier requests: try again shortly"));
+        Failure.Kind.BUSY,
+        "the server is still processing your earlier requests: try again shortly");
   }
 
   private static CompletableFuture<Object> start(Callable<?> piece) {

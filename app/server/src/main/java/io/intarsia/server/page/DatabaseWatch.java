@@ -43,11 +43,10 @@ final class DatabaseWatch {
     } catch (TimeoutException | ExecutionException e) {
       // omit the cause: it names hosts, and the user is not authenticated yet
       throw new RefusedException(
-          new Failure(
-              Failure.Kind.BUSY,
-              "the cluster database is not responding, so nothing was changed; running VMs are not"
-                  + " affected. Try again later, or run 'intarsia nodes' on a node to see the last known"
-                  + " state"));
+          Failure.Kind.BUSY,
+          "the cluster database is not responding, so nothing was changed; running VMs are not"
+              + " affected. Try again later, or run 'intarsia nodes' on a node to see the last known"
+              + " state");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the server is stopping", e);

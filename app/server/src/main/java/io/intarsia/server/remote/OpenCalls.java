@@ -54,8 +54,7 @@ final class OpenCalls implements AutoCloseable {
       return null; // the previous server process may already have run it
     }
     if (isClosing) {
-      throw new RefusedException(
-          new Failure(Failure.Kind.BUSY, "the server is stopping: try again later"));
+      throw new RefusedException(Failure.Kind.BUSY, "the server is stopping: try again later");
     }
     if (now - purged > TimeUnit.SECONDS.toNanos(1)) {
       purged = now;
