@@ -44,8 +44,12 @@ public record Overview(
     for (Version version : snapshot.versions()) {
       outdated.visit(version);
       if (version.present()) {
-        added.add(StoreUse.Added.by(version));
-        String name = names.get(version.id().imageId());
+        long image = version.id().imageId();
+        var sizes = version.sizes();
+        added.add(
+            new StoreUse.Added(
+                image, version.created(), sizes.virtualBytes(), sizes.storedBytes()));
+        String name = names.get(image);
         if (name != null && marks.versions().containsKey(version.id())) {
           damaged.add(new ImageReference(name, (int) version.id().number()));
         }

@@ -1,7 +1,5 @@
 package io.intarsia.library.overview;
 
-import io.intarsia.catalog.Version;
-import io.intarsia.catalog.VersionSizes;
 import io.intarsia.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -26,13 +24,7 @@ public record StoreUse(
   }
 
   /** What a version has added to the store. */
-  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {
-    static Added by(Version version) {
-      VersionSizes sizes = version.sizes();
-      return new Added(
-          version.id().imageId(), version.created(), sizes.virtualBytes(), sizes.storedBytes());
-    }
-  }
+  public record Added(long imageId, Instant time, long virtualBytes, long storedBytes) {}
 
   /** The size of a file system. */
   public record Disk(long freeBytes, long totalBytes) {
