@@ -441,8 +441,10 @@ class PublishTest {
 
   @Test
   void damageAbortsADownload() throws Exception {
-    run("checkin " + Files.write(home.resolve("disk"), disk(8 << 20)) + " web");
+    // Publishing reads the version, and would leave its frames in this process's cache.
+    checkIn("web");
     run("publish web");
+    run("checkin " + Files.write(home.resolve("disk"), disk(8 << 20)) + " web");
     try (Stream<Path> files = Files.walk(home.resolve(".intarsia"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         if (file.toString().endsWith(".pack") && Files.size(file) > 8 << 20) {
@@ -453,7 +455,7 @@ class PublishTest {
         }
       }
     }
-    String raw = "/files/web/1/web-1.raw";
+    String raw = "/files/web/2/web-2.raw";
     assertThatThrownBy(() -> get(raw)).isInstanceOf(IOException.class);
     var range = get(raw, "Range", "bytes=6000000-6000100");
     assertThat(range.statusCode()).isEqualTo(500);

@@ -3,7 +3,6 @@ package io.intarsia.server.page;
 import io.intarsia.command.report.ImageText;
 import io.intarsia.library.history.ImageSummary;
 import io.intarsia.library.space.SpaceReport;
-import io.intarsia.library.space.SpaceService;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ public final class ImagesPage {
             .toList();
     SpaceReport space;
     try {
-      space = SpaceService.of(visit.library()).estimate();
+      space = StoreState.space(visit);
     } catch (IOException e) {
       space = SpaceReport.NONE; // the list must also work if the index is damaged
     }

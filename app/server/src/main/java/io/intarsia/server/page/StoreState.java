@@ -33,7 +33,7 @@ public record StoreState(
   }
 
   /** An outdated measurement is shown while a new one runs, and if that fails. */
-  private static SpaceReport space(Visit visit) throws IOException {
+  static SpaceReport space(Visit visit) throws IOException {
     SpaceService service = SpaceService.of(visit.library());
     SpaceReport known = service.estimate();
     try {
