@@ -1252,7 +1252,7 @@ class OperationRightsTest {
       outcome =
           String.valueOf(e.getMessage())
                   .matches(
-                      "(there is no |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
+                      "(there is no |no backups found |(account|token) \\S+ not found|the name .* belongs to|the store has no ).*")
               ? "there is none"
               : e.toString();
     } catch (IOException | RuntimeException e) {
