@@ -120,6 +120,8 @@ class SearchIndexTest {
   /** Lucene writes a part of the index again when a tenth of it is gone. */
   @Test
   void gcForgetsWordsOfRemovedVersions() throws IOException {
+    // Otherwise the indexing threads may put a few of the third image's files among many others.
+    cli.good("reindex", "--text");
     Path tree = Images.tree(tmp.resolve("tree"), 8);
     Files.writeString(tree.resolve("etc/gone"), "goesaway");
     Path image = Images.ext(tmp.resolve("image"), "-t ext4", tree, "8M");
