@@ -139,7 +139,7 @@ class DirtyLogTest {
     assertThat(result.get("droppedBytes").longValue()).isZero();
     assertThat(result.at("/understood/0/problem").stringValue())
         .startsWith("free space kept")
-        .contains("the log was not replayed in place");
+        .contains("the log has pending changes");
     assertThat(cli.json("show", "dirty").at("/disks/0/partitions/0/notes").toString())
         .contains("The log was replayed in memory");
     Map<String, Entry> listed = Entry.ofListing(cli.json("ls", "-R", "dirty:/"));

@@ -202,7 +202,7 @@ class ExtListingTest {
     assertThat(listed.get("/map")).returns(null, Entry::sha256).returns(43893L, Entry::size);
     assertThat(listed.get("/sum")).returns(Tool.sha256(files.resolve("sum")), Entry::sha256);
     assertThat(cli.json("show", "damaged").at("/disks/0/partitions/0/notes/0").stringValue())
-        .isEqualTo("Read in spite of wrong checksums: 2 inodes.");
+        .isEqualTo("Checksum errors were ignored in: 2 inodes.");
     Stored.assertIs(cli.store(), "damaged", image);
   }
 

@@ -150,7 +150,7 @@ class ImageFormatsTest {
     assertThat(notes).hasSize(1);
     assertThat(cli.json("show", "geometry").get("notes")).isEqualTo(notes);
     assertThat(new String(cli.good("show", "geometry"), StandardCharsets.UTF_8))
-        .contains("bytes of its geometry");
+        .contains("CHS geometry");
   }
 
   @Test

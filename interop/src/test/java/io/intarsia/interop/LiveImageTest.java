@@ -61,8 +61,7 @@ class LiveImageTest {
     JsonNode result = cli.json("checkin", image, name);
     assertThat(places(result)).contains(place, place + NESTED);
     for (JsonNode each : result.get("understood")) {
-      assertThat(each.get("problem").asString(""))
-          .matches("|shows the file system of the whole disk.*");
+      assertThat(each.get("problem").asString("")).matches("|same file system as p0");
     }
     String nested = name + ":" + place + NESTED;
     assertThat(Entry.differences(listed(nested + ":/"), judged())).isEmpty();

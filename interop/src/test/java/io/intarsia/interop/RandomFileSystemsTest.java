@@ -102,7 +102,7 @@ class RandomFileSystemsTest {
           .isEmpty();
       Files.delete(copy);
     }
-    assertThat(cli.json("show", "image").toString()).doesNotContain("wrong checksum");
+    assertThat(cli.json("show", "image").toString()).doesNotContain("Checksum errors");
   }
 
   private static void fill(RandomWork work, Path point, Random random) {

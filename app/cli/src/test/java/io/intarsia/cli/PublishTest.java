@@ -306,7 +306,7 @@ class PublishTest {
       Run made = Run.at(home, "publish", name);
       String path = "/files/%1$s/1/%1$s-1.original.%1$s".formatted(name);
       assertThat(made.text()).contains(path + "\n");
-      assertThat(made.err()).contains("may hold more than the disk");
+      assertThat(made.err()).contains("is published too");
       assertThat(get(path).body()).isEqualTo(each.getValue());
     }
   }

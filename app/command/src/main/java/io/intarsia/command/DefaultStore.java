@@ -57,7 +57,7 @@ record DefaultStore(Path location, @Nullable String source) {
           parent
               + " does not exist, but "
               + source
-              + " locates the store there; mount or create it");
+              + " specifies it as the store; mount or create it");
     }
   }
 
@@ -84,7 +84,7 @@ record DefaultStore(Path location, @Nullable String source) {
     if (!Files.isRegularFile(file)) {
       for (Path each = file; each != null && !Files.exists(each); each = each.getParent()) {
         if (Files.isSymbolicLink(each)) {
-          throw new IOException(each + " is a broken symbolic link; repair it, or use --store");
+          throw new IOException(each + " is a broken symbolic link; fix it, or use --store");
         }
       }
       return null;

@@ -363,8 +363,7 @@ public final class Intarsia extends Command {
     }
     if (keys().isConfigured()) {
       throw new KeyException(
-          "$INTARSIA_KEY_COMMAND is set: use 'intarsia init --encrypt', or unset it to create an"
-              + " unencrypted store");
+          "$INTARSIA_KEY_COMMAND is set: unset it, or run 'intarsia init --encrypt'");
     }
   }
 

@@ -83,7 +83,7 @@ final class PublishCommand extends LibraryCommand {
     String hint = url.isAbsent() ? "# Use --url to change the server's address.\n" : "";
     if (made.original() != null) {
       program.note(
-          "the original file (--keep-file) is published too; it may hold more than the disk");
+          "the original file (--keep-file) is published too, including any snapshots and metadata in it");
     }
     printResult(
         json ->

@@ -108,7 +108,7 @@ final class RepairCommand extends LibraryCommand {
         result.damaged().isEmpty()
             ? "all damage was repaired"
                 + (result.lost() > 0 ? "; run 'intarsia gc' to delete the damaged packs" : "")
-            : "the data that is still damaged can only be restored from another copy; use 'intarsia repair --from"
+            : "the remaining damage can only be repaired from another copy; use 'intarsia repair --from"
                 + " STORE|FILE'");
   }
 }

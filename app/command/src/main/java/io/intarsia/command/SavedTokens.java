@@ -72,8 +72,7 @@ final class SavedTokens {
    */
   static String requireToken(String text) throws LibraryException {
     if (!text.matches("[\\x21-\\x7E]{1,4096}")) {
-      throw new LibraryException(
-          "invalid token: expected printable ASCII characters without spaces");
+      throw new LibraryException("invalid token: expected printable ASCII without spaces");
     }
     return text;
   }

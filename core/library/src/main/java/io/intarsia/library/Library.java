@@ -99,7 +99,7 @@ public interface Library extends AutoCloseable {
    */
   default CheckInResult checkIn(GivenImage image, CheckInRequest request, Progress progress)
       throws IOException {
-    throw new UnsupportedOperationException("this library can only check in files");
+    throw new UnsupportedOperationException("this library can only check in from a file");
   }
 
   /**
@@ -210,8 +210,7 @@ public interface Library extends AutoCloseable {
 
   /** Returns the entry of {@link #list} for one image. */
   default ImageSummary image(String name) throws IOException {
-    throw new UnsupportedOperationException(
-        "this library does not support filtering the image list");
+    throw new UnsupportedOperationException("this library cannot filter the image list");
   }
 
   /**
@@ -220,8 +219,7 @@ public interface Library extends AutoCloseable {
    * @param name the image to list, or null for all images
    */
   default List<VersionSummary> removed(@Nullable String name) throws IOException {
-    throw new UnsupportedOperationException(
-        "this library does not support listing removed versions");
+    throw new UnsupportedOperationException("this library cannot list removed versions");
   }
 
   VersionDetails show(ImageReference image) throws IOException;

@@ -67,8 +67,7 @@ public final class PictureReader {
       JpegMarkers markers = JpegMarkers.read(in);
       orientation = markers.orientation();
       if (markers.components() == INKS) {
-        throw new PictureException(
-            "CMYK pictures are not supported; convert the picture to RGB first");
+        throw new PictureException("CMYK pictures are not supported; convert to RGB first");
       }
     } else if (!format.equals("PNG")) {
       throw new PictureException("this is a " + format + " picture; convert it to PNG or JPEG");

@@ -36,7 +36,7 @@ final class Recovery {
     InputStream answer = given == null ? solve() : given;
     Header answered = Header.read(answer, Header.ANSWER, "answer");
     if (!answered.equals(header)) {
-      throw new PictureException("the answer file was computed from different samples");
+      throw new PictureException("the answer file does not belong to this samples file");
     }
     byte[][] planes = new byte[header.planes()][];
     for (int plane = 0; plane < planes.length; plane++) {

@@ -120,7 +120,7 @@ class CheckTest {
     assertThatThrownBy(() -> recover(other, file, solve(file)))
         .hasMessageContaining("a different key");
     assertThatThrownBy(() -> recover(owner, file, solve(second)))
-        .hasMessageContaining("different samples");
+        .hasMessageContaining("does not belong");
     byte[] damaged = file.clone();
     damaged[file.length - 1] ^= 1;
     assertThatThrownBy(() -> recover(owner, damaged, solve(file))).hasMessageContaining("damaged");

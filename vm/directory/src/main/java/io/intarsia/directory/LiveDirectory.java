@@ -53,8 +53,7 @@ public final class LiveDirectory implements Closeable {
       throws IOException {
     if (Libraries.isEncrypted(library)) {
       throw new LibraryException(
-          "this store is encrypted, but a live directory would keep files unencrypted on disk:"
-              + " use another store");
+          "an encrypted store cannot have a live directory, whose files are unencrypted");
     }
     Path root = library.directory().resolve("directory");
     DirectoryOwner.createDirectories(root);

@@ -90,8 +90,7 @@ final class Commit {
     if (library.liveRecords().disksOfBase(live) > 1) {
       throw new LibraryException(
           base.name()
-              + " has several disks, but the new version would have only one: specify another image"
-              + " to commit to");
+              + " has several disks, but a live image has only one; commit to a different image");
     }
     return base.image();
   }

@@ -67,8 +67,7 @@ final class ClientHandshake {
 
   void greet() throws IOException {
     if (in.readLong() != Protocol.NBDMAGIC || in.readLong() != Protocol.IHAVEOPT) {
-      throw new LibraryException(
-          "the peer is not an NBD server, or uses the obsolete oldstyle handshake");
+      throw new LibraryException("the peer is not an NBD server, or uses the oldstyle handshake");
     }
     int known = Protocol.FLAG_FIXED_NEWSTYLE | Protocol.FLAG_NO_ZEROES;
     flags = in.readUnsignedShort() & known;

@@ -72,9 +72,7 @@ final class CheckInDiskCommand extends CheckInCommand {
     refuseIf(
         !sha256.isAbsent() && !checksums.isAbsent(),
         "use either --sha256 or --checksums, not both");
-    refuseIf(
-        !keyring.isAbsent() && checksums.isAbsent(),
-        "--keyring requires --checksums, the list that is signed");
+    refuseIf(!keyring.isAbsent() && checksums.isAbsent(), "--keyring requires --checksums");
     refuseIf(WebAddress.isMeant(keyring.orElse("")), "--keyring requires a local file, not a URL");
     refuseIf(
         !sha256.isAbsent() && !sha256.get().strip().matches("\\p{XDigit}{64}"),

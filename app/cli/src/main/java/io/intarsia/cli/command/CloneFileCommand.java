@@ -26,8 +26,7 @@ final class CloneFileCommand extends CloneCommand {
       super.checkName(name);
     } else if (!size.isAbsent() || !disk.isAbsent()) {
       throw program.wrongUsage(
-          "--size and --disk cannot be used for a file in a live directory; it is always a"
-              + " clone of the first disk");
+          "--size and --disk cannot be used when cloning into a live directory");
     }
   }
 

@@ -151,7 +151,7 @@ final class TransferCommand extends LibraryCommand {
         }
         if (!kept.isEmpty()) {
           program.note(
-              "the destination keeps its own owner, permissions and description for: "
+              "the owner, permissions and description were not copied for: "
                   + String.join(", ", kept));
         }
         if (ServerAddress.parse(store) == null && !(library instanceof AccountService.Provider)) {
@@ -187,7 +187,7 @@ final class TransferCommand extends LibraryCommand {
   /** Between two local stores, also copies the server's data, such as accounts and tokens. */
   private void mirrorService(Library from, Library to) throws IOException {
     if (!MirroredAccounts.bring(Libraries.serviceFiles(from), Libraries.serviceFiles(to))) {
-      program.note("the destination keeps its own accounts and tokens");
+      program.note("accounts and tokens were not copied");
     }
     MirroredImages.bring(from, to);
   }

@@ -23,8 +23,7 @@ public final class HostFiles {
     }
     if (NameBytes.hasEscapes(name)) {
       throw new LibraryException(
-          "a file name is not valid UTF-8; rename the file, or create a link to it with a"
-              + " valid name");
+          "a file name is not valid UTF-8; rename the file, or use a link to it");
     }
     return Path.of(name);
   }

@@ -24,9 +24,7 @@ public final class PasswordInput {
     char[] first = KeyInput.ask("New password: ");
     char[] second = first == null ? null : KeyInput.ask("Repeat the password: ");
     if (first == null || second == null) {
-      throw new LibraryException(
-          "provide the password with --password-file FILE, or run the command in a terminal to"
-              + " be prompted");
+      throw new LibraryException("no terminal for a password prompt; use --password-file FILE");
     }
     if (!Arrays.equals(first, second)) {
       throw new LibraryException("the passwords do not match");

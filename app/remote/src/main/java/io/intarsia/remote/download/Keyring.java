@@ -108,7 +108,7 @@ final class Keyring {
     signature.update(data);
     if ((type != PGPSignature.BINARY_DOCUMENT && type != PGPSignature.CANONICAL_TEXT_DOCUMENT)
         || !signature.verify()) {
-      throw new PGPException("the checksum list differs from the one that was signed");
+      throw new PGPException("the checksum list does not match the signature");
     }
     PGPSignatureSubpacketVector signed = signature.getHashedSubPackets();
     requireUnexpired(

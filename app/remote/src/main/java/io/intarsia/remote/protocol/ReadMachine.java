@@ -79,8 +79,7 @@ public final class ReadMachine {
       long from = table.getLong();
       long to = table.getLong();
       if (from < end || to <= from || to > diskBytes) {
-        throw new MalformedMessageException(
-            "a disk's byte ranges are out of order or out of bounds");
+        throw new MalformedMessageException("a disk's byte ranges are unsorted or out of bounds");
       }
       ranges.add(from, to);
       end = to;

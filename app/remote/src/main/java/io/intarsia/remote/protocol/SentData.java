@@ -33,8 +33,7 @@ public final class SentData extends BulkInputStream {
   public int read(byte[] target, int offset, int length) throws IOException {
     if (left == 0 && !ended) {
       if (!Wire.DATA.equals(wire.next())) {
-        throw new MalformedMessageException(
-            "the data sent with the request ended without an end marker");
+        throw new MalformedMessageException("the request data is truncated");
       }
       left = wire.dataLength();
       ended = left == 0;

@@ -129,8 +129,7 @@ public final class Accounts implements AccountService {
       throw new LibraryException(
           "'"
               + account.name()
-              + "' is the name of an administrator on the server's host, so the new account would"
-              + " own that administrator's images: choose another name, or add --administrator");
+              + "' is reserved for an administrator on the server's host; choose another name, or add --administrator");
     }
   }
 

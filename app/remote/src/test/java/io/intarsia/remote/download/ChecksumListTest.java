@@ -93,9 +93,9 @@ class ChecksumListTest {
           .hasMessageContaining("expired on 2020-01-02");
     }
     assertThatThrownBy(() -> read("changed", "good.gpg"))
-        .hasMessageContaining("differs from the one");
+        .hasMessageContaining("does not match the signature");
     assertThatThrownBy(() -> read("forged", "good.gpg"))
-        .hasMessageContaining("differs from the one");
+        .hasMessageContaining("does not match the signature");
     assertThatThrownBy(() -> read("revoked", "good.gpg")).hasMessageContaining("which is not in");
     assertThatThrownBy(() -> read("unsigned", "good.gpg")).hasMessageContaining("no signature");
     assertThatThrownBy(() -> read("binary", "list")).hasMessageContaining("no readable OpenPGP");

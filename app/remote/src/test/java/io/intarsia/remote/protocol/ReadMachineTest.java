@@ -65,9 +65,9 @@ class ReadMachineTest {
   @Test
   void rangesLieInOrderOnTheirDisk() throws IOException {
     List<Disk> disk = List.of(disk(512, 1, 1));
-    assertRefused("out of order", disk, List.of(), 0, 513, 0, 1);
-    assertRefused("out of order", disk, List.of(), -1, 1, 0, 1);
-    assertRefused("out of order", List.of(disk(512, 2, 0)), List.of(), 0, 9, 8, 10);
+    assertRefused("unsorted", disk, List.of(), 0, 513, 0, 1);
+    assertRefused("unsorted", disk, List.of(), -1, 1, 0, 1);
+    assertRefused("unsorted", List.of(disk(512, 2, 0)), List.of(), 0, 9, 8, 10);
     assertRefused("is truncated", disk, List.of(), 0, 512, 0, 512);
   }
 }

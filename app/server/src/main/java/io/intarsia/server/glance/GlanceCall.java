@@ -85,7 +85,7 @@ record GlanceCall(
           "image "
               + image.image().id()
               + (image.owner().equals(user.name())
-                  ? " is yours, but your token or project role does not permit this operation"
+                  ? ": your token or project role does not permit this operation"
                   : " belongs to another project"));
     }
     return image;

@@ -166,7 +166,7 @@ public final class Jobs implements AutoCloseable {
   public void cancel(Principal user, String id) throws IOException {
     Job wanted = find(user, id);
     if (!new ImageRights(user).mayFollow(AccessRight.WRITE, wanted.owner(), wanted.object())) {
-      throw new NotAllowedException("your token does not allow that: it is read-only");
+      throw new NotAllowedException("your token is read-only");
     }
     for (RunningJob job : running()) {
       if (job.id().equals(id)) {

@@ -60,8 +60,7 @@ public record Mail(List<String> to, String from, String server, @Nullable String
     }
     if ((user == null) != (password == null)) {
       throw new LibraryException(
-          "give both a user (smtp://USER@HOST) and a password, or neither; a saved password"
-              + " must be given again when the mail server's URL changes");
+          "specify both a user (smtp://USER@HOST) and a password, or neither; after changing the mail server's URL, enter the password again");
     }
     for (String each : to) {
       address(each);

@@ -108,8 +108,7 @@ final class FileForm {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.size() >= MAX_LINE_BYTES || lines >= MAX_LINES) {
-        throw new MalformedMessageException(
-            "the form data is malformed or does not end with a file");
+        throw new MalformedMessageException("the form is malformed or does not end with a file");
       }
       line.write(next);
     }

@@ -36,8 +36,7 @@ final class ManualPage {
         || !name.matches("([\\w-]{1,99}/){0,5}[\\w-]{1,99}\\.md")
         || !Files.isRegularFile(documents.resolve(name))) {
       throw new NotFoundException(
-          "this page is not part of the manual installed on the server; benchmarks, CONTRIBUTING.md"
-              + " and other files outside docs/ are in the source distribution");
+          "this page is not part of the manual; see the source distribution");
     }
     String markdown = Files.readString(documents.resolve(name));
     Node page = PARSER.parse(markdown.replaceAll("(?m)^!\\[.*\\)$", "")); // pictures are not served

@@ -96,7 +96,6 @@ final class Leases {
 
   private static ClusterException lost() {
     return new ClusterException(
-        "this process's lease expired because the database was unreachable for too long;"
-            + " nothing was written: try again");
+        "the database was unreachable for too long, so nothing was written; try again");
   }
 }

@@ -29,9 +29,7 @@ final class DirectoryCheck {
     String message = null;
     if (!Files.exists(directory.resolve(NodeId.LOCK))) {
       message =
-          directory
-              + " was deleted, along with the data that this node needs during a database outage:"
-              + " restart the node";
+          directory + " was deleted; restart the node, or it will not survive a database outage";
     } else if (trouble != null) {
       message =
           "the cache in "

@@ -27,7 +27,7 @@ public abstract class AbstractVolume {
 
   /** The error for an allocation map that cannot be trusted to tell which space is free. */
   public final MalformedException unsound(String why) {
-    return malformed("allocation map is not sound: " + why);
+    return malformed("cannot determine the free space: " + why);
   }
 
   /** Throws {@link #unsound} unless the condition holds. */

@@ -137,8 +137,7 @@ record BackupView(ImageRights rights, ImagesById images) {
   static Instant time(List<Made> made, Instant now, List<String> warnings) {
     Instant recorded = made.getFirst().time();
     if (recorded.isAfter(now.plus(BackupStatus.MAX_CLOCK_SKEW))) {
-      warnings.add(
-          "the last good backup is dated in the future, so its age is unknown; check the clock");
+      warnings.add("the last good backup is dated in the future; check the clock");
       return recorded;
     }
     Instant time = recorded;
@@ -148,9 +147,7 @@ record BackupView(ImageRights rights, ImagesById images) {
       }
     }
     if (time.isAfter(recorded.plus(BackupStatus.MAX_CLOCK_SKEW))) {
-      warnings.add(
-          "the clock was set back between two backups, so the time shown is that of the"
-              + " previous backup; check the clock");
+      warnings.add("the clock was set back, so the time of the previous backup is shown");
     }
     return time;
   }

@@ -49,9 +49,7 @@ public final class FillDirectory {
 
   /** The error for a store that has no built-in cache. */
   public static LibraryException needsDirectory() {
-    return new LibraryException(
-        "only cluster hosts have a built-in cache; specify the directory that you will pass"
-            + " to 'deploy --cache'");
+    return new LibraryException("specify the cache directory; it can be omitted only in a cluster");
   }
 
   public CacheResult run() throws IOException {

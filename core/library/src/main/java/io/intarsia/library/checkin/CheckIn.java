@@ -37,9 +37,7 @@ import org.jspecify.annotations.Nullable;
 public record CheckIn(
     Workspace workspace, CheckInRequest request, @Nullable GivenImage given, Progress progress) {
   private static final String BOX_NOT_KEPT =
-      "Only the disks of this Vagrant box were stored, so Vagrant cannot download it. To"
-          + " keep the whole box, check it in without options that drop data. For a zip file"
-          + " or a split disk, also add --keep-file, which stores the data twice.";
+      "Only the disks of this Vagrant box were stored, so Vagrant cannot download it. To keep the whole box, check it in without --drop or --free-space drop. For a zip file or a split disk, also add --keep-file, which stores the data twice.";
   private static final String BOX_NOT_DERIVED =
       "This version is no longer a Vagrant box: only libvirt and qemu boxes with a"
           + " single disk remain boxes after a change.";
@@ -53,9 +51,7 @@ public record CheckIn(
     workspace.rights().requireName(request.name());
     boolean dropsData = request.freeSpace() == FreeSpace.DROP || !request.drop().isEmpty();
     if (request.keepFile() && dropsData) {
-      throw new LibraryException(
-          "--keep-file preserves every byte of the image file, so it cannot be combined with"
-              + " options that drop data");
+      throw new LibraryException("--keep-file cannot be used with --free-space drop or --drop");
     }
     try (SourceFile source = source();
         StoredBacking backing = storedBacking();

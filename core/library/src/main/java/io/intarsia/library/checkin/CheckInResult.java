@@ -116,8 +116,7 @@ public record CheckInResult(
             image
                 + "@"
                 + version
-                + " is damaged: your changes were stored, but the version that they are based on has"
-                + " lost data; run 'intarsia repair --from STORE|FILE' with a copy of that version",
+                + " is incomplete: your changes were stored, but their backing version is damaged; run 'intarsia repair --from STORE|FILE' with a copy of the backing version",
             count);
   }
 

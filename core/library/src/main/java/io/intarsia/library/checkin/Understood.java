@@ -3,6 +3,7 @@ package io.intarsia.library.checkin;
 import io.intarsia.catalog.VersionFileSystem;
 import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlacePlan;
+import io.intarsia.library.view.NoteText;
 import io.intarsia.library.view.StoredImage;
 import io.intarsia.library.view.StoredPlace;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ public record Understood(
               place.name(),
               plan.signature(),
               files == null ? 0 : files.fileCount(),
-              plan.problem()));
+              NoteText.of(plan.problem())));
     }
     return understood;
   }
@@ -70,7 +71,7 @@ public record Understood(
               place.name(),
               place.signature(),
               files,
-              place.problem()));
+              NoteText.of(place.problem())));
     }
     return understood;
   }

@@ -123,7 +123,7 @@ public final class KeepFile {
     return counts.newChunkBytes() > Math.max(WARNING_THRESHOLD_BYTES, file.size() / 10)
         ? List.of(
             (counts.newChunkBytes() >> 20)
-                + " MiB of the image file could not be derived from the disk and were stored separately.")
+                + " MiB of extra data had to be stored to preserve the original image file.")
         : List.of();
   }
 

@@ -82,8 +82,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
         throw new LibraryException("an administrator has disabled publishing");
       } else if (!request.backups() && file.isBackup(found.image().id(), found.number())) {
         throw new LibraryException(
-            "this version is a VM backup and may contain secrets; add --allow-backups to"
-                + " publish it anyway");
+            "VM backups may contain secrets; add --allow-backups to publish this one anyway");
       }
       Entry entry = Entry.of(request, found, record, present(workspace, found.image().id()));
       entry.hash = hash(name);
@@ -99,8 +98,7 @@ public record StoredPublications(Workspaces workspaces, StableFiles files)
       file.replay(new ArrayList<>(List.of(entry))); // computing the digests can take minutes
       if (!entry.readable.contains((long) found.number())) {
         throw new LibraryException(
-            "nothing was published: the image was renamed, removed or transferred to another"
-                + " owner while its checksums were being computed");
+            "nothing was published: the image was renamed, removed or given a new owner in the meantime");
       }
       file.change(entry::addTo);
       return new Published(

@@ -41,8 +41,7 @@ public final class AutomaticRepair {
               .versions()
               .keySet();
       if (!after.containsAll(before)) {
-        notes.add(
-            "the new version contains data that the store had lost; earlier versions were repaired");
+        notes.add("damaged earlier versions were repaired with data from the new version");
       }
       if (!after.isEmpty()) {
         notes.add("the store has damaged versions; run 'intarsia verify' to list them");

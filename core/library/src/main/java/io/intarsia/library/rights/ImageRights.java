@@ -230,8 +230,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireAdministrator() throws NotAllowedException {
     if (!principal.administrator()) {
-      throw new NotAllowedException(
-          "only administrators may perform this operation, because it affects all users' images");
+      throw new NotAllowedException("only administrators may do this; it affects all users");
     }
     if (principal.isLimited()) {
       throw beyondToken(
@@ -247,8 +246,7 @@ public record ImageRights(Principal principal) {
   public void requireOverview() throws NotAllowedException {
     if (!seesAll()) {
       throw principal.administrator()
-          ? beyondToken(
-              "the token is limited to specific images, but the operation covers all images")
+          ? beyondToken("this operation needs a token that is valid for all images")
           : new NotAllowedException("only administrators may see information about all images");
     }
   }
@@ -262,8 +260,7 @@ public record ImageRights(Principal principal) {
    */
   public void requireUser(String name) throws NotAllowedException {
     if (!principal.administrator() && !principal.name().equals(name)) {
-      throw new NotAllowedException(
-          "only administrators may perform this operation for another user");
+      throw new NotAllowedException("only administrators may do this for another user");
     }
     if (principal.isLimited()) {
       throw beyondToken("managing passwords and tokens requires an unrestricted token");
@@ -328,10 +325,7 @@ public record ImageRights(Principal principal) {
    */
   public static LibraryException nameTaken(String name) {
     return new LibraryException(
-        "the name '"
-            + name
-            + "' belongs to another image (possibly one whose versions have all been removed);"
-            + " choose another name");
+        "the name '" + name + "' belongs to another image, possibly removed; choose another name");
   }
 
   /**

@@ -76,8 +76,7 @@ record Finishing(
   }
 
   static LibraryException incomplete() {
-    return new LibraryException(
-        "part of the version was not received or has since been garbage-collected: repeat the push");
+    return new LibraryException("the version is incomplete at the destination; run the push again");
   }
 
   /** The same version in this image, or null; fails if it is another image of the same name. */

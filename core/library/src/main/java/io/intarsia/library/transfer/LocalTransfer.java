@@ -52,9 +52,7 @@ public record LocalTransfer(Workspaces workspaces) implements Transfer {
       VersionFinder.Found found = VersionFinder.version(workspace, version);
       SharedNames names = names(workspace);
       if (names instanceof KeyedNames && !workspace.isWritable()) {
-        throw new LibraryException(
-            "cannot send versions from a read-only encrypted store, because it must record the"
-                + " IDs that they have in other stores");
+        throw new LibraryException("an encrypted store must be writable to send versions");
       }
       Fingerprint id = names.open(found.manifest());
       return Offering.of(workspace, names, found, id);

@@ -111,8 +111,7 @@ final class VersionCheck {
 
   private void requireObject(Fingerprint name, boolean isObject) throws IOException {
     if (index.isObject(name) != isObject) {
-      throw new InvalidObjectException(
-          "it has a reference of the wrong type (a chunk instead of an object, or vice versa)");
+      throw new InvalidObjectException("it has a reference of the wrong type");
     }
   }
 

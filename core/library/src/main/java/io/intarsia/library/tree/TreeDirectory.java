@@ -98,8 +98,7 @@ public final class TreeDirectory {
     if (found instanceof TreeCache.Entries entries && entries.list().size() <= 1 << PART_BITS) {
       return entries.list();
     }
-    throw new InvalidObjectException(
-        "invalid directory listing: one of its parts has further parts, or too many entries");
+    throw new InvalidObjectException("a directory listing is too deep or too large");
   }
 
   private TreeEntry entry(DirectoryEntry entry, int position) throws IOException {

@@ -107,7 +107,7 @@ public record ShowVersion(Workspace workspace) {
         place.segments(),
         describe(place.fileSystem(), place.signature()),
         root != null,
-        place.problem(),
+        NoteText.of(place.problem()),
         system == null || !system.isInside()
             ? null
             : new String(system.directory().path(), StandardCharsets.UTF_8));
@@ -124,7 +124,7 @@ public record ShowVersion(Workspace workspace) {
           fs.blockSize(),
           fs.files(),
           fs.directories(),
-          fs.notes());
+          fs.notes().stream().map(NoteText::reword).toList());
     }
     return signature == null
         ? null

@@ -77,7 +77,11 @@ public final class StoredFileSystems {
           }
         }
       } else if (place.problem() != null) {
-        problems.append("; ").append(place.name()).append(": ").append(place.problem());
+        problems
+            .append("; ")
+            .append(place.name())
+            .append(": ")
+            .append(NoteText.of(place.problem()));
       }
     }
     if (image.attachments() != null) {

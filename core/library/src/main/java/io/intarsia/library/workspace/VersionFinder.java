@@ -216,8 +216,7 @@ public final class VersionFinder {
       throw new NoSuchVersionException(
           "there is no image '"
               + digits
-              + "', and no version ID or disk SHA-256 starts with these digits; if a disk's"
-              + " SHA-256 has not been computed yet, run 'intarsia digest NAME'");
+              + "', and no version ID or SHA-256 starts with these digits (a SHA-256 is known only after 'intarsia digest NAME')");
     }
     return all;
   }

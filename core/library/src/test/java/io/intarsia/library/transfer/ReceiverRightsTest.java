@@ -69,7 +69,7 @@ class ReceiverRightsTest {
     assertThatThrownBy(() -> receiver.missing(List.of(secret.id()), new ByteArrayInputStream(name)))
         .hasMessageContaining("no version with the ID");
     assertThatThrownBy(() -> receiver.finish(secret, List.of(), "mine", Progress.none()))
-        .hasMessageContaining("was not received");
+        .hasMessageContaining("is incomplete");
   }
 
   @Test

@@ -69,9 +69,7 @@ final class KeyCopies {
     try {
       KeyFile file = KeyFile.read(raw, name);
       if (storeId != null && !Arrays.equals(storeId, file.storeId())) {
-        throw new DamagedException(
-            name,
-            "its ID differs from the one in the store header; the two files come from different stores");
+        throw new DamagedException(name, "it belongs to a different store than the store header");
       }
       return file;
     } catch (StoreException e) {

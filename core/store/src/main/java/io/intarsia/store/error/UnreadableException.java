@@ -19,8 +19,7 @@ public final class UnreadableException extends IOException {
         file
             + ": "
             + what
-            + "; if the error persists, copy the store without this file to a healthy disk and run"
-            + " 'intarsia repair' on the copy",
+            + "; if the error persists, copy the rest of the store to a healthy disk and run 'intarsia repair' on the copy",
         cause);
     this.file = file;
     this.what = what;

@@ -81,7 +81,7 @@ record NewDeviceFiles(StoredMachine machine, @Nullable Tpm tpm, Map<String, Path
       }
     } else if (!Arrays.equals(state, Files.readAllBytes(tpm.state()))) {
       warnings.accept(
-          "an earlier VM with the same UUID left its TPM state behind, and the restored VM uses that state: "
+          "the restored VM uses the existing TPM state of an earlier VM with the same UUID: "
               + tpm.state()
               + "; to use the state from the backup instead, replace that file with the attachment "
               + tpm.attachment()

@@ -106,7 +106,7 @@ public record Replace(
     virsh.run("autostart", "--disable", vm.uuid());
     if (record.get("writing").isEmpty()) {
       try (Undo undo = new Undo(progress::note)) {
-        undo.add("the record of the rollback", () -> release(vm, record));
+        undo.add("the rollback marker", () -> release(vm, record));
         requireStopped(vm); // it may have been started before the record was in place
         if (safetyBackup) {
           undo.add(

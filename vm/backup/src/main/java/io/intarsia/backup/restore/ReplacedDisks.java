@@ -26,7 +26,7 @@ record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
         chosen.put(target, image(target, disk));
       } else if (wanted.isEmpty() && disk.get("device").matches("disk|lun")) {
         warnings.accept(
-            target + " is not written: it is read-only, shareable or not in the backup");
+            target + " is not restored: it is read-only, shareable or not in the backup");
       }
     }
     for (String target : wanted.isEmpty() ? stored : wanted) {
@@ -72,7 +72,7 @@ record ReplacedDisks(Virsh virsh, Xml domain, Consumer<String> warnings) {
         disk.tree().anyMatch(e -> e.name().equals("backingStore") && e.children().isEmpty());
     for (int i = 1; i < defined.size() || (ends && i < chain.size()); i++) {
       if (i >= Math.min(chain.size(), defined.size()) || !chain.get(i).isSameFile(defined.get(i))) {
-        throw refusal(target, "its definition and its image header name different backing files");
+        throw refusal(target, "its backing file differs from the one in the VM's definition");
       }
     }
     return top;

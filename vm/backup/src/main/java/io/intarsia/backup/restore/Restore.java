@@ -93,9 +93,7 @@ public record Restore(
       String error = request.start() ? start(identity) : null;
       boolean started = request.start() && error == null;
       if (!started && isLive && hypervisor.lacksAppArmorRule()) {
-        progress.note(
-            "AppArmor may deny QEMU access to live images; see docs/guides/restore.md for the"
-                + " required rule");
+        progress.note("AppArmor may deny QEMU access to live images; see docs/guides/restore.md");
       }
       if (started && server != null && request.moveTo() != null) {
         RestoreRequest.Copies copies = new RestoreRequest.Copies(request.moveTo());

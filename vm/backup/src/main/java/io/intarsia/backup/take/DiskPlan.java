@@ -83,11 +83,11 @@ sealed interface DiskPlan {
                   + (now.running() ? "restart or migration" : "shutdown"));
     }
     if (now.running()) {
-      return new Full(reference + " left no dirty bitmap on this disk");
+      return new Full(reference + " did not create a dirty bitmap on this disk");
     }
     return new Full(
         now.fingerprint().isEmpty()
-            ? "the VM is off, and there is no way to tell whether the disk has changed"
+            ? "the VM is off, and changes to the disk cannot be detected"
             : "its files have changed since " + reference);
   }
 

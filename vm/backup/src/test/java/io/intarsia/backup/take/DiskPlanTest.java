@@ -21,7 +21,7 @@ class DiskPlanTest {
     assertThat(DiskPlan.choose(after(WITH_BITMAP), running(Set.of("night", "later"), Set.of())))
         .isEqualTo(new DiskPlan.Bitmap("night"));
     assertFull(after(WITH_BITMAP), running(Set.of("later"), Set.of()), "is gone");
-    assertFull(after(WITH_FINGERPRINT), running(Set.of("night", ""), Set.of()), "no dirty bitmap");
+    assertFull(after(WITH_FINGERPRINT), running(Set.of("night", ""), Set.of()), "did not create");
   }
 
   @Test
@@ -32,7 +32,7 @@ class DiskPlanTest {
     assertFull(
         after(new Disk("vda", SOURCE, false, "", "", "")),
         running(Set.of(), Set.of("point")),
-        "no dirty");
+        "did not create");
   }
 
   @Test
@@ -55,7 +55,9 @@ class DiskPlanTest {
         .isEqualTo(new DiskPlan.Unchanged());
     assertFull(after(WITH_FINGERPRINT), stopped("other", Set.of()), "have changed");
     assertFull(
-        after(new Disk("vda", SOURCE, false, "", "", "")), stopped("", Set.of()), "no way to tell");
+        after(new Disk("vda", SOURCE, false, "", "", "")),
+        stopped("", Set.of()),
+        "cannot be detected");
   }
 
   @Test

@@ -133,7 +133,7 @@ public record BootTest(
       if (failure != null) {
         return new Verdict(Outcome.FAILED, failure);
       } else if (qemu.resets() > earlierResets) {
-        return new Verdict(Outcome.FAILED, "the guest rebooted as soon as it came up");
+        return new Verdict(Outcome.FAILED, "the guest rebooted immediately after booting");
       } else if (!runState.equals("running")) {
         return Verdict.stopped(runState);
       }

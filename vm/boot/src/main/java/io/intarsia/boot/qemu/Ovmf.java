@@ -77,7 +77,7 @@ record Ovmf(Path code, Path template, boolean secure, boolean enrolled) {
       return stored;
     }
     if (stored.length > 0) {
-      notes.accept("the stored UEFI variables do not fit this host's firmware; using its defaults");
+      notes.accept("the stored UEFI variables do not match this host's firmware; using defaults");
     }
     return Files.readAllBytes(template);
   }

@@ -117,7 +117,7 @@ record BootMenu(boolean isThere, @Nullable String problem, String options) {
         missing != null
             ? "its boot menu refers to " + missing + ", which does not exist"
             : options.contains("root=/dev/loop")
-                ? "its boot menu names a host device as the root file system, because GRUB_DISABLE_LINUX_UUID is set"
+                ? "its boot menu sets root= to a host loop device (unset GRUB_DISABLE_LINUX_UUID)"
                 : null;
     return new BootMenu(true, problem, options);
   }

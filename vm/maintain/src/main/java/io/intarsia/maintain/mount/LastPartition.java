@@ -64,7 +64,7 @@ final class LastPartition {
         .findAny()
         .orElseThrow(() ->
             new LibraryException(
-                "sfdisk does not find the last partition; only intact partition tables with"
+                "sfdisk cannot find the last partition; only intact partition tables with"
                     + " 512-byte sectors can be changed"));
   }
 

@@ -99,9 +99,7 @@ final class MountedSystem {
     }
     mount(system, root, isBtrfs && directory != null ? directory : null);
     if (SecurityLabels.areUsed(root)) {
-      notes.add(
-          "added or replaced files get their SELinux labels at the next boot, which will take"
-              + " a few minutes longer");
+      notes.add("SELinux will relabel the files at the next boot, which takes a few minutes");
     }
     if (mounter instanceof KernelMounter) {
       mountWhatItNames();

@@ -45,7 +45,7 @@ record JournalReplay(@Nullable Overlay overlay, List<String> notes, @Nullable St
 
   private static JournalReplay notReplayed(String why) {
     String note = "The journal needs recovery but was not replayed: " + why + ".";
-    return new JournalReplay(null, List.of(note), "the journal was not replayed in full");
+    return new JournalReplay(null, List.of(note), "the journal needs recovery");
   }
 
   private static ByteSource journal(Volume volume) throws IOException {

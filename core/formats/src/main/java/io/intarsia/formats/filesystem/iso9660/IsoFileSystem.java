@@ -71,7 +71,7 @@ public final class IsoFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw volume.unsupported("no allocation map");
+    throw volume.unsupported("this file system has no allocation map");
   }
 
   private FileRecord record(Inode inode, FileType type) throws IOException {

@@ -32,7 +32,7 @@ final class AllocationMap implements Tree.Visitor {
   /** Verifies the whole map, then visits the free byte ranges. */
   void freeSpace(RangeVisitor visitor) throws IOException {
     if (!volume.clean()) {
-      throw unsound("the file system was not unmounted, or its journal was not read");
+      throw unsound("the journal needs recovery or could not be read");
     }
     if (superblock.needsRepair()) {
       throw unsound("the file system needs repair");
@@ -94,6 +94,6 @@ final class AllocationMap implements Tree.Visitor {
   }
 
   private MalformedException unsound(String why) {
-    return volume.malformed("allocation map is not sound: " + why);
+    return volume.malformed("cannot determine the free space: " + why);
   }
 }

@@ -83,7 +83,7 @@ public final class SquashfsFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw volume.unsupported("no allocation map");
+    throw volume.unsupported("this file system has no allocation map");
   }
 
   private RawInode raw(Inode inode, FileType type) throws IOException {

@@ -88,7 +88,7 @@ public final class UdfFileSystem extends AbstractFileSystem {
 
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
-    throw volume.unsupported("free space of UDF");
+    throw volume.unsupported("free space detection is not supported for UDF");
   }
 
   private FileEntry entry(Inode inode, FileType type) throws IOException {

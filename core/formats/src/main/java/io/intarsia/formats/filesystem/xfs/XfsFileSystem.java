@@ -134,7 +134,7 @@ public final class XfsFileSystem extends AbstractFileSystem {
   @Override
   public void freeSpace(RangeVisitor visitor) throws IOException {
     if (!log.clean()) {
-      throw volume.unsound("the log was not replayed in place");
+      throw volume.unsound("the log has pending changes");
     }
     new AllocationMap(volume).freeSpace(visitor);
   }

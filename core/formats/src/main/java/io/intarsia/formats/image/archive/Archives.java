@@ -86,8 +86,8 @@ public final class Archives {
     }
     String holds = members.isEmpty() ? "" : " (" + names + ")";
     return (found.isEmpty()
-            ? "an archive without a disk image" + holds
-            : "an archive of %d disk images%s; unpack it and check in each disk image"
+            ? "the archive contains no disk image" + holds
+            : "the archive contains %d disk images%s; unpack it and check in each one"
                 .formatted(found.size(), holds))
         + "; "
         + NO_ARCHIVE;

@@ -92,7 +92,7 @@ public final class ZipReader {
       if (++count > MAX_ENTRIES) {
         throw new UnsupportedException(
             file.description(),
-            "an archive of more than " + MAX_ENTRIES + " files; " + Archives.UNPACK_IT);
+            "the archive has more than " + MAX_ENTRIES + " files; " + Archives.UNPACK_IT);
       }
       String path =
           new String(bytes, at + ENTRY_BYTES, name, StandardCharsets.UTF_8).replace('\\', '/');

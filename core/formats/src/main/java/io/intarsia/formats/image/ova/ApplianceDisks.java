@@ -65,7 +65,7 @@ final class ApplianceDisks implements AutoCloseable {
       if (disk.file() == null || !files.parts(disk.file()).isEmpty()) {
         add(disk, files);
       } else if (mayMiss) {
-        missing.add("The disk " + disk.file() + " is not in the archive and was left out.");
+        missing.add("The disk " + disk.file() + " is missing from the archive and was skipped.");
       } else {
         throw new MalformedException(
             where,

@@ -104,10 +104,10 @@ public final class Qcow2Image extends ContainerImage {
   public List<String> notes() {
     List<String> sentences = new ArrayList<>();
     if (header.has(Qcow2Layout.FEATURE_CORRUPT)) {
-      sentences.add("The image is marked corrupt; its disk was read as it is.");
+      sentences.add("The image is marked corrupt, but was read anyway.");
     }
     if (header.has(Qcow2Layout.FEATURE_DIRTY)) {
-      sentences.add("The image was not closed properly; its disk was read as it is.");
+      sentences.add("The image was not closed properly, but was read anyway.");
     }
     sentences.addAll(super.notes());
     return sentences;

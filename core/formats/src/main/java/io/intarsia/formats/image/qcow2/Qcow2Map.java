@@ -160,7 +160,7 @@ final class Qcow2Map implements DiskMap {
     int allocated = (int) bitmap;
     int zero = (int) (bitmap >>> 32);
     if ((allocated & zero) != 0 || (allocated != 0 && !isAllocated(l2Entry))) {
-      throw new MalformedException(file.description(), "a subcluster bitmap is inconsistent");
+      throw new MalformedException(file.description(), "a qcow2 subcluster bitmap is inconsistent");
     }
     int unitBits = header.clusterBits() - Qcow2Layout.SUBCLUSTER_BITS;
     int first = (int) (inCluster >>> unitBits);

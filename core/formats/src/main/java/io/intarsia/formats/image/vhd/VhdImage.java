@@ -72,9 +72,9 @@ public final class VhdImage extends ContainerImage {
       sentences.add(
           "The VHD footer states "
               + footer.currentSize()
-              + " bytes; guests see the "
+              + " bytes, but guests see the "
               + disk.size()
-              + " bytes of its geometry.");
+              + " bytes given by its CHS geometry.");
     }
     sentences.addAll(super.notes());
     return sentences;

@@ -84,7 +84,7 @@ public final class VmdkImage extends ContainerImage {
     String where = file.description();
     if (header == null) {
       if (file.size() > VmdkLayout.MAX_DESCRIPTOR_BYTES) {
-        throw new MalformedException(where, "it is neither a VMDK extent nor a descriptor");
+        throw new MalformedException(where, "it is neither a VMDK extent nor a VMDK descriptor");
       }
       return VmdkDescriptor.parse(where, file.read(0, (int) file.size()));
     }
@@ -130,7 +130,7 @@ public final class VmdkImage extends ContainerImage {
   @Override
   public List<String> leftOut() {
     return descriptor != null && descriptor.tracked()
-        ? List.of("the file that tracks changed blocks")
+        ? List.of("the change tracking (CTK) file")
         : List.of();
   }
 

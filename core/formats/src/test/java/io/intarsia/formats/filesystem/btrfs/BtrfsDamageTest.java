@@ -142,7 +142,7 @@ class BtrfsDamageTest {
     FileSystem fileSystem = BtrfsImage.open(image);
     assertThatThrownBy(() -> fileSystem.freeSpace((offset, length) -> {}))
         .isInstanceOf(MalformedException.class)
-        .hasMessageContaining("allocation map is not sound");
+        .hasMessageContaining("cannot determine the free space");
   }
 
   /** A node that names its parent, its sibling or itself as a child. */

@@ -159,7 +159,7 @@ class FatDamageTest {
     for (FileSystem damaged : new FileSystem[] {fileSystem, other}) {
       assertThatThrownBy(() -> Survey.freeBytes(damaged))
           .isInstanceOf(MalformedException.class)
-          .hasMessageContaining("not sound");
+          .hasMessageContaining("cannot determine the free space");
     }
   }
 
@@ -177,7 +177,7 @@ class FatDamageTest {
       FileSystem fileSystem = FatImage.open(damaged);
       assertThatThrownBy(() -> Survey.freeBytes(fileSystem))
           .isInstanceOf(MalformedException.class)
-          .hasMessageContaining("not sound");
+          .hasMessageContaining("cannot determine the free space");
     }
   }
 

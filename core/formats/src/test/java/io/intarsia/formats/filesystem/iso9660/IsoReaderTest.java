@@ -92,7 +92,7 @@ class IsoReaderTest {
     }
     assertThatThrownBy(() -> Survey.freeBytes(fileSystem))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContaining("no allocation map");
+        .hasMessageContaining("this file system has no allocation map");
   }
 
   private byte[] make(String words) throws IOException {

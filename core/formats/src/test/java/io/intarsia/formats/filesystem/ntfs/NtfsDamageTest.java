@@ -172,7 +172,7 @@ class NtfsDamageTest {
       FileSystem fileSystem = NtfsImage.open(damaged);
       assertThatThrownBy(() -> Survey.freeBytes(fileSystem))
           .isInstanceOf(MalformedException.class)
-          .hasMessageContaining("not sound");
+          .hasMessageContaining("cannot determine the free space");
     }
   }
 

@@ -63,7 +63,7 @@ class ReiserFixtureTest {
         .asString()
         .contains("replayed in memory (transactions: " + transactions + ")");
     assertThat(listing(fileSystem)).isEqualTo(ReiserImage.listing(name));
-    assertThatThrownBy(() -> Survey.freeBytes(fileSystem)).hasMessageContaining("not unmounted");
+    assertThatThrownBy(() -> Survey.freeBytes(fileSystem)).hasMessageContaining("needs recovery");
 
     // With a device for its journal, it is read as it stands: other files, or a broken tree.
     LittleEndian.put32(image, ReiserImage.SUPERBLOCK + 16, 0x807);
@@ -77,7 +77,8 @@ class ReiserFixtureTest {
     FileSystem fileSystem = ReiserImage.open(ReiserImage.bytes("journal-elsewhere"));
     assertThat(fileSystem.notes()).singleElement().asString().contains("on another device");
     assertThat(listing(fileSystem)).isEqualTo(ReiserImage.listing("journal-elsewhere"));
-    assertThatThrownBy(() -> Survey.freeBytes(fileSystem)).hasMessageContaining("was not read");
+    assertThatThrownBy(() -> Survey.freeBytes(fileSystem))
+        .hasMessageContaining("could not be read");
   }
 
   private static Set<String> listing(FileSystem fileSystem) throws IOException {

@@ -206,7 +206,7 @@ class SquashfsReaderTest {
     FileSystem fs = SquashfsImage.open(image);
     assertThatThrownBy(() -> fs.freeSpace((offset, length) -> {}))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContaining("no allocation map");
+        .hasMessageContaining("this file system has no allocation map");
     byte[] old = image.clone();
     old[28] = 3;
     old[30] = 1;

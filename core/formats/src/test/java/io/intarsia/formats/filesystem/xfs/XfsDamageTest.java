@@ -96,7 +96,7 @@ class XfsDamageTest {
     int bySize = BigEndian.i32(image, SECTOR + 20) * 1024;
     moveFirst(overlapping, tree, log);
     moveFirst(overlapping, bySize, log);
-    assertNoFreeSpace(XfsImage.open(overlapping), "not sound");
+    assertNoFreeSpace(XfsImage.open(overlapping), "cannot determine the free space");
   }
 
   private static void moveFirst(byte[] bytes, int tree, int to) {

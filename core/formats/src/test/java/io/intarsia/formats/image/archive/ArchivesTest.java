@@ -192,13 +192,13 @@ class ArchivesTest {
     write("usr/big", new byte[2000]);
     assertThatThrownBy(() -> open(tar()))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContainingAll("without a disk image", "etc/passwd", "--format raw");
+        .hasMessageContainingAll("no disk image", "etc/passwd", "--format raw");
     write("a.raw", new byte[512]);
     write("b.qcow2", new byte[512]);
     Files.delete(directory.resolve("archive"));
     assertThatThrownBy(() -> open(tar("--exclude=sparse/files")))
         .isInstanceOf(UnsupportedException.class)
-        .hasMessageContainingAll("2 disk images", "a.raw", "b.qcow2", "each disk image");
+        .hasMessageContainingAll("2 disk images", "a.raw", "b.qcow2", "check in each");
   }
 
   /** Who wrote an archive over the beginning of a disk has a disk still. */

@@ -48,7 +48,7 @@ record Drops(
             () -> {
               if (plan.problem() != null) {
                 throw new MalformedException(
-                    plan.place().name(), "the file system was not read in full");
+                    plan.place().name(), "parts of the file system could not be read");
               }
               requireAlone(plan.place(), map);
               files.fileSystem().freeSpace(free);
@@ -70,7 +70,7 @@ record Drops(
         place.name(),
         () -> {
           if (swap.lastPage() == 0) {
-            throw new MalformedException(place.name(), "its header has no valid size");
+            throw new MalformedException(place.name(), "its header has an invalid size");
           }
           requireAlone(place, map);
           map.visit(
@@ -91,7 +91,7 @@ record Drops(
         where,
         () -> {
           if (map == null || contents.isElsewhere(file.content())) {
-            throw new UnsupportedException(where, "its data is not stored in plain extents");
+            throw new UnsupportedException(where, "it is not stored as plain disk blocks");
           }
           requireAlone(place, map);
           if (owned.isDisputed(file.content())) {

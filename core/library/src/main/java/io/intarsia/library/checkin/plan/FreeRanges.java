@@ -24,7 +24,7 @@ final class FreeRanges implements FileSystem.RangeVisitor {
   @Override
   public void range(long offset, long length) throws IOException {
     if (!Ranges.fits(offset, length, place.length()) || offset < end) {
-      throw new MalformedException(place.name(), "its allocation map is not in order");
+      throw new MalformedException(place.name(), "its free space ranges are invalid");
     }
     end = offset + length;
     map.visit(offset, length, (_, disk, bytes) -> hide(disk, bytes));

@@ -92,8 +92,8 @@ class DropsTest {
 
     assertThat(plan())
         .containsExactly(
-            "free space kept: p1: its allocation map is not in order",
-            "free space kept: p2: its allocation map is not in order");
+            "free space kept: p1: its free space ranges are invalid",
+            "free space kept: p2: its free space ranges are invalid");
   }
 
   @Test
@@ -104,6 +104,6 @@ class DropsTest {
     assertThat(plan())
         .containsExactly(
             "fake: a file's extent lies outside the partition;"
-                + " free space kept: p1: the file system was not read in full");
+                + " free space kept: p1: parts of the file system could not be read");
   }
 }

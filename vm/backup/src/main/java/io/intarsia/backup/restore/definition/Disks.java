@@ -80,7 +80,7 @@ final class Disks {
     if (!file.isEmpty() && HostAccess.isMissing(file)) {
       access.note(
           name(disk)
-              + (isDrive(disk) ? " is empty: " : " is left out: ")
+              + (isDrive(disk) ? " is empty: " : " is omitted: ")
               + file
               + " does not exist");
       return false;

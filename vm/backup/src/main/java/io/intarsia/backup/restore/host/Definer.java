@@ -62,9 +62,7 @@ public record Definer(Virsh virsh, String definition, Findings findings) {
       omitted.remove(i);
       if (refusal(omitted) != null) {
         omitted.add(i);
-        findings
-            .changes()
-            .add("left out, not supported on this host: " + describe(optional.get(i)));
+        findings.changes().add("omitted, not supported on this host: " + describe(optional.get(i)));
       }
     }
   }

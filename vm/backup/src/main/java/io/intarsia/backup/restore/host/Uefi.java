@@ -53,9 +53,7 @@ final class Uefi {
     }
     findings
         .changes()
-        .add(
-            "the stored UEFI variables do not fit this host's firmware: boot entries and Secure"
-                + " Boot keys are reset to their defaults");
+        .add("this host's UEFI firmware differs: boot entries and Secure Boot keys are reset");
     return false;
   }
 

@@ -161,8 +161,8 @@ class DefinitionTest {
       })
   void whatOnlyOneVmCanHaveNeedsTrustAndNoOriginal(String device) throws IOException {
     String stored = domain("", device);
-    assertLeftOut(restore(stored, EMPTY, false), "without --trust");
-    assertLeftOut(restore(stored, WITH_ORIGINAL, true), "the original VM uses it");
+    assertLeftOut(restore(stored, EMPTY, false), "requires --trust");
+    assertLeftOut(restore(stored, WITH_ORIGINAL, true), "in use by the original VM");
     assertGranted(restore(stored, EMPTY, true));
   }
 
@@ -178,7 +178,7 @@ class DefinitionTest {
         "<devices><disk type='block' device='cdrom'><source dev='/dev/null'/></disk></devices>"
       })
   void whatGivesRightsOnTheHostNeedsTrust(String part) throws IOException {
-    assertLeftOut(restore(domain(part, ""), EMPTY, false), "without --trust");
+    assertLeftOut(restore(domain(part, ""), EMPTY, false), "requires --trust");
     assertGranted(restore(domain(part, ""), WITH_ORIGINAL, true));
   }
 
