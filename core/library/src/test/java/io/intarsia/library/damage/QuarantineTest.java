@@ -362,7 +362,7 @@ class QuarantineTest {
     damage();
     CheckInResult result = commit(base, write(at));
     assertThat(result.lost()).isPositive();
-    assertThat(result.notes()).anyMatch(note -> note.startsWith("vm@2 is damaged"));
+    assertThat(result.notes()).anyMatch(note -> note.startsWith("vm@2 is incomplete"));
     assertThat(commit(result.id(), write(4 * MIB)).lost()).isPositive();
     assertThat(damaged()).containsExactly(true, true, true);
     byte[] written = disk;

@@ -131,7 +131,7 @@ class ReiserDamageTest {
   @ParameterizedTest
   @CsvSource({
     "4, 1, free block count",
-    "50, 2, not unmounted",
+    "50, 2, journal needs recovery",
     "62, 1, needs repair",
     "0, 5000, truncated"
   })
