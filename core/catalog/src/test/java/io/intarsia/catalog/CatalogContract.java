@@ -23,12 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What each change does to every catalog, what is refused, and what the queries say. */
 public abstract class CatalogContract {
@@ -416,8 +417,12 @@ public abstract class CatalogContract {
     }
   }
 
+  static LongStream seeds() {
+    return LongStream.rangeClosed(11, Boolean.getBoolean("intarsia.long") ? 13 : 11);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {11, 12, 13})
+  @MethodSource("seeds")
   void everyPrefixKeepsTheInvariants(long seed) throws CatalogException {
     List<CatalogChange> changes = new Changes(new Random(seed)).next(150);
     try (Catalog catalog = empty()) {

@@ -1,6 +1,7 @@
 package io.intarsia.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
@@ -13,10 +14,14 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL as the system has it, with a database of its own in a temporary directory. */
 public final class TestDatabase implements AutoCloseable {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
+
+  /** The result of initdb, which takes much longer than a copy. */
+  private static @Nullable Path template;
 
   private final Path directory;
   private final Path data;
@@ -24,25 +29,12 @@ public final class TestDatabase implements AutoCloseable {
   private final AtomicInteger databases = new AtomicInteger();
 
   public TestDatabase() throws IOException {
-    // others than root cannot enter the directories of JUnit
-    directory = Files.createTempDirectory("intarsia-postgres");
+    directory = temporaryDirectory();
     this.data = directory.resolve("data");
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    if (isRoot()) {
-      run(List.of("chown", "postgres", directory.toString()));
-    }
-    postgres(
-        "initdb",
-        "--no-sync",
-        "-D",
-        data.toString(),
-        "-U",
-        "intarsia",
-        "-E",
-        "UTF8",
-        "--locale=C.UTF-8");
+    run(List.of("cp", "-a", template().toString(), data.toString()));
     postgres(
         "pg_ctl",
         "-D",
@@ -53,6 +45,42 @@ public final class TestDatabase implements AutoCloseable {
         "-o",
         "-c listen_addresses=127.0.0.1 -c unix_socket_directories= -c fsync=off -p " + port,
         "start");
+  }
+
+  /** Only root can enter JUnit's directories. */
+  private static Path temporaryDirectory() throws IOException {
+    Path directory = Files.createTempDirectory("intarsia-postgres");
+    if (isRoot()) {
+      run(List.of("chown", "postgres", directory.toString()));
+    }
+    return directory;
+  }
+
+  private static synchronized Path template() throws IOException {
+    if (template == null) {
+      Path made = temporaryDirectory();
+      Runtime.getRuntime()
+          .addShutdownHook(
+              new Thread(() -> {
+                try {
+                  run(List.of("rm", "-r", made.toString()));
+                } catch (IOException e) {
+                  throw new UncheckedIOException(e);
+                }
+              }));
+      postgres(
+          "initdb",
+          "--no-sync",
+          "-D",
+          made.toString(),
+          "-U",
+          "intarsia",
+          "-E",
+          "UTF8",
+          "--locale=C.UTF-8");
+      template = made;
+    }
+    return template;
   }
 
   /** The address of a new, empty database. */

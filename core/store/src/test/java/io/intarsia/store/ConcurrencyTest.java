@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Check-ins, removals and gc at once, over few pieces that all share. */
 class ConcurrencyTest {
   private static final int WRITERS = 3;
-  private static final int CHECK_INS = 60;
+  private static final int CHECK_INS = Boolean.getBoolean("intarsia.long") ? 60 : 20;
   private static final long SEED = 17;
 
   @TempDir Path temporary;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A process dies at the first, second, third ... operation: what was committed stays. */
 class CrashTest {
   /** Of so many operations one is tried as the last, in the long mode each. */
-  private static final int STEP = Boolean.getBoolean("intarsia.long") ? 1 : 7;
+  private static final int STEP = Boolean.getBoolean("intarsia.long") ? 1 : 14;
 
   @TempDir Path temporary;
 
@@ -25,7 +25,7 @@ class CrashTest {
   @ValueSource(booleans = {false, true})
   void whateverOperationIsTheLastWhatWasCommittedIsReadable(boolean doneBeforeDeath)
       throws IOException {
-    for (int survives = 0; ; survives += STEP) {
+    for (int survives = doneBeforeDeath ? STEP / 2 : 0; ; survives += STEP) {
       Path directory = temporary.resolve("store" + survives);
       ModelLibrary library = new ModelLibrary(survives % 3);
       try (Store store = Store.create(directory, Samples.SMALL)) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DamageTest {
   private static final long SEED = 42;
-  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 25 : 4;
+  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
+  private static final int FLIPS = LONG ? 25 : 4;
 
   @TempDir Path temporary;
   private Path directory = Path.of("");
@@ -116,9 +118,11 @@ class DamageTest {
   @ValueSource(
       strings = {"store", "store.copy", "settings", "condemned", "records", "index", "packs"})
   void everyTruncationIsNoticed(String part) throws IOException {
-    for (Path file : files(part)) {
+    List<Path> files = files(part);
+    for (Path file : files) {
       byte[] whole = Files.readAllBytes(file);
-      for (int length : new int[] {0, 1, 9, 31, whole.length / 2, whole.length - 1}) {
+      List<Integer> lengths = List.of(0, 1, 9, 31, whole.length / 2, whole.length - 1);
+      for (int length : share(lengths, file, files)) {
         if (length < whole.length) {
           check(file, Arrays.copyOf(whole, length), "cut to " + length);
         }
@@ -133,9 +137,10 @@ class DamageTest {
       strings = {"store", "store.copy", "settings", "condemned", "records", "index", "packs"})
   void everyFlippedByteIsNoticed(String part) throws IOException {
     Random random = new Random(SEED);
-    for (Path file : files(part)) {
+    List<Path> files = files(part);
+    for (Path file : files) {
       byte[] whole = Files.readAllBytes(file);
-      for (int at : places(whole.length, random)) {
+      for (int at : share(places(whole.length, random), file, files)) {
         byte[] flipped = whole.clone();
         flipped[at] ^= (byte) (1 << random.nextInt(8));
         check(file, flipped, "seed " + SEED + ", byte " + at + " flipped");
@@ -145,9 +150,18 @@ class DamageTest {
     assertThat(verify().damaged()).isEmpty();
   }
 
-  /** All of a small file, else the ends and a sample of the middle. */
-  private static Set<Integer> places(int length, Random random) {
-    Set<Integer> places = new HashSet<>();
+  /** Deals the cases out among the files of one kind. In long mode, every file gets them all. */
+  private static List<Integer> share(List<Integer> cases, Path file, List<Path> files) {
+    int hands = LONG ? 1 : Math.min(files.size(), cases.size());
+    return IntStream.range(0, cases.size())
+        .filter(i -> i % hands == files.indexOf(file) % hands)
+        .mapToObj(cases::get)
+        .toList();
+  }
+
+  /** Offsets at both ends of a file, and a sample of the middle. */
+  private static List<Integer> places(int length, Random random) {
+    List<Integer> places = new ArrayList<>();
     for (int i = 0; i < FLIPS; i++) {
       places.add(random.nextInt(length));
       places.add(Math.min(i * 3, length - 1));

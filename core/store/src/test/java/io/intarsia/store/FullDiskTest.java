@@ -24,12 +24,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A disk of a given size. */
 class FullDiskTest {
@@ -61,12 +62,18 @@ class FullDiskTest {
     }
   }
 
+  static IntStream rooms() {
+    return Boolean.getBoolean("intarsia.long")
+        ? IntStream.of(0, 3, 9, 12, 21, 36, 45, 54, 100, 300)
+        : IntStream.of(0, 9, 21, 45, 300);
+  }
+
   /**
    * Where not even the reserve is left: what gc had retired is known to check-ins again, or they
    * would store it anew, and the next gc with room does what this one could not.
    */
   @ParameterizedTest
-  @ValueSource(ints = {0, 3, 9, 12, 21, 36, 45, 54, 100, 300})
+  @MethodSource("rooms")
   void gcWithoutRoomSaysSoAndTakesNothing(int roomKib) throws IOException {
     Path directory = temporary.resolve("store");
     ModelLibrary library = halfRemoved(directory, roomKib);

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,7 +106,7 @@ class StoreTest {
   @Test
   void theLongestObjectIsReadBack() throws IOException {
     byte[] body = new byte[StoredObject.MAX_LENGTH - 100];
-    new Random(SEED).nextBytes(body);
+    new SplittableRandom(SEED).nextBytes(body);
     StoredObject object = new StoredObject((byte) 'T', List.of(), List.of(), body, new byte[0]);
     try (Store store = Store.create(directory, Samples.SMALL)) {
       try (Inserter inserter = store.inserter()) {

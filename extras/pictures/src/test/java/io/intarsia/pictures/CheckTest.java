@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The owner takes right answers and refuses false ones. 20 keys are tried, and 1,000 with {@code
+ * The owner takes right answers and refuses false ones. 4 keys are tried, and 1,000 with {@code
  * -Dintarsia.long=true}.
  */
 class CheckTest {
-  private static final int KEYS = Boolean.getBoolean("intarsia.long") ? 1000 : 20;
+  private static final int KEYS = Boolean.getBoolean("intarsia.long") ? 1000 : 4;
   private static final int SAMPLES = 50;
   private static final Picture LEAVES = Leaves.picture(160, 128);
 

@@ -15,7 +15,6 @@ import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,19 @@ class LiveImagesTest {
       Integer.getInteger("intarsia.stores", Boolean.getBoolean("intarsia.long") ? 10 : 1);
   private static final int STEPS = 60;
 
+  private static OtherProcess other;
+
   @TempDir Path home = Path.of("");
+
+  @BeforeAll
+  static void start() throws IOException {
+    other = new OtherProcess();
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    other.stop();
+  }
 
   /** Clones, writes, commits, removes, collects garbage and discards, in any order. */
   @Test
@@ -128,19 +141,19 @@ class LiveImagesTest {
       try (WritableDisk disk = images.open("vm")) {
         write(disk, 3, 1);
         expected = read(disk);
-        assertThat(otherProcess(store, "open"))
+        assertThat(other.run(store, "open"))
             .contains("'vm' is open in process " + ProcessHandle.current().pid());
-        assertThat(otherProcess(store, "commit")).isEqualTo("web@2");
+        assertThat(other.run(store, "commit")).isEqualTo("web@2");
         assertThat(images.list().getFirst().base()).isEqualTo("web@2");
         write(disk, 9000, 2);
         assertThatThrownBy(() -> images.discard("vm")).isInstanceOf(LibraryException.class);
-        assertThat(otherProcess(store, "commit")).isEqualTo("web@3");
-        assertThat(otherProcess(store, "commit")).isEqualTo("nothing");
+        assertThat(other.run(store, "commit")).isEqualTo("web@3");
+        assertThat(other.run(store, "commit")).isEqualTo("nothing");
       }
       try (ByteSource version = library.openDisk(new ImageReference("web", 2), 0)) {
         assertThat(read(version)).isEqualTo(expected);
       }
-      assertThat(otherProcess(store, "open")).isEqualTo("opened");
+      assertThat(other.run(store, "open")).isEqualTo("opened");
     }
   }
 
@@ -220,7 +233,7 @@ class LiveImagesTest {
         assertThat(expected[3]).isEqualTo((byte) 1);
         assertThat(images.list().getFirst().base()).isEqualTo("web@2");
       }
-      assertThat(otherProcess(store, "commit")).isEqualTo("web@3");
+      assertThat(other.run(store, "commit")).isEqualTo("web@3");
       try (ByteSource version = library.openDisk(new ImageReference("web", 3), 0)) {
         assertThat(read(version)).isEqualTo(expected);
       }
@@ -236,66 +249,16 @@ class LiveImagesTest {
       try (WritableDisk disk = images.open("vm")) {
         write(disk, 3, 1);
       }
-      Process[] vm = new Process[1];
+
       images.commit(
           "vm",
           new CommitRequest(null, null, null, false),
           Progress.none(),
-          () -> {
-            vm[0] = start(store, "hold");
-            assertThat(vm[0].getInputStream().read()).isEqualTo('o');
-          });
-      assertThat(images.list().getFirst().usedBy()).contains("" + vm[0].pid());
+          () -> assertThat(other.run(store, "hold")).isEqualTo("opened"));
+      assertThat(images.list().getFirst().usedBy()).contains("" + other.pid());
       assertThat(images.list().getFirst().base()).isEqualTo("web@2");
-      vm[0].getOutputStream().close();
-      assertThat(vm[0].waitFor()).isZero();
+      assertThat(other.run(store, "release")).isEqualTo("closed");
       assertThat(images.commit("vm", null, null, Progress.none())).isNull();
-    }
-  }
-
-  private static String otherProcess(Path store, String task) throws Exception {
-    Process process = start(store, task);
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).isZero();
-    return said.strip();
-  }
-
-  private static Process start(Path store, String task) throws IOException {
-    return new ProcessBuilder(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LiveImagesTest.class.getName(),
-                store.toString(),
-                task))
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
-  }
-
-  /** The other process. */
-  public static void main(String[] arguments) throws IOException {
-    try (Library library = Libraries.open(Path.of(arguments[0]));
-        LiveImages images = new LiveImages(library)) {
-      if (arguments[1].equals("open")) {
-        images.open("vm").close();
-        System.out.println("opened");
-      } else if (arguments[1].equals("hold")) {
-        try (WritableDisk _ = images.open("vm")) {
-          System.out.println("opened");
-          System.in.readAllBytes();
-        }
-      } else {
-        CheckInResult version = images.commit("vm", null, null, Progress.none());
-        System.out.println(version == null ? "nothing" : version.image() + "@" + version.version());
-      }
-    } catch (LibraryException e) {
-      System.out.println(e.getMessage());
     }
   }
 

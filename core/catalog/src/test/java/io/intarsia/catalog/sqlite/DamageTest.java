@@ -71,7 +71,8 @@ class DamageTest {
 
   @Test
   void aTruncatedFileIsFound() throws IOException {
-    for (int length = 1; length < sound.length; length += 509) {
+    int step = Boolean.getBoolean("intarsia.long") ? 509 : 3001;
+    for (int length = 1; length < sound.length; length += step) {
       byte[] damaged = Arrays.copyOf(sound, length);
       assertThat(isFound(damaged, "truncated to " + length)).as("length %d", length).isTrue();
     }

@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -65,7 +65,7 @@ class NodeTest {
 
   private byte[] checkIn(ClusterSettings settings) throws IOException {
     byte[] disk = new byte[DISK_BYTES];
-    new Random(8840).nextBytes(disk);
+    new SplittableRandom(8840).nextBytes(disk);
     Path file = Files.write(directory.resolve("disk.raw"), disk);
     try (ClusterLocation location = new ClusterLocation(settings);
         Library library = Libraries.create(location, StoreOptions.ofChunkSize(64 << 10))) {

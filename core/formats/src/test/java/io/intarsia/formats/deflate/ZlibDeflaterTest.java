@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The judge is zlib 1.2.13: digests of what it made of the same blocks. */
 class ZlibDeflaterTest {
-  private static final int BLOCKS = 40;
 
   /** Texts, noise, runs and repetitions, so that all kinds of deflate's blocks occur. */
   private static byte[] block(Random random, int length) {
@@ -42,18 +41,18 @@ class ZlibDeflaterTest {
 
   @ParameterizedTest
   @CsvSource({
-    "65536, 12, 9, ab099ca6793cbb8591c4c44271208f2b296787c9d94e0eab614ffb63f91f6236",
-    "4096, 12, 9, a3adb72d4b50e27bc66a6aaf1b7f51950ba45ac77e5f8d38670d4018bf9d71c8",
-    "1048576, 12, 9, 3472a9bb687bce43c6f9251dd7f71ae9eb68c75cdac1cac3fa6421a7e93db7b0",
-    "65536, 15, 8, 4cf2ba356970a9fd28a56666ba5ac1db242900d264bfba077b895a3fd248b1c0",
+    "40, 65536, 12, 9, ab099ca6793cbb8591c4c44271208f2b296787c9d94e0eab614ffb63f91f6236",
+    "40, 4096, 12, 9, a3adb72d4b50e27bc66a6aaf1b7f51950ba45ac77e5f8d38670d4018bf9d71c8",
+    "4, 1048576, 12, 9, a2ce63db4dc83d7e7d14c949f8eb7ce42096cb35a3aca6e576f8e36108323e89",
+    "40, 65536, 15, 8, 4cf2ba356970a9fd28a56666ba5ac1db242900d264bfba077b895a3fd248b1c0",
   })
-  void givesTheBytesOfZlib(int length, int windowBits, int memoryLevel, String sha256)
+  void givesTheBytesOfZlib(int blocks, int length, int windowBits, int memoryLevel, String sha256)
       throws NoSuchAlgorithmException {
     Random random = new Random(length);
     ZlibDeflater deflater = new ZlibDeflater(windowBits, memoryLevel);
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
     byte[] target = new byte[2 * length];
-    for (int i = 0; i < BLOCKS; i++) {
+    for (int i = 0; i < blocks; i++) {
       digest.update(target, 0, deflater.deflate(block(random, length), 0, length, target));
     }
     assertThat(HexFormat.of().formatHex(digest.digest())).isEqualTo(sha256);

@@ -93,13 +93,15 @@ public final class FuzzedImage {
   /**
    * Tries many random changes, half of them in the first bytes.
    *
+   * @param rounds the number in long mode; otherwise a quarter of them are run
    * @param repair makes checksums right again, in half of the cases
    */
   public static void damage(
       byte[] sound, String format, int rounds, int head, Consumer<byte[]> repair)
       throws IOException {
     Random random = Qemu.random();
-    for (int i = 0; i < rounds; i++) {
+    int sampled = Boolean.getBoolean("intarsia.long") ? rounds : rounds / 4;
+    for (int i = 0; i < sampled; i++) {
       byte[] damaged = sound.clone();
       for (int j = random.nextInt(3); j >= 0; j--) {
         int range = random.nextInt(4) == 0 ? damaged.length : head;

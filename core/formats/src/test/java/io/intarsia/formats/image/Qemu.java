@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /** QEMU's tools, the reference for images; and random disks to try. */
 public final class Qemu {
@@ -75,7 +76,7 @@ public final class Qemu {
     long seed =
         Long.getLong("intarsia.seed", Boolean.getBoolean("intarsia.long") ? System.nanoTime() : 1);
     System.out.println("intarsia.seed=" + seed);
-    return new Random(seed);
+    return Random.from(new SplittableRandom(seed));
   }
 
   /** Runs of zeros, of bytes that compress and of such that do not. */
@@ -84,9 +85,16 @@ public final class Qemu {
     for (int at = 0; at < size; ) {
       int end = Math.min(size, at + 1 + random.nextInt(random.nextBoolean() ? 3000 : 300_000));
       int kind = random.nextInt(3);
-      for (; at < end; at++) {
-        bytes[at] = (byte) (kind == 0 ? 0 : kind == 1 ? at >> 6 : random.nextInt());
+      if (kind == 1) {
+        for (int i = at; i < end; i++) {
+          bytes[i] = (byte) (i >> 6);
+        }
+      } else if (kind == 2) {
+        byte[] noise = new byte[end - at];
+        random.nextBytes(noise);
+        System.arraycopy(noise, 0, bytes, at, noise.length);
       }
+      at = end;
     }
     return bytes;
   }
@@ -98,7 +106,8 @@ public final class Qemu {
   public static void assertSame(ByteSource source, byte[] model, Random random) throws IOException {
     assertThat(source.size()).isEqualTo(model.length);
     assertThat(source.read(0, model.length)).isEqualTo(model);
-    for (int i = 0; i < 100; i++) {
+    int reads = Boolean.getBoolean("intarsia.long") ? 100 : 30;
+    for (int i = 0; i < reads; i++) {
       int offset = random.nextInt(model.length);
       int length = Math.min(model.length - offset, random.nextInt(i % 2 == 0 ? 1000 : 200_000));
       byte[] expected = Arrays.copyOfRange(model, offset, offset + length);

@@ -378,7 +378,7 @@ class StoredBackupsTest {
 
   @Test
   void entriesAreEncryptedAndComeUnderANewKey() throws IOException {
-    Secret secret = Secret.of("correct horse".getBytes(StandardCharsets.UTF_8));
+    Secret secret = Secret.of(new byte[32]);
     StoreOptions options = StoreOptions.ofChunkSize(1 << 16);
     try (Library library =
         Libraries.createEncrypted(directory.resolve("store"), options, secret).library()) {

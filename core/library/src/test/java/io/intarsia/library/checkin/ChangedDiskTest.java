@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a check-in of changes does when the stored disk below is damaged or goes away. */
 class ChangedDiskTest {
-  private static final int DAMAGES = 12;
+  private static final int DAMAGES = Boolean.getBoolean("intarsia.long") ? 12 : 4;
 
   @TempDir private static Path disks;
   @TempDir private Path temporary;

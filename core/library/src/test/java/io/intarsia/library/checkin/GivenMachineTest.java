@@ -126,12 +126,13 @@ class GivenMachineTest {
     }
     try (Library library = Libraries.create(store, 16 << 10)) {
       String base = checkIn(library, disks.stream().map(each -> whole(each)).toList(), null).id();
-      for (int round = 0; round < 6; round++) {
+      int rounds = Boolean.getBoolean("intarsia.long") ? 6 : 3;
+      for (int round = 0; round < rounds; round++) {
         List<byte[]> before = List.copyOf(disks);
-        if (round >= 4) {
+        if (round >= rounds - 2) {
           disks.add(newDisk(false));
           Collections.shuffle(disks, random);
-          disks.subList(0, round == 5 ? 2 : 0).clear();
+          disks.subList(0, round == rounds - 1 ? 2 : 0).clear();
         }
         List<Disk> given = new ArrayList<>();
         for (byte[] disk : disks) {

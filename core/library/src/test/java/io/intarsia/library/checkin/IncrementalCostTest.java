@@ -16,8 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +29,7 @@ class IncrementalCostTest {
   private static final int CHANGES = 60;
 
   @TempDir private Path directory;
-  private final Random random = new Random(1);
+  private final SplittableRandom random = new SplittableRandom(1);
 
   private static final class Counted extends ForwardingSource {
     private final ByteSource disk;

@@ -45,12 +45,12 @@ class KeptFilesTest {
         mkdir tree; cd tree
         for d in $(seq 1 %d); do
           mkdir -p d$d/below
-          for f in $(seq 1 %d); do seq $d $((d + f * f * 3)) > d$d/$f; done
+          awk -v d=$d 'BEGIN { for (f = 1; f <= %d; f++) for (n = d; n <= d + f * f * 3; n++) print n > ("d" d "/" f) }'
           ln d$d/1 d$d/below/1; ln d$d/2 d1/two-$d; ln -s ../$d d$d/below/link
         done
         mkdir -p plain/broken plain/intact; seq 9 > plain/broken/file; seq 8 > plain/intact/file
         ln -s $(seq -s / 50) slow-link
-        seq 1 300000 > large; cd ..; truncate -s 48M disk; mke2fs -q -t ext4 -b %d -d tree disk
+        seq 1 300000 > large; cd ..; truncate -s 28M disk; mke2fs -q -t ext4 -b %d -d tree disk
         """
             .formatted(DIRECTORIES, FILES, BLOCK));
   }

@@ -39,7 +39,7 @@ class PartlyChangedFilesTest {
           block=$(debugfs -R "bmap $name 500" before 2> /dev/null)
           echo changed | dd status=none conv=notrunc bs=4096 of=after seek=$block
           echo changed | dd status=none conv=notrunc bs=4096 of=tree/$name seek=500
-          sha256sum < tree/$name | cut -c 1-64 > $name.sum
+          openssl sha256 -r < tree/$name | cut -c 1-64 > $name.sum
         done
         """);
     String large = Files.readString(directory.resolve("large.sum")).strip();

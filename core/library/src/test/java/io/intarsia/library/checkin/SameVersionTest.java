@@ -27,6 +27,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An image that is stored is recognised, and one that differs in a byte is not. */
 class SameVersionTest {
   private static final int CHUNK = 16 << 10;
-  private static final int FLIPS = 10;
+  private static final int FLIPS = Boolean.getBoolean("intarsia.long") ? 10 : 3;
   private static final VersionId FIRST = new VersionId(1, 1);
 
   @TempDir private static Path disks;
@@ -108,9 +109,12 @@ class SameVersionTest {
   }
 
   private void flip(long at) throws IOException {
-    byte[] bytes = Files.readAllBytes(disk);
-    bytes[(int) at] ^= 1;
-    Files.write(disk, bytes);
+    try (RandomAccessFile file = new RandomAccessFile(disk.toFile(), "rw")) {
+      file.seek(at);
+      int flipped = file.read() ^ 1;
+      file.seek(at);
+      file.write(flipped);
+    }
   }
 
   /** The version that a check-in of the disk would take. */

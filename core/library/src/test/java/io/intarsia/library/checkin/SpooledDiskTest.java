@@ -74,7 +74,7 @@ class SpooledDiskTest {
     }
     Path store = directory.resolve("store");
     Watch watch = new Watch(store);
-    Secret key = Secret.of("a key".getBytes(StandardCharsets.UTF_8));
+    Secret key = Secret.of(new byte[32]);
     try (Library library =
         Libraries.createEncrypted(store, StoreOptions.ofChunkSize(64 << 10), key).library()) {
       CheckInResult result = library.checkIn(CheckInRequest.of(packed, "disk"), watch);

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,8 @@ class CheckOutLookUpsTest {
     Path tree = Files.createDirectory(temporary.resolve("tree"));
     for (int version = 1; version <= 2; version++) {
       for (int file = 0; file < FILES; file++) {
-        Random random = new Random(file % 2 == 0 ? file : file + version * 1000L);
+        SplittableRandom random =
+            new SplittableRandom(file % 2 == 0 ? file : file + version * 1000L);
         byte[] bytes = new byte[50_000 + random.nextInt(40_000)];
         random.nextBytes(bytes);
         Files.write(tree.resolve("file" + file), bytes);

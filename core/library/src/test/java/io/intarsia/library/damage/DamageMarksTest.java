@@ -49,10 +49,7 @@ class DamageMarksTest {
     Path directory = temporary.resolve("store");
     StoreKeys keys;
     try (Store store =
-        Store.createEncrypted(
-                StoreLocation.of(directory),
-                OPTIONS,
-                Secret.of("key".repeat(11).getBytes(StandardCharsets.UTF_8)))
+        Store.createEncrypted(StoreLocation.of(directory), OPTIONS, Secret.of(new byte[32]))
             .store()) {
       keys = store.parts().keys();
     }

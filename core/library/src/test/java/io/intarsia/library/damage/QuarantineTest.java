@@ -57,6 +57,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @MethodSource("passes")
 class QuarantineTest {
   private static final int MIB = 1 << 20;
+  private static final int FRAME = MIB / 2;
+  private static final StoreOptions OPTIONS = new StoreOptions(1 << 16, FRAME, 64L * MIB, 2);
   private static final Progress NONE = Progress.none();
 
   @TempDir private Path directory;
@@ -78,7 +80,9 @@ class QuarantineTest {
   void create(TestInfo test) throws IOException {
     encrypted = Math.floorMod(test.getTestMethod().orElseThrow().getName().hashCode(), 2) == pass;
     library = create("store");
-    disk = noise(6 * MIB + 512);
+    // Data in both segments of the block map.
+    disk = Arrays.copyOf(noise(MIB), 6 * MIB + 512);
+    System.arraycopy(noise(MIB + 512), 0, disk, 5 * MIB, MIB + 512);
   }
 
   @AfterEach
@@ -89,10 +93,8 @@ class QuarantineTest {
   private Library create(String name) throws IOException {
     Path store = directory.resolve(name);
     return encrypted
-        ? Libraries.createEncrypted(
-                store, StoreOptions.ofChunkSize(1 << 16), Secret.of(new byte[32]))
-            .library()
-        : Libraries.create(store, 1 << 16);
+        ? Libraries.createEncrypted(store, OPTIONS, Secret.of(new byte[32])).library()
+        : Libraries.create(store, OPTIONS);
   }
 
   private byte[] noise(int length) {
@@ -187,7 +189,7 @@ class QuarantineTest {
   /** Destroys the first frame of the largest pack, beyond what parity can repair. */
   private Path damage() throws IOException {
     Path pack = packs().getFirst();
-    overwrite(pack, 100_000, 1_500_000);
+    overwrite(pack, 25_000, 375_000);
     return pack;
   }
 
@@ -257,7 +259,7 @@ class QuarantineTest {
   void damageThatTheCheckInFindsItselfCounts() throws IOException {
     checkIn("vm");
     damage();
-    write(MIB + 8192); // the other blocks of this chunk are looked for in the damaged frame
+    write(FRAME / 2 + 8192); // the other blocks of this chunk are looked for in the damaged frame
     checkIn("vm");
     assertHas("vm@2", disk);
     assertThat(damaged()).containsExactly(true, false);
@@ -316,7 +318,7 @@ class QuarantineTest {
     Path pack = packs().getFirst();
     Path away = Files.move(pack, directory.resolve("away"));
     assertThat(verifies()).isFalse();
-    write(MIB);
+    write(FRAME / 2);
     checkIn("vm");
     library.gc(false, NONE);
     assertThat(damaged()).containsExactly(true, false);
@@ -328,7 +330,7 @@ class QuarantineTest {
   private void makeFileSystem(String change) throws IOException {
     Path file = Files.createDirectories(directory.resolve("tree")).resolve("noise");
     if (!Files.exists(file)) {
-      Files.write(file, noise(3 * MIB));
+      Files.write(file, noise(MIB));
     }
     Shell.run(directory, change + "; rm -f fs; truncate -s 12M fs; mke2fs -q -t ext4 -d tree fs");
     disk = Files.readAllBytes(directory.resolve("fs"));
@@ -339,8 +341,8 @@ class QuarantineTest {
     makeFileSystem("true");
     checkIn("vm");
     makeFileSystem(
-        "for i in $(seq 0 47); do printf x | dd of=tree/noise bs=1 seek=$((i * 65536)) conv=notrunc status=none; done");
-    assertThat(checkIn("vm").storedBytes()).isLessThan(MIB);
+        "for i in $(seq 0 15); do printf x | dd of=tree/noise bs=1 seek=$((i * 65536)) conv=notrunc status=none; done");
+    assertThat(checkIn("vm").storedBytes()).isLessThan(MIB / 3);
     damage();
     assertThat(verifies()).isFalse();
     assertThat(damaged()).containsExactly(true, true);
@@ -355,7 +357,7 @@ class QuarantineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, MIB + 4096, 5 * MIB})
+  @ValueSource(ints = {0, FRAME / 2 + 4096, 5 * MIB})
   void aCommitKeepsItsWritesAndInheritsTheDamage(int at) throws IOException {
     byte[] first = disk.clone();
     String base = checkIn("vm").id();
@@ -392,9 +394,9 @@ class QuarantineTest {
     String base = checkIn("vm").id();
     damage();
     assertThat(verifies()).isFalse();
-    System.arraycopy(noise(3 * MIB), 0, disk, 0, 3 * MIB);
+    System.arraycopy(noise(MIB), 0, disk, 0, MIB);
     RangeList changed = new RangeList();
-    changed.add(0, 3L * MIB);
+    changed.add(0, MIB);
     assertThat(commit(base, changed).lost()).isZero();
     assertHas("vm@2", disk);
   }
@@ -432,7 +434,7 @@ class QuarantineTest {
       for (Path pack : packs()) {
         Files.delete(pack);
       }
-      write(MIB);
+      write(FRAME / 2);
       checkIn(sender, "vm", false);
       push.run(_ -> {});
     }

@@ -9,6 +9,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.fixture.Seeded;
+import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
 import java.io.IOException;
@@ -20,9 +21,11 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,18 +38,22 @@ class DeployTest {
   /** Of all changes, those behind the end of the shorter disk among them. */
   private static final long MAX_BYTES = (CHANGED + 10) * BLOCK;
 
+  @TempDir private static Path template;
+  private static byte[] first = {};
+  private static byte[] second = {};
+
   @TempDir private Path directory;
-  private final Random random = Seeded.random();
+
+  /** Not the sequence that made the versions, so that new data differs from them. */
+  private final Random random = new Random(Seeded.random().nextLong());
+
   private Path file;
   private Library library;
-  private byte[] first;
-  private byte[] second;
 
   /** Two versions: the second one has other blocks, blocks of zeros, and another size. */
-  @BeforeEach
-  void store() throws IOException {
-    file = directory.resolve("disk.raw");
-    library = Libraries.create(directory.resolve("store"), 64 << 10);
+  @BeforeAll
+  static void store() throws IOException {
+    Random random = Seeded.random();
     first = Seeded.disk(random, SIZE);
     second = Arrays.copyOf(first, SIZE + (random.nextInt(9) - 4) * (BLOCK + 300));
     for (int i = 0; i < CHANGED; i++) {
@@ -54,8 +61,20 @@ class DeployTest {
       byte[] block = i % 3 == 0 ? new byte[BLOCK] : Seeded.bytes(random, BLOCK);
       System.arraycopy(block, 0, second, at, BLOCK);
     }
-    checkIn(first, "disk");
-    checkIn(second, "disk");
+    try (Library library = Libraries.create(template.resolve("store"), 64 << 10)) {
+      for (byte[] disk : List.of(first, second)) {
+        library.checkIn(
+            CheckInRequest.of(Files.write(template.resolve("image"), disk), "disk"),
+            Progress.none());
+      }
+    }
+  }
+
+  @BeforeEach
+  void copyStore() throws IOException {
+    file = directory.resolve("disk.raw");
+    Shell.run(template, "cp -a store '" + directory + "'");
+    library = Libraries.open(directory.resolve("store"));
   }
 
   @AfterEach

@@ -126,7 +126,7 @@ class DerivedFactsTest {
   @Test
   void encryptedStoresSealFacts() throws IOException {
     Path directory = temporary.resolve("store");
-    Secret secret = Secret.of("a passphrase".getBytes(StandardCharsets.UTF_8));
+    Secret secret = Secret.of(new byte[32]);
     Fingerprint id = Fingerprint.ofChunk(new byte[1], 0, 1);
     byte[] fact = "openssl".getBytes(StandardCharsets.UTF_8);
     try (Store store =

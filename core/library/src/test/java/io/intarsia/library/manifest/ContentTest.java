@@ -93,7 +93,8 @@ class ContentTest {
   @Test
   void chunksAndHolesComeBack() throws IOException {
     Random random = Seeded.random();
-    for (int round = 0; round < 60; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 21;
+    for (int round = 0; round < rounds; round++) {
       int count = 2 + random.nextInt(round % 3 == 0 ? 30_000 : 40);
       long size = (count - 1L) * CHUNK + 1 + random.nextInt(CHUNK);
       int[] chunks = new int[count];

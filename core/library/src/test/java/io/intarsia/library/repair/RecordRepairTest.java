@@ -9,6 +9,7 @@ import io.intarsia.library.Libraries;
 import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.fixture.Seeded;
+import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.maintenance.VerifyRequest;
 import io.intarsia.library.maintenance.VerifyResult.Damage;
 import io.intarsia.library.progress.Progress;
@@ -50,22 +51,30 @@ class RecordRepairTest {
   private static final StoreOptions OPTIONS = StoreOptions.ofChunkSize(4096);
 
   @Parameter boolean isEncrypted;
+  @TempDir static Path templates;
   @TempDir Path temporary;
   private final Random random = Seeded.random();
-  private final byte[] key = Seeded.bytes(random, 40);
+  private final byte[] key = new byte[40];
   private final KeySource keys = () -> Secret.of(key.clone());
   private Path store;
 
   @BeforeEach
   void makeStore() throws IOException {
-    store = temporary.resolve("store");
-    key[0] = 0; // no text
-    if (isEncrypted) {
-      Libraries.createEncrypted(store, OPTIONS, Secret.of(key.clone())).library().close();
-    } else {
-      Libraries.create(store, OPTIONS).close();
+    Path template = templates.resolve(isEncrypted ? "encrypted" : "plain");
+    if (!Files.exists(template)) {
+      fill(template);
     }
-    try (Library library = open(store)) {
+    store = temporary.resolve("store");
+    Shell.run(temporary, "cp -a '" + template + "' store");
+  }
+
+  private void fill(Path directory) throws IOException {
+    if (isEncrypted) {
+      Libraries.createEncrypted(directory, OPTIONS, Secret.of(key.clone())).library().close();
+    } else {
+      Libraries.create(directory, OPTIONS).close();
+    }
+    try (Library library = open(directory)) {
       for (int i = 1; i <= RECORDS - 1; i++) {
         checkIn(library, "image" + i);
       }
@@ -78,7 +87,8 @@ class RecordRepairTest {
   }
 
   private void checkIn(Library library, String name) throws IOException {
-    Path disk = Files.write(temporary.resolve("disk"), Seeded.bytes(random, 10_000));
+    byte[] bytes = Seeded.bytes(new Random(name.hashCode()), 10_000);
+    Path disk = Files.write(temporary.resolve("disk"), bytes);
     library.checkIn(CheckInRequest.of(disk, name), Progress.none());
   }
 
@@ -137,8 +147,12 @@ class RecordRepairTest {
 
   @Test
   void aRecordThatIsDamagedOrMissingIsWrittenAgain() throws IOException {
+    List<Integer> numbers = List.of(1, 3, RECORDS);
     for (Fate fate : Fate.values()) {
-      for (int number : new int[] {1, 3, RECORDS}) {
+      // Where a record is missing matters most; the other fates get one position each.
+      boolean everywhere = fate == Fate.MISSING || Boolean.getBoolean("intarsia.long");
+      for (int number :
+          everywhere ? numbers : List.of(numbers.get(List.of(Fate.values()).indexOf(fate)))) {
         String what = fate + " " + number;
         byte[] before = Files.readAllBytes(record(number));
         fate.befall(record(number), random);

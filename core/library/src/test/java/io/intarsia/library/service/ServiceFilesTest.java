@@ -81,7 +81,7 @@ class ServiceFilesTest {
 
   @Test
   void anEncryptedStoreEncryptsThem() throws IOException {
-    Secret secret = Secret.of("correct horse".getBytes(StandardCharsets.UTF_8));
+    Secret secret = Secret.of(new byte[32]);
     try (Library library =
         Libraries.createEncrypted(
                 directory.resolve("store"), StoreOptions.ofChunkSize(1 << 16), secret)

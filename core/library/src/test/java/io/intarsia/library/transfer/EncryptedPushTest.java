@@ -9,6 +9,7 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedPushTest {
   private static final long DIFFERENCE = 160_000;
 
+  @TempDir static Path disks = Path.of("");
   @TempDir Path directory = Path.of("");
+
+  @BeforeAll
+  static void makeDisks() throws IOException {
+    Stores.makeDisks(disks);
+  }
 
   private Library encrypted(String name) throws IOException {
     return Libraries.createEncrypted(
@@ -30,18 +37,17 @@ class EncryptedPushTest {
 
   @Test
   void versionsGoInAndOutAgain() throws IOException {
-    Stores.makeDisks(directory);
     try (Library plain = plain("plain");
         Library encrypted = encrypted("encrypted");
         Library back = plain("back")) {
-      Stores.checkIn(plain, directory.resolve("v1"), "base", null, "first");
-      Stores.checkIn(plain, directory.resolve("v2"), "base", null, "second");
+      Stores.checkIn(plain, disks.resolve("v1"), "base", null, "first");
+      Stores.checkIn(plain, disks.resolve("v2"), "base", null, "second");
       Stores.push(plain, "base@1", encrypted);
       assertThat(Stores.push(plain, "base@2", encrypted).sentBytes()).isLessThan(DIFFERENCE);
-      Stores.assertHas(encrypted, "base@2", directory.resolve("v2"));
+      Stores.assertHas(encrypted, "base@2", disks.resolve("v2"));
       Stores.push(encrypted, "base@1", back);
       assertThat(Stores.push(encrypted, "base@2", back).sentBytes()).isLessThan(DIFFERENCE);
-      Stores.assertHas(back, "base@2", directory.resolve("v2"));
+      Stores.assertHas(back, "base@2", disks.resolve("v2"));
       assertThat(back.versions("base").getLast().id())
           .isEqualTo(plain.versions("base").getLast().id());
     }
@@ -49,20 +55,19 @@ class EncryptedPushTest {
 
   @Test
   void whatWasCheckedInThereIsKnownElsewhere() throws IOException {
-    Stores.makeDisks(directory);
     try (Library plain = plain("plain");
         Library one = encrypted("one");
         Library two = encrypted("two")) {
-      Stores.checkIn(plain, directory.resolve("v1"), "base", null, "first");
-      Stores.checkIn(one, directory.resolve("v1"), "base", null, "first");
-      Stores.checkIn(one, directory.resolve("v2"), "derived", new ImageReference("base", 1), "");
+      Stores.checkIn(plain, disks.resolve("v1"), "base", null, "first");
+      Stores.checkIn(one, disks.resolve("v1"), "base", null, "first");
+      Stores.checkIn(one, disks.resolve("v2"), "derived", new ImageReference("base", 1), "");
       assertThat(one.transfer().offer(new ImageReference("base", 1)).version().id())
           .isEqualTo(plain.versions("base").getFirst().id());
       Stores.push(one, "base", two);
       assertThat(Stores.push(one, "derived", two).sentBytes()).isLessThan(DIFFERENCE);
       assertThat(Stores.push(one, "derived", plain).sentBytes()).isLessThan(DIFFERENCE);
-      Stores.assertHas(two, "derived", directory.resolve("v2"));
-      Stores.assertHas(plain, "derived", directory.resolve("v2"));
+      Stores.assertHas(two, "derived", disks.resolve("v2"));
+      Stores.assertHas(plain, "derived", disks.resolve("v2"));
     }
   }
 }

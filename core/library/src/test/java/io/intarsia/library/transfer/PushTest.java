@@ -13,6 +13,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.checkin.CheckInRequest;
 import io.intarsia.library.error.LibraryException;
 import io.intarsia.library.fixture.Seeded;
+import io.intarsia.library.fixture.Shell;
 import io.intarsia.library.history.VersionSummary;
 import io.intarsia.library.progress.Progress;
 import io.intarsia.library.reference.ImageReference;
@@ -29,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,17 +41,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PushTest {
   private static final ImageReference BASE = new ImageReference("base", 1);
 
+  @TempDir static Path disks = Path.of("");
   @TempDir Path directory = Path.of("");
   private Library from;
   private Library to;
 
+  @BeforeAll
+  static void makeDisks() throws IOException {
+    Stores.makeDisks(disks);
+    try (Library sender = Libraries.create(disks.resolve("from"), 1 << 16)) {
+      Stores.checkIn(sender, disks.resolve("v1"), "base", null, "the first");
+      Stores.checkIn(sender, disks.resolve("v2"), "derived", BASE, "the second");
+    }
+  }
+
   @BeforeEach
   void create() throws IOException {
-    Stores.makeDisks(directory);
-    from = Libraries.create(directory.resolve("from"), 1 << 16);
+    Shell.run(disks, "cp -a from '" + directory + "'");
+    from = Libraries.open(directory.resolve("from"));
     to = Libraries.create(directory.resolve("to"), 1 << 14);
-    Stores.checkIn(from, directory.resolve("v1"), "base", null, "the first");
-    Stores.checkIn(from, directory.resolve("v2"), "derived", BASE, "the second");
   }
 
   @AfterEach
@@ -64,8 +74,8 @@ class PushTest {
     PushResult derived = Stores.push(from, "derived", to);
     // of the changed file of 2 MB hardly anything, and 100 kB of noise
     assertThat(derived.sentBytes()).isBetween(100_000L, 160_000L);
-    Stores.assertHas(to, "base", directory.resolve("v1"));
-    Stores.assertHas(to, "derived", directory.resolve("v2"));
+    Stores.assertHas(to, "base", disks.resolve("v1"));
+    Stores.assertHas(to, "derived", disks.resolve("v2"));
     VersionSummary here = from.versions("derived").getFirst();
     VersionSummary there = to.versions("derived").getFirst();
     assertThat(there.id()).isEqualTo(here.id());
@@ -80,7 +90,7 @@ class PushTest {
   /** Older releases would lose the image file, so the receiver's record keeps them out. */
   @Test
   void aKeptImageFileTravelsWithItsVersion() throws IOException {
-    Path file = directory.resolve("v1");
+    Path file = disks.resolve("v1");
     from.checkIn(CheckInRequest.of(file, "kept").withFileKept(), Progress.none());
     Stores.push(from, "kept", to);
     try (ByteSource stored = to.openFile(ImageReference.parse("kept"))) {
@@ -92,12 +102,12 @@ class PushTest {
 
   @Test
   void aNameThatMeansAnotherImageIsRefused() throws IOException {
-    Stores.checkIn(to, directory.resolve("v2"), "base", null, "another image");
+    Stores.checkIn(to, disks.resolve("v2"), "base", null, "another image");
     assertThatThrownBy(() -> Stores.push(from, "base", to))
         .isInstanceOf(LibraryException.class)
         .hasMessageContaining("--as NAME");
     new PushVersion(from.transfer(), to.transfer(), Progress.none()).run(BASE, "other");
-    Stores.assertHas(to, "other", directory.resolve("v1"));
+    Stores.assertHas(to, "other", disks.resolve("v1"));
     assertThatThrownBy(() ->
             new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE)
                 .run(sent -> {}))
@@ -107,8 +117,8 @@ class PushTest {
 
   @Test
   void aMirrorHasAllThatIsSaidOfImages() throws IOException {
-    Stores.checkIn(from, directory.resolve("v2"), "base", null, "removed");
-    Stores.checkIn(from, directory.resolve("v2"), "base", null, "third");
+    Stores.checkIn(from, disks.resolve("v2"), "base", null, "removed");
+    Stores.checkIn(from, disks.resolve("v2"), "base", null, "third");
     from.remove(new ImageReference("base", 2), false);
     from.setDefault("base", 1);
     from.describe("base", "a description");
@@ -125,7 +135,7 @@ class PushTest {
     mirror.run(sent::add);
     assertThat(sent).as("versions that a second run sends").hasSize(3);
     from.setLocked("base", false);
-    Stores.checkIn(from, directory.resolve("v1"), "base", null, "fourth");
+    Stores.checkIn(from, disks.resolve("v1"), "base", null, "fourth");
     from.setLocked("base", true);
     mirror.run(sent::add);
     assertThat(sent).hasSize(4);
@@ -151,7 +161,7 @@ class PushTest {
   /** A lock that lets its holder add versions stays, and numbers may differ. */
   @Test
   void aMirrorKeepsLocksAndDefaultsWhereVersionsWereThere() throws IOException {
-    Stores.checkIn(from, directory.resolve("v2"), "base", null, "second");
+    Stores.checkIn(from, disks.resolve("v2"), "base", null, "second");
     Stores.push(from, "base@1", to);
     Stores.push(from, "base@2", to);
     to.remove(BASE, false);
@@ -161,22 +171,22 @@ class PushTest {
     PushAll mirror =
         new PushAll(from.transfer(), to.transfer(), Progress.none(), null, RateLimit.NONE);
     mirror.run(sent -> {});
-    Stores.checkIn(from, directory.resolve("v2"), "base", null, "third");
+    Stores.checkIn(from, disks.resolve("v2"), "base", null, "third");
     mirror.run(sent -> {});
     assertThat(to.image("base").locked()).isTrue();
-    Stores.assertHas(to, "base", directory.resolve("v1"));
+    Stores.assertHas(to, "base", disks.resolve("v1"));
   }
 
   /** What is checked in last stays the newest one. */
   @Test
   void anOlderVersionArrivesUnderItsNumber() throws IOException {
-    Stores.checkIn(from, directory.resolve("v2"), "base", null, "second");
+    Stores.checkIn(from, disks.resolve("v2"), "base", null, "second");
     Stores.push(from, "base@2", to);
     Stores.push(from, "base@1", to);
     assertThat(to.versions("base")).extracting(VersionSummary::version).containsExactly(1, 2);
     Path record = directory.resolve("to/records/0000000000000001.rec");
     assertThat(Files.readAllBytes(record)[8]).as("older releases expect 1").isEqualTo((byte) 5);
-    Stores.assertHas(to, "base", directory.resolve("v2"));
+    Stores.assertHas(to, "base", disks.resolve("v2"));
   }
 
   /** A server may still be at work for a client whose connection broke. */
@@ -241,7 +251,7 @@ class PushTest {
       // apart from the group that was cut, and the names of all
       assertThat(Stores.push(from, "base", cut).sentBytes())
           .isLessThan(whole - arrived + Group.MAX_BYTES + 100_000);
-      Stores.assertHas(cut, "base", directory.resolve("v1"));
+      Stores.assertHas(cut, "base", disks.resolve("v1"));
     }
   }
 
@@ -264,7 +274,7 @@ class PushTest {
               }
             });
     new PushVersion(from.transfer(), receiver, Progress.none()).run(BASE, null);
-    Stores.assertHas(to, "base", directory.resolve("v1"));
+    Stores.assertHas(to, "base", disks.resolve("v1"));
   }
 
   /** Does something before a call. */

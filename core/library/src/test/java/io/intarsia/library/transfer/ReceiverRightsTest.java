@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,17 +38,22 @@ import org.junit.jupiter.api.io.TempDir;
 class ReceiverRightsTest {
   private static final byte[] NONE = new byte[0];
 
+  @TempDir static Path disks = Path.of("");
   @TempDir Path directory = Path.of("");
   private Library administrator;
   private Library user;
   private Transfer receiver;
   private SentVersion secret;
 
+  @BeforeAll
+  static void makeDisks() throws IOException {
+    Stores.makeDisks(disks);
+  }
+
   @BeforeEach
   void create() throws IOException {
-    Stores.makeDisks(directory);
     administrator = Libraries.create(directory.resolve("store"), 1 << 16);
-    Stores.checkIn(administrator, directory.resolve("v1"), "secret", null, "hidden");
+    Stores.checkIn(administrator, disks.resolve("v1"), "secret", null, "hidden");
     secret = administrator.transfer().offer(new ImageReference("secret", null)).version();
     user = Libraries.forUser(administrator, new Principal("anna.test", Set.of(), false));
     receiver = user.transfer();
@@ -74,7 +80,7 @@ class ReceiverRightsTest {
 
   @Test
   void aUserChecksInFromAnotherMachine() throws IOException {
-    Path disk = directory.resolve("v1");
+    Path disk = disks.resolve("v1");
     CheckInRequest request =
         new CheckInRequest(
             disk,
@@ -100,13 +106,13 @@ class ReceiverRightsTest {
   @Test
   void aUserSendsAgainWhatOthersHave() throws IOException {
     try (Library own = Libraries.create(directory.resolve("own"), 1 << 16)) {
-      Stores.checkIn(own, directory.resolve("v1"), "mine", null, "own");
-      Stores.checkIn(own, directory.resolve("v2"), "mine", null, "own");
+      Stores.checkIn(own, disks.resolve("v1"), "mine", null, "own");
+      Stores.checkIn(own, disks.resolve("v2"), "mine", null, "own");
       assertThat(Stores.push(own, "mine@1", user).sentBytes()).isGreaterThan(3_000_000);
       assertThat(Stores.push(own, "mine@2", user).sentBytes()).isLessThan(160_000);
       assertThat(user.image("mine").owner()).isEqualTo("anna.test");
     }
-    Stores.assertHas(administrator, "mine@2", directory.resolve("v2"));
+    Stores.assertHas(administrator, "mine@2", disks.resolve("v2"));
   }
 
   @Test

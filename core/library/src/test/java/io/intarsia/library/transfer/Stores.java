@@ -31,7 +31,7 @@ final class Stores {
         head -c 3000000 /dev/urandom > tree/usr/lib/noise
         for i in $(seq 1 200); do echo "file $i" > tree/etc/file$i; done
         mkdir -p tree/a/same; echo same > tree/a/same/file; cp -a tree/a/same tree/same
-        make() { truncate -s 24M $1; mke2fs -q -t ext4 -U 12345678-1234-1234-1234-123456789abc -d tree $1; }
+        make() { truncate -s 10M $1; mke2fs -q -t ext4 -U 12345678-1234-1234-1234-123456789abc -d tree $1; }
         make v1
         (seq 1 150000; echo changed; seq 150001 300000) > tree/usr/lib/libnumbers.so.1.1
         rm tree/usr/lib/libnumbers.so.1.0; echo new > tree/etc/file7

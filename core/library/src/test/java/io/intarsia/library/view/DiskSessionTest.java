@@ -14,7 +14,6 @@ import io.intarsia.store.StoreOptions;
 import io.intarsia.store.crypt.KeySource;
 import io.intarsia.store.crypt.Secret;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +52,7 @@ class DiskSessionTest {
     if (!encrypted) {
       return Libraries.create(store, options);
     }
-    Secret secret = Secret.of("a key of this test".getBytes(StandardCharsets.UTF_8));
+    Secret secret = Secret.of(new byte[32]);
     keys = () -> secret;
     return Libraries.createEncrypted(store, options, secret).library();
   }

@@ -99,6 +99,7 @@ class KeyChangesTest {
       int slot = changes.add(older);
       assertThat(open(Secret.of(file)).slotId()).isEqualTo(slot);
       assertThat(open(passphrase(WrittenText.of(file).strip())).slotId()).isEqualTo(slot);
+      changes.remove(slot); // each further slot costs every attempt an Argon2 run
     }
     int spaces = changes.add(Secret.of(" words  \n".getBytes(UTF_8)).readings().get(1));
     assertThat(open(passphrase(" words  ")).slotId()).isEqualTo(spaces);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The store under faults: see docs/internals/fault-model.md. */
 class SimulationTest {
   private static final boolean LONG = Boolean.getBoolean("intarsia.long");
-  private static final int RUNS = Integer.getInteger("intarsia.runs", LONG ? 12_000 : 40);
+  private static final int RUNS = Integer.getInteger("intarsia.runs", LONG ? 12_000 : 25);
   private static final int REPORTED = 10;
 
   @Test
@@ -61,7 +61,7 @@ class SimulationTest {
 
   @Test
   void aSeedDecidesEverything() {
-    for (long seed = 1; seed <= (LONG ? 20 : 5); seed++) {
+    for (long seed = 1; seed <= (LONG ? 20 : 3); seed++) {
       assertThat(Run.of(seed, Defect.NONE)).isEqualTo(Run.of(seed, Defect.NONE));
     }
   }

@@ -32,7 +32,7 @@ class BtrfsDamageTest {
 
   @Test
   void superblockOfTheMirrorIsUsed() throws IOException {
-    byte[] image = BtrfsImage.make(directory, 128, "-m dup");
+    byte[] image = Files.readAllBytes(BtrfsImage.make(directory, 128, "-m dup"));
     image[SUPERBLOCK + 0x48]++;
     assertThat(Tree.read(BtrfsImage.open(image))).hasSize(1);
     image[(64 << 20) + 0x48]++;
@@ -45,7 +45,7 @@ class BtrfsDamageTest {
   void secondCopyOfATreeBlockIsUsed() throws IOException {
     Path tree = Files.createDirectory(directory.resolve("tree"));
     Files.writeString(tree.resolve("file"), "content");
-    byte[] image = BtrfsImage.make(directory, 128, "-m dup -n 4096 -r " + tree);
+    byte[] image = Files.readAllBytes(BtrfsImage.make(directory, 128, "-m dup -n 4096 -r " + tree));
     List<Long> seen = new ArrayList<>();
     for (int place : BtrfsImage.treeBlocks(image, -1)) {
       long address = LittleEndian.i64(image, place + 0x30);

@@ -2,10 +2,10 @@ package io.intarsia.formats.filesystem.btrfs;
 
 import io.intarsia.bytes.LittleEndian;
 import io.intarsia.bytes.MemorySource;
+import io.intarsia.formats.filesystem.DiskTool;
 import io.intarsia.formats.filesystem.FileSystem;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +18,11 @@ import java.util.zip.GZIPInputStream;
 /** Images for tests, and damage to them that checksums do not give away. */
 final class BtrfsImage {
   static final int NODE = 4096;
-  private static final String SBIN = ":/usr/sbin:/sbin";
+
   private static final int SUPERBLOCK = 65536;
   private static final int PLACE = 0x30;
+
+  private static byte[] small = {};
 
   private BtrfsImage() {}
 
@@ -30,11 +32,14 @@ final class BtrfsImage {
    * (300,000 bytes of the lines 1 to 300 again and again) and {@code inline}; subvolume {@code sub}
    * with {@code sub/nested} in it, and {@code snapshot} of {@code sub}.
    */
-  static byte[] small() throws IOException {
-    try (InputStream in =
-        Objects.requireNonNull(BtrfsImage.class.getResourceAsStream("small.img.gz"))) {
-      return new GZIPInputStream(in).readAllBytes();
+  static synchronized byte[] small() throws IOException {
+    if (small.length == 0) {
+      try (InputStream in =
+          Objects.requireNonNull(BtrfsImage.class.getResourceAsStream("small.img.gz"))) {
+        small = new GZIPInputStream(in).readAllBytes();
+      }
     }
+    return small.clone();
   }
 
   /**
@@ -42,27 +47,14 @@ final class BtrfsImage {
    *
    * @param options apart by blanks
    */
-  static byte[] make(Path directory, int mebibytes, String options) throws IOException {
+  static Path make(Path directory, int mebibytes, String options) throws IOException {
     Path file = Files.createTempFile(directory, "btrfs", ".img");
-    Files.write(file, new byte[mebibytes << 20]);
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of("env", "PATH=" + System.getenv("PATH") + SBIN, "mkfs.btrfs", "-q"));
+    DiskTool.run("truncate", "-s", mebibytes + "M", file);
+    List<Object> command = new ArrayList<>(List.of("mkfs.btrfs", "-q"));
     command.addAll(List.of(options.split(" ", -1)));
-    command.add(file.toString());
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    byte[] output = process.getInputStream().readAllBytes();
-    try {
-      if (process.waitFor() != 0) {
-        throw new IOException(command + ": " + new String(output, StandardCharsets.ISO_8859_1));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(e);
-    }
-    byte[] image = Files.readAllBytes(file);
-    Files.delete(file);
-    return image;
+    command.add(file);
+    DiskTool.run(command.toArray());
+    return file;
   }
 
   static FileSystem open(byte[] image) throws IOException {

@@ -2,6 +2,9 @@ package io.intarsia.formats.filesystem.btrfs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FileSource;
+import io.intarsia.bytes.ForwardingSource;
 import io.intarsia.formats.filesystem.FileSystem;
 import io.intarsia.formats.filesystem.FileType;
 import io.intarsia.formats.filesystem.Inode;
@@ -10,7 +13,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,8 +60,16 @@ class BtrfsMatrixTest {
     "256, 65536, -s 65536 -n 65536",
   })
   void readsWhatWasWritten(int mebibytes, int sectorSize, String options) throws IOException {
-    byte[] image = BtrfsImage.make(directory, mebibytes, options + " -r " + tree);
-    FileSystem fileSystem = BtrfsImage.open(image);
+    Path file = BtrfsImage.make(directory, mebibytes, options + " -r " + tree);
+    try (ByteSource image = FileSource.open(file)) {
+      assertTree(image, sectorSize, options);
+    }
+    Files.delete(file);
+  }
+
+  private static void assertTree(ByteSource image, int sectorSize, String options)
+      throws IOException {
+    FileSystem fileSystem = BtrfsFileSystem.READER.open(image);
     assertThat(fileSystem.blockSize()).isEqualTo(sectorSize);
     assertThat(Tree.read(fileSystem)).hasSize(SIZES.length + 305);
     for (int size : SIZES) {
@@ -75,15 +88,25 @@ class BtrfsMatrixTest {
   }
 
   /** With zeros in all that is free, everything reads as before. */
-  private static void assertFreeSpaceIsNotUsed(byte[] image, FileSystem before) throws IOException {
-    byte[] dropped = image.clone();
-    long[] free = {0};
-    before.freeSpace((offset, length) -> {
-      Arrays.fill(dropped, (int) offset, (int) (offset + length), (byte) 0);
-      free[0] += length;
-    });
-    assertThat(free[0]).isGreaterThan(image.length / 2);
-    FileSystem after = BtrfsImage.open(dropped);
+  private static void assertFreeSpaceIsNotUsed(ByteSource image, FileSystem before)
+      throws IOException {
+    List<long[]> free = new ArrayList<>();
+    before.freeSpace((offset, length) -> free.add(new long[] {offset, offset + length}));
+    assertThat(free.stream().mapToLong(range -> range[1] - range[0]).sum())
+        .isGreaterThan(image.size() / 2);
+    ByteSource dropped =
+        new ForwardingSource(image) {
+          @Override
+          public void read(long offset, byte[] target, int at, int length) throws IOException {
+            image.read(offset, target, at, length);
+            for (long[] range : free) {
+              int from = Math.clamp(range[0] - offset, 0, length);
+              int to = Math.clamp(range[1] - offset, 0, length);
+              Arrays.fill(target, at + from, at + to, (byte) 0);
+            }
+          }
+        };
+    FileSystem after = BtrfsFileSystem.READER.open(dropped);
     assertThat(Tree.read(after).toString()).isEqualTo(Tree.read(before).toString());
   }
 }

@@ -203,7 +203,8 @@ class Ext4DamageTest {
     Random random = new Random(seed);
     byte[] bytes = image(options).bytes();
     int metadata = 700 * BLOCK;
-    for (int round = 0; round < 120; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 120 : 30;
+    for (int round = 0; round < rounds; round++) {
       byte[] damaged = bytes.clone();
       for (int flips = 0; flips < 1 << random.nextInt(12); flips++) {
         damaged[1024 + random.nextInt(metadata)] = (byte) random.nextInt(256);

@@ -10,6 +10,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** A volume in a file, made by mkfs.fat and filled by mtools. */
 record FatImage(Path file) {
@@ -37,12 +39,31 @@ record FatImage(Path file) {
 
   /** Copies a file in whose bytes follow from its size. */
   FatImage put(String path, int size) throws IOException {
-    Path source = Files.createTempFile("put", "");
-    Files.write(source, content(size));
-    Files.setLastModifiedTime(source, FileTime.from(Instant.ofEpochSecond(1_700_000_001)));
+    Path source = write(Files.createTempFile("put", ""), size);
     mtools("mcopy", "-m", source, "::" + path);
     Files.delete(source);
     return this;
+  }
+
+  /** Like {@link #put} for each path and size, but runs mcopy only once per directory. */
+  void putAll(Map<String, Integer> files) throws IOException {
+    Path sources = Files.createTempDirectory(file.getParent(), "put");
+    Map<String, List<Object>> commands = new TreeMap<>();
+    for (Map.Entry<String, Integer> each : files.entrySet()) {
+      int name = each.getKey().lastIndexOf('/') + 1;
+      commands
+          .computeIfAbsent(each.getKey().substring(0, name), _ -> new ArrayList<>(List.of("-m")))
+          .add(write(sources.resolve(each.getKey().substring(name)), each.getValue()));
+    }
+    for (Map.Entry<String, List<Object>> command : commands.entrySet()) {
+      command.getValue().add("::" + command.getKey());
+      mtools("mcopy", command.getValue().toArray());
+    }
+  }
+
+  private static Path write(Path source, int size) throws IOException {
+    Files.write(source, content(size));
+    return Files.setLastModifiedTime(source, FileTime.from(Instant.ofEpochSecond(1_700_000_001)));
   }
 
   static byte[] content(int size) {

@@ -2,6 +2,8 @@ package io.intarsia.formats.filesystem.fat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.intarsia.bytes.ByteSource;
+import io.intarsia.bytes.FileSource;
 import io.intarsia.bytes.MemorySource;
 import io.intarsia.formats.filesystem.DiskTool;
 import io.intarsia.formats.filesystem.FileSystem;
@@ -47,25 +49,25 @@ class FatReaderTest {
     for (int i = 0; i < 40; i++) {
       files.put("/UPPER/one of many files that fill clusters " + i, i);
     }
-    for (Map.Entry<String, Integer> file : files.entrySet()) {
-      image.put(file.getKey(), file.getValue());
+    image.putAll(files);
+    try (ByteSource disk = FileSource.open(image.file())) {
+      FileSystem fileSystem = FatFileSystem.READER.open(disk);
+      assertThat(fileSystem.type()).isEqualTo("vfat");
+      assertThat(fileSystem.uuid()).isEqualTo("1234-ABCD");
+      assertThat(fileSystem.label()).isEqualTo("Wood");
+      assertThat(fileSystem.blockSize()).isEqualTo(cluster);
+      assertThat(fileSystem.notes()).isEmpty();
+      Map<String, Inode> inodes = Survey.inodes(fileSystem);
+      assertThat(inodes).hasSize(files.size() + 4);
+      for (Map.Entry<String, Integer> file : files.entrySet()) {
+        Inode inode = Survey.inode(inodes, file.getKey());
+        assertThat(inode.type()).isEqualTo(FileType.FILE);
+        assertThat(inode.mode()).isEqualTo(0755);
+        assertThat(inode.mtimeSeconds()).isEqualTo(1_700_000_000);
+        assertThat(Survey.content(fileSystem, inode)).isEqualTo(FatImage.content(file.getValue()));
+      }
+      assertThat(Survey.freeBytes(fileSystem)).isEqualTo(freeBytes(image));
     }
-    FileSystem fileSystem = image.open();
-    assertThat(fileSystem.type()).isEqualTo("vfat");
-    assertThat(fileSystem.uuid()).isEqualTo("1234-ABCD");
-    assertThat(fileSystem.label()).isEqualTo("Wood");
-    assertThat(fileSystem.blockSize()).isEqualTo(cluster);
-    assertThat(fileSystem.notes()).isEmpty();
-    Map<String, Inode> inodes = Survey.inodes(fileSystem);
-    assertThat(inodes).hasSize(files.size() + 4);
-    for (Map.Entry<String, Integer> file : files.entrySet()) {
-      Inode inode = Survey.inode(inodes, file.getKey());
-      assertThat(inode.type()).isEqualTo(FileType.FILE);
-      assertThat(inode.mode()).isEqualTo(0755);
-      assertThat(inode.mtimeSeconds()).isEqualTo(1_700_000_000);
-      assertThat(Survey.content(fileSystem, inode)).isEqualTo(FatImage.content(file.getValue()));
-    }
-    assertThat(Survey.freeBytes(fileSystem)).isEqualTo(freeBytes(image));
   }
 
   @Test

@@ -234,7 +234,8 @@ class NtfsDamageTest {
     Random random = new Random(4711);
     byte[] bytes = NtfsImage.tree(clusterSize);
     int table = NtfsImage.recordPlace(bytes, 0);
-    for (int round = 0; round < 25; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 25 : 10;
+    for (int round = 0; round < rounds; round++) {
       byte[] damaged = bytes.clone();
       for (int flips = 0; flips < 1 << random.nextInt(10); flips++) {
         damaged[table + random.nextInt(300 * 1024)] = (byte) random.nextInt(256);

@@ -11,15 +11,27 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.zip.GZIPInputStream;
 
 /** Volumes: those that tree.sh made, and those that ntfs-3g's tools make without root. */
 final class NtfsImage {
+  private static final Map<Integer, byte[]> TREES = new HashMap<>();
+
   private NtfsImage() {}
 
-  /** What tree.sh made with clusters of that size: differences of 16-bit units, compressed. */
-  static byte[] tree(int clusterSize) throws IOException {
+  /** A new copy of what tree.sh made with clusters of that size. */
+  static synchronized byte[] tree(int clusterSize) throws IOException {
+    if (!TREES.containsKey(clusterSize)) {
+      TREES.put(clusterSize, unpack(clusterSize));
+    }
+    return TREES.get(clusterSize).clone();
+  }
+
+  /** The resource holds the differences of 16-bit units, compressed. */
+  private static byte[] unpack(int clusterSize) throws IOException {
     String name = "tree-" + clusterSize + ".gz";
     try (InputStream in = NtfsImage.class.getResourceAsStream(name)) {
       if (in == null) {

@@ -171,7 +171,8 @@ class ReiserDamageTest {
     List<Integer> blocks = ReiserImage.metadata(image);
     int blockSize = ReiserImage.open(image).blockSize();
     Random random = new Random(40);
-    for (int round = 0; round < 100; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 100 : 40;
+    for (int round = 0; round < rounds; round++) {
       int at =
           blocks.get(random.nextInt(blocks.size()))
               + random.nextInt(round % 2 == 0 ? 80 : blockSize);

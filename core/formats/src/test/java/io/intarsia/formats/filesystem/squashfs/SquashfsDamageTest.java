@@ -111,7 +111,8 @@ class SquashfsDamageTest {
   void bombsAndRubbishAreRefused(String compression) throws IOException {
     byte[] image = image("-comp " + compression);
     Random random = new Random(compression.hashCode());
-    for (int round = 0; round < 60; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 15;
+    for (int round = 0; round < rounds; round++) {
       byte[] damaged = image.clone();
       int changes = 1 + random.nextInt(8);
       for (int i = 0; i < changes; i++) {

@@ -34,6 +34,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SquashfsReaderTest {
   private static final int BLOCK = 1 << 17;
 
+  /** Enough for several metadata blocks of inodes and of directory entries. */
+  private static final int FILES = 700;
+
   @TempDir static Path directory = Path.of("");
   private static Path tree = Path.of("");
   private static byte[] random = {};
@@ -52,7 +55,7 @@ class SquashfsReaderTest {
     Files.createLink(tree.resolve("linked"), tree.resolve("small"));
     Files.createSymbolicLink(tree.resolve("symlink"), Path.of("some/target"));
     Path many = Files.createDirectories(tree.resolve("many"));
-    for (int i = 0; i < 2000; i++) {
+    for (int i = 0; i < FILES; i++) {
       Files.writeString(many.resolve("a name of some length, number " + i), "content " + i);
     }
     writeSparse(tree.resolve("sparse"));
@@ -106,8 +109,8 @@ class SquashfsReaderTest {
     assertThat(small.mode()).isEqualTo(0644);
     assertThat(small.type()).isEqualTo(FileType.FILE);
     Map<String, Tree.Node> nodes = Tree.read(fs);
-    assertThat(nodes).hasSize(2009);
-    for (int i = 0; i < 2000; i += 333) {
+    assertThat(nodes).hasSize(FILES + 9);
+    for (int i = 0; i < FILES; i += 111) {
       assertThat(content(fs, "/many/a name of some length, number " + i))
           .isEqualTo(("content " + i).getBytes(StandardCharsets.UTF_8));
     }

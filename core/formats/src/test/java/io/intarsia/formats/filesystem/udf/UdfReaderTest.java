@@ -105,7 +105,8 @@ class UdfReaderTest {
     byte[] image = UdfImage.make(directory, "DAMAGED");
     long seed = 4711;
     Random random = new Random(seed);
-    for (int round = 0; round < 300; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 300 : 80;
+    for (int round = 0; round < rounds; round++) {
       byte[] damaged = image.clone();
       for (int flips = 0; flips < 1 << random.nextInt(9); flips++) {
         damaged[UdfLayout.RECOGNITION + random.nextInt(350 * 2048)] = (byte) random.nextInt(256);

@@ -138,7 +138,8 @@ class XfsDamageTest {
   @Test
   void randomBytesAnywhere() throws IOException {
     Random random = new Random(SEED);
-    for (int round = 0; round < 60; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 16;
+    for (int round = 0; round < rounds; round++) {
       byte[] changed = image.clone();
       for (int i = 0; i < 200; i++) {
         int at = SECTOR + random.nextInt((round % 2 == 0 ? 1 << 20 : changed.length) - SECTOR);

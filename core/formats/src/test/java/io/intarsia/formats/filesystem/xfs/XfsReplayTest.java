@@ -87,7 +87,8 @@ class XfsReplayTest {
     int start = XfsImage.logRecords(image).getFirst();
     int end = XfsImage.openLog(image);
     Random random = new Random(SEED);
-    for (int round = 0; round < 150; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 150 : 30;
+    for (int round = 0; round < rounds; round++) {
       byte[] changed = image.clone();
       for (int i = 0; i <= round % 10; i++) {
         int at = start + random.nextInt(end - start);

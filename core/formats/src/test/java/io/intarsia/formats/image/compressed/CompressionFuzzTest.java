@@ -114,7 +114,8 @@ class CompressionFuzzTest {
     byte[] sound = sound(compression);
     assertThat(tryToRead(compression, sound)).isEqualTo(PLAIN);
     Random random = new Random(8);
-    for (int i = 0; i < 300; i++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 300 : 80;
+    for (int i = 0; i < rounds; i++) {
       byte[] damaged = sound.clone();
       damaged[random.nextInt(sound.length)] ^= (byte) (1 << random.nextInt(8));
       byte[] read = tryToRead(compression, damaged);

@@ -75,7 +75,8 @@ class CompressionTest {
       assertDamaged(compression, Arrays.copyOf(packed, cut));
     }
     Random random = new Random(4);
-    for (int i = 0; i < 20; i++) {
+    int flips = Boolean.getBoolean("intarsia.long") ? 20 : 5;
+    for (int i = 0; i < flips; i++) {
       byte[] flipped = packed.clone();
       flipped[64 + random.nextInt(packed.length - 128)] ^= (byte) (1 << random.nextInt(8));
       assertDamaged(compression, flipped);

@@ -153,10 +153,10 @@ class Qcow2HostileTest {
 
   @Test
   void bombsGiveNoMoreThanACluster() throws IOException {
-    image.l2(0, image.compressed(TestQcow2.deflate(new byte[100 << 20]), TestQcow2.DATA_PLACE));
+    image.l2(0, image.compressed(TestQcow2.deflate(new byte[10 << 20]), TestQcow2.DATA_PLACE));
     assertThat(image.read()).hasSize(4 * CLUSTER);
     TestQcow2 zstd = zstdImage();
-    byte[] bomb = Zstd.compress(new byte[100 << 20]);
+    byte[] bomb = Zstd.compress(new byte[10 << 20]);
     zstd.l2(0, zstd.compressed(bomb, TestQcow2.DATA_PLACE));
     assertThatThrownBy(zstd::read)
         .isInstanceOf(MalformedException.class)

@@ -80,7 +80,8 @@ class CutterTest {
   @Test
   void piecesCoverTheDiskAndTheContentsOnceAndInOrder() throws IOException {
     Random random = Seeded.random();
-    for (int round = 0; round < 150; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 150 : 50;
+    for (int round = 0; round < rounds; round++) {
       byte[] bytes = Seeded.disk(random, 1 + random.nextInt(400_000));
       Layout layout = Layout.random(random, bytes.length);
       HoleyDisk disk = HoleyDisk.of(bytes, 512, random.nextDouble(), random);
@@ -140,7 +141,8 @@ class CutterTest {
   @Test
   void cutsDoNotDependOnWhichZerosAreHolesNorOnBatches() throws IOException {
     Random random = Seeded.random();
-    for (int round = 0; round < 60; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 60 : 20;
+    for (int round = 0; round < rounds; round++) {
       byte[] bytes = Seeded.disk(random, 1 + random.nextInt(400_000));
       Layout layout = Layout.random(random, bytes.length);
       Guide none = Guide.none();
@@ -158,7 +160,8 @@ class CutterTest {
   @Test
   void guidedCutsDoNotDependOnWhichZerosAreHolesEither() throws IOException {
     Random random = Seeded.random();
-    for (int round = 0; round < 100; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 100 : 35;
+    for (int round = 0; round < rounds; round++) {
       byte[] bytes = Seeded.disk(random, 1 + random.nextInt(400_000));
       Layout layout = Layout.random(random, bytes.length);
       List<GuideChunk> chunks = guideChunks(random, bytes);

@@ -167,7 +167,8 @@ class DiskMatchTest {
 
   @Test
   void theSameBytesMatchAndOneOtherByteDoesNot() throws IOException {
-    for (int round = 0; round < 12; round++) {
+    int rounds = Boolean.getBoolean("intarsia.long") ? 12 : 4;
+    for (int round = 0; round < rounds; round++) {
       Disk disk = random(1 + random.nextInt(3 * SEGMENT));
       BlockMap map = disk.map();
       assertThat(matches(disk.bytes, map)).isTrue();
