@@ -1,35 +1,66 @@
 package io.intarsia.cli;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameContaining;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
-import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** The house of docs/internals/architecture.md: which module and package may know which. */
+/** Which modules and packages may depend on which, as docs/internals/architecture.md describes. */
 class ArchitectureTest {
-  private static final JavaClasses ALL =
-      new ClassFileImporter()
-          .withImportOption(new ImportOption.DoNotIncludeTests())
-          .withImportOption(place -> !place.contains("-tests.jar"))
-          .importPackages("io.intarsia");
+  private static final String ROOT = "io.intarsia.";
+
+  private static List<CompiledClass> classes = List.of();
+
+  @BeforeAll
+  static void readClasses() throws IOException {
+    classes = CompiledClass.all();
+  }
+
+  /** Matches the classes in some of the program's packages, separated by spaces, and below them. */
+  private static Predicate<String> in(String packages) {
+    Predicate<String> any = _ -> false;
+    for (String each : packages.strip().split(" ", -1)) {
+      any = any.or(below(ROOT + each));
+    }
+    return any;
+  }
+
+  private static Predicate<String> below(String packageName) {
+    String prefix = packageName + ".";
+    return name -> name.startsWith(prefix);
+  }
+
+  /** Matches the classes whose simple names match a regular expression. */
+  private static Predicate<String> named(String pattern) {
+    Predicate<String> matches = Pattern.compile(pattern).asMatchPredicate();
+    return name ->
+        matches.test(name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1));
+  }
+
+  private static String packageOf(String name) {
+    return name.substring(0, name.lastIndexOf('.'));
+  }
+
+  private static void forbid(Predicate<String> users, Predicate<String> used, String reason) {
+    List<CompiledClass> checked = classes.stream().filter(each -> users.test(each.name())).toList();
+    assertThat(checked).as("classes that the rule applies to").isNotEmpty();
+    List<String> found = new ArrayList<>();
+    for (CompiledClass user : checked) {
+      user.uses().stream().filter(used).forEach(name -> found.add(user.name() + " uses " + name));
+    }
+    assertThat(found).as(reason).isEmpty();
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -56,167 +87,109 @@ class ArchitectureTest {
     "cli, bytes formats store catalog packages library live nbd fuse directory pictures maintain"
         + " text remote command server cluster backup boot",
   })
-  void modulesKnowOnlyWhatLiesBelow(String module, String below) {
-    String[] allowed = (module + " " + below).strip().split(" ");
-    for (int i = 0; i < allowed.length; i++) {
-      allowed[i] = "io.intarsia." + allowed[i] + "..";
-    }
-    classes()
-        .that()
-        .resideInAPackage("io.intarsia." + module + "..")
-        .should()
-        .onlyDependOnClassesThat(
-            resideInAnyPackage(allowed).or(not(resideInAPackage("io.intarsia.."))))
-        .because("arrows go one way: bytes <- formats, store <- library <- cli; catalog <- library")
-        .check(ALL);
+  void modulesKnowOnlyWhatLiesBelow(String module, String lower) {
+    forbid(
+        in(module),
+        below("io.intarsia").and(in(module + " " + lower).negate()),
+        "dependencies point down the layers");
   }
 
   @Test
   void parsersNameNoFiles() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.intarsia.formats..")
-        .and(are(not(simpleNameContaining("AllowedBackingFiles"))))
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("java.nio.file..")
-        .because("parsers take a ByteSource, so that no image can lead them to a path of the host")
-        .check(ALL);
+    forbid(
+        in("formats").and(named(".*AllowedBackingFiles.*").negate()),
+        below("java.nio.file"),
+        "parsers take a ByteSource, so that no image can lead them to a path of the host");
   }
 
   @Test
   void onlyWritersOfImagesHaveAChannel() {
-    noClasses()
-        .that()
-        .resideInAPackage("io.intarsia.formats..")
-        .and(are(not(simpleNameEndingWith("Writer"))))
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("java.nio.channels..")
-        .because(
-            "parsers take a ByteSource, so that they can be fuzzed and read whatever is stored")
-        .check(ALL);
+    forbid(
+        in("formats").and(named(".*Writer").negate()),
+        below("java.nio.channels"),
+        "parsers take a ByteSource, so that they can be fuzzed and read whatever is stored");
   }
 
   @Test
   void onlyOnePackageKnowsSqlite() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages("io.intarsia.sqlite..", "io.intarsia.catalog.sqlite..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("org.sqlite..")
-        .because("what SQLite needs is written once")
-        .check(ALL);
-    noClasses()
-        .that()
-        .resideOutsideOfPackages(
-            "io.intarsia.sqlite..",
-            "io.intarsia.catalog.sqlite..",
-            "io.intarsia.cluster.database..",
-            "io.intarsia.cluster.node..",
-            "io.intarsia.directory.names..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("java.sql..")
-        .because("another database can then keep the catalog")
-        .check(ALL);
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("io.intarsia.catalog.sqlite..")
-        .and(are(not(simpleName("StoreCatalog"))))
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("io.intarsia.catalog.sqlite..")
-        .because("one class chooses what keeps the catalog")
-        .check(ALL);
-    noClasses()
-        .that()
-        .resideInAPackage("io.intarsia.catalog")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("java.nio.file..")
-        .because("a catalog need not lie in a file")
-        .check(ALL);
+    forbid(
+        in("sqlite catalog.sqlite").negate(),
+        below("org.sqlite"),
+        "what SQLite needs is written once");
+    forbid(
+        in("sqlite catalog.sqlite cluster.database cluster.node directory.names").negate(),
+        below("java.sql"),
+        "another database can then keep the catalog");
+    forbid(
+        in("catalog.sqlite").or(named("StoreCatalog")).negate(),
+        in("catalog.sqlite"),
+        "one class chooses what keeps the catalog");
+    forbid(
+        name -> packageOf(name).equals(ROOT + "catalog"),
+        below("java.nio.file"),
+        "a catalog need not be a file");
   }
 
-  /** The store's root package is its face: what all name, and what puts all together. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "(io.intarsia.bytes..)",
-        "(io.intarsia.formats..)",
-        "io.intarsia.store.(*..)",
-        "(io.intarsia.sqlite..)",
-        "(io.intarsia.catalog..)",
-        "(io.intarsia.library..)",
-        "(io.intarsia.live..)",
-        "(io.intarsia.nbd..)",
-        "(io.intarsia.backup..)",
-        "(io.intarsia.boot..)",
-        "(io.intarsia.fuse..)",
-        "(io.intarsia.directory..)",
-        "(io.intarsia.pictures..)",
-        "(io.intarsia.packages..)",
-        "(io.intarsia.maintain..)",
-        "(io.intarsia.text..)",
-        "(io.intarsia.remote..)",
-        "(io.intarsia.command..)",
-        "(io.intarsia.server..)",
-        "(io.intarsia.cluster..)",
-        "(io.intarsia.cli..)"
-      })
-  void packagesHaveNoCycles(String packages) {
-    slices()
-        .matching(packages)
-        .should()
-        .beFreeOfCycles()
-        .ignoreDependency(listOfAllReaders(), DescribedPredicate.alwaysTrue())
-        .because("a package that another one needs can then be read, tested and changed before it")
-        .check(ALL);
+  /**
+   * There are two exceptions: the store's root package both defines the shared types and assembles
+   * the parts, and the lists of all readers and signatures are in the package of their interface.
+   */
+  @Test
+  void packagesHaveNoCycles() {
+    Predicate<String> exempt =
+        named("FileSystems|DiskImages|ForeignSignatures")
+            .or(name -> packageOf(name).equals(ROOT + "store"));
+    Map<String, Set<String>> uses = new TreeMap<>();
+    for (CompiledClass user : classes) {
+      if (!exempt.test(user.name())) {
+        Set<String> used = uses.computeIfAbsent(packageOf(user.name()), _ -> new HashSet<>());
+        user.uses().stream()
+            .filter(below("io.intarsia"))
+            .forEach(name -> used.add(packageOf(name)));
+        used.remove(packageOf(user.name()));
+      }
+    }
+    Set<String> done = new HashSet<>();
+    uses.keySet().forEach(start -> assertNoCycle(start, new ArrayList<>(), uses, done));
   }
 
-  /** Lists that stand beside the interface and name each implementation below it, once. */
-  private static DescribedPredicate<JavaClass> listOfAllReaders() {
-    return simpleName("FileSystems").or(simpleName("DiskImages"));
+  private static void assertNoCycle(
+      String next, List<String> path, Map<String, Set<String>> uses, Set<String> done) {
+    assertThat(path).as("a cycle of packages").doesNotContain(next);
+    if (done.add(next)) {
+      path.add(next);
+      uses.getOrDefault(next, Set.of()).forEach(used -> assertNoCycle(used, path, uses, done));
+      path.removeLast();
+    }
   }
 
   @ParameterizedTest
   @CsvSource({
-    "gc, io.intarsia.store.verify.. io.intarsia.store.repair..",
-    "verify, io.intarsia.store.gc.. io.intarsia.store.repair..",
-    "repair, io.intarsia.store.gc..",
+    "store.gc, store.verify store.repair",
+    "store.verify, store.gc store.repair",
+    "store.repair, store.gc",
   })
-  void maintenanceOfTheStoreIsThreeRooms(String room, String others) {
-    noClasses()
-        .that()
-        .resideInAPackage("io.intarsia.store." + room + "..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(others.split(" "))
-        .because("gc, verification and repair change apart; only repair builds on verification")
-        .check(ALL);
+  void gcVerifyAndRepairAreSeparate(String part, String others) {
+    forbid(in(part), in(others), "they change independently; only repair builds on verify");
   }
 
+  /** The cache of deploy, in CacheFiles, is not part of a store. */
   @Test
   void onlyStoreLocationsReachTheFilesOfAStore() {
-    noClasses()
-        .that(are(not(simpleName("DirectoryLocation"))))
-        .and(are(not(simpleName("CacheFiles")))) // the cache of deploy is no part of a store
-        .should()
-        .callConstructorWhere(target(owner(simpleName("DirectoryBlobs"))))
-        .orShould()
-        .callConstructorWhere(target(owner(simpleName("LocalCoordination"))))
-        .because("a store may lie elsewhere than in a directory")
-        .check(ALL);
+    Predicate<String> local = named("DirectoryBlobs|LocalCoordination");
+    assertThat(
+            classes.stream()
+                .filter(each -> each.constructs().stream().anyMatch(local))
+                .map(CompiledClass::name))
+        .as("a store need not be a directory")
+        .isNotEmpty()
+        .allMatch(named("DirectoryLocation|CacheFiles"));
   }
 
   @Test
   void classesAreNamedByWhatTheyDo() {
-    noClasses()
-        .should()
-        .haveNameMatching(".*\\.[^.]*(Util|Helper|Common)[^.]*")
-        .because("a class for anything grows without end; a name says what belongs into it")
-        .check(ALL);
+    assertThat(classes.stream().map(CompiledClass::name))
+        .as("a class for anything grows without end; a name says what belongs in it")
+        .noneMatch(Pattern.compile("(Util|Helper|Common)[^.]*$").asPredicate());
   }
 }
