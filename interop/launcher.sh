@@ -1,6 +1,6 @@
 #!/bin/sh
 # launcher.sh DIR: assembles the jars of the current Maven build into the program DIR/intarsia, unless that exists.
-# It starts like the released program, with the same JVM options and an AOT cache. JAVA_HOME must point to a JDK.
+# It starts like the released program, with nearly the same JVM options and an AOT cache. JAVA_HOME must point to a JDK.
 set -eu
 app=$1
 cli=$(cd -- "$(dirname -- "$0")/../app/cli" && pwd -P)
@@ -10,6 +10,8 @@ flock 9
 [ ! -x "$app/intarsia" ] || exit 0
 
 REHEARSAL=short sh "$cli/src/build/app.sh" "$app" "$JAVA_HOME/bin/java" "$cli"/target/intarsia-cli-*[0-9].jar "$cli"/target/app/*.jar 9>&-
+# Test commands are too short to gain from compiling the methods that were hot in training.
+echo -XX:-AOTReplayTraining >>"$app/jvm.options"
 cat >"$app/intarsia" <<END
 #!/bin/sh
 launcher=\$0 app=\${0%/*} java='$JAVA_HOME/bin/java'

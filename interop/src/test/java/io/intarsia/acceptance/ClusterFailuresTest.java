@@ -3,32 +3,105 @@ package io.intarsia.acceptance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.intarsia.cluster.TestBucket;
+import io.intarsia.cluster.TestCluster;
 import io.intarsia.cluster.TestDatabase;
 import io.intarsia.interop.Cli;
+import io.intarsia.interop.Images;
+import io.intarsia.interop.Sample;
 import io.intarsia.interop.Tool;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Hosts lose nothing while the database of their cluster fails; the script judges. */
+/** Hosts lose nothing while the database of their cluster fails. */
 @Tag("daemon")
 class ClusterFailuresTest {
-  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
-  private static final int HOSTS = LONG ? 4 : 2;
-  private static final int FAILURES = LONG ? 20 : 1;
-  private static final int SECONDS_BETWEEN = LONG ? 30 : 4;
-  private static final int SECONDS_AFTER = LONG ? 30 : 1;
+
+  private static final int FAILURES = 20;
+  private static final int SECONDS_BETWEEN = 30;
+  private static final int SECONDS_AFTER = 30;
 
   @TempDir Path directory = Path.of("");
 
   @Test
-  void whatWasConfirmedIsThereAfterFailures() throws IOException {
+  void checkInsDuringAFailureAreKeptIfTheyWereConfirmed() throws IOException {
+    try (TestCluster cluster = new TestCluster()) {
+      String store = cluster.create();
+      Cli one = Cli.create(cluster.host(store, directory.resolve("one")));
+      Cli two = Cli.at(cluster.host(store, directory.resolve("two")));
+      Map<String, Path> confirmed = new ConcurrentHashMap<>();
+      assertThat(checkIn(one, 0, confirmed)).isTrue();
+
+      String failure = cluster.databaseFailure();
+      AtomicInteger seeds = new AtomicInteger();
+      try (ExecutorService threads = Executors.newCachedThreadPool()) {
+        CompletableFuture<Tool> restart =
+            CompletableFuture.supplyAsync(() -> Tool.run("sh", "-c", failure), threads);
+        List<CompletableFuture<?>> all = new ArrayList<>(List.of(restart));
+        for (Cli host : List.of(one, two)) {
+          Runnable load =
+              () -> {
+                do {
+                  checkIn(host, seeds.incrementAndGet(), confirmed);
+                } while (!restart.isDone());
+              };
+          all.add(CompletableFuture.runAsync(load, threads));
+        }
+        all.forEach(CompletableFuture::join);
+      }
+      assertThat(checkIn(two, seeds.incrementAndGet(), confirmed)).isTrue();
+
+      Cli fresh = Cli.at(cluster.host(store, directory.resolve("fresh")));
+      for (Map.Entry<String, Path> version : confirmed.entrySet()) {
+        Path out = directory.resolve("out");
+        fresh.good("checkout", version.getKey(), out);
+        assertThat(Files.mismatch(version.getValue(), out)).as(version.getKey()).isEqualTo(-1);
+      }
+      fresh.good("verify");
+    }
+  }
+
+  /** Checks in a new disk, and records it under its version if the command succeeds. */
+  private boolean checkIn(Cli host, int seed, Map<String, Path> confirmed) {
+    try {
+      Path disk = Images.random(directory.resolve("disk-" + seed), seed, 200_000);
+      Cli.Outcome outcome = host.run("--json", "checkin", disk, "disk");
+      if (outcome.status() == 0) {
+        String version = "disk@" + JsonMapper.shared().readTree(outcome.out()).get("version");
+        assertThat(confirmed.put(version, disk)).as("another " + version).isNull();
+      }
+      return outcome.status() == 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static List<Integer> hostsInALongRun() {
+    return Sample.of(0, List.of(4));
+  }
+
+  /** The script runs each command as a process, and also removes versions and runs gc. */
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("hostsInALongRun")
+  void whatWasConfirmedIsThereAfterFailures(int hosts) throws IOException {
     try (TestDatabase database = new TestDatabase();
         TestBucket bucket = new TestBucket()) {
       Path cluster =
@@ -58,7 +131,7 @@ class ClusterFailuresTest {
               true,
               "env",
               "INTARSIA_COMMAND=" + Cli.program(directory),
-              "HOSTS=" + HOSTS,
+              "HOSTS=" + hosts,
               "REST=" + SECONDS_AFTER,
               "TMPDIR=" + directory,
               Path.of("cluster/failures.sh").toAbsolutePath(),

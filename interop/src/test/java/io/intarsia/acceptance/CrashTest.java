@@ -45,7 +45,7 @@ class CrashTest {
     long millis = duration();
     Random random = Sample.random(SEED);
     for (int i = 0; i < KILLS; i++) {
-      Cli.Running running = Cli.at(store).start("checkin", image, "image");
+      Cli.Running running = Cli.at(store).startInStore("checkin", image, "image");
       running.process().waitFor(random.nextLong(millis / 4, millis), TimeUnit.MILLISECONDS);
       kill(running);
       Stored.assertSound(store);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A disk without room: a clear error, a sound store, and garbage collection that makes room. */
 class FullDiskTest {
   private static final long SEED = 20260108;
-  private static final int LARGE = 60_000_000;
+  private static final int LARGE = 42_000_000;
 
   @TempDir Path directory = Path.of("");
 
@@ -27,9 +27,9 @@ class FullDiskTest {
     Path store = directory.resolve("store");
     Stored.create(store);
     Path small = Images.random(directory.resolve("small"), SEED, 1_000_000);
-    Path large = Images.random(directory.resolve("large"), SEED + 1, LARGE);
+    Path large = Images.random(directory.resolve("large"), SEED + 1, 6_000_000);
     Stored.checkIn(store, small, "small");
-    List<String> bounded = List.of("sh", "-c", "ulimit -f 40000; exec \"$@\"", "sh");
+    List<String> bounded = List.of("sh", "-c", "ulimit -f 4000; exec \"$@\"", "sh");
     Cli cli = Cli.at(store);
     assertRefused(Cli.end(cli.start(bounded, "checkin", large, "large")));
     List<String> boundedMore = List.of("sh", "-c", "ulimit -f 8; exec \"$@\"", "sh");
@@ -79,7 +79,7 @@ class FullDiskTest {
     Kernel.required();
     Path disk = directory.resolve("disk");
     Tool.run("mke2fs", "-q", "-F", "-t", "ext4", "-m", "0", "-O", "^has_journal", disk, "22M");
-    Path large = Images.random(directory.resolve("large"), SEED + 1, LARGE);
+    Path large = Images.random(directory.resolve("large"), SEED + 1, LARGE / 2);
     Path small = Images.random(directory.resolve("small"), SEED, 1_000_000);
     Path garbage = Images.random(directory.resolve("garbage"), SEED + 2, 3_000_000);
     Kernel.mounted(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledMaintenanceTest {
   private static final long SEED = 20261122;
   private static final int KILLS = Sample.count(1, 3);
-  private static final int IMAGE_BYTES = 8_000_000;
+  private static final int IMAGE_BYTES = Sample.count(2_000_000, 8_000_000);
   private static final int SMALLEST_CHUNK = 4 << 10;
   private static final int MOST_SEGMENTS = 12;
 
@@ -164,9 +164,9 @@ class KilledMaintenanceTest {
     return (System.nanoTime() - start) / 1_000_000;
   }
 
-  /** Mostly after the start of the process, which takes a third of the time or more. */
+  /** At a random moment after the command has opened the store. */
   private void killed(Path store, long millis, Object... words) throws Exception {
-    Cli.Running running = Cli.at(store).start(with(words));
+    Cli.Running running = Cli.at(store).startInStore(with(words));
     running.process().waitFor(random.nextLong(millis / 3, millis + 1), TimeUnit.MILLISECONDS);
     kill(running);
   }

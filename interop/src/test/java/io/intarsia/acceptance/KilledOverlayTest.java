@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("kill")
 class KilledOverlayTest {
-  private static final int KILLS = Sample.count(2, 200);
+  private static final int KILLS = Sample.count(1, 200);
   private static final int MAX_MILLIS = 250;
   private static final int IN_BLOCK = 4096 / SECTOR;
 
@@ -68,12 +68,12 @@ class KilledOverlayTest {
 
   /** The kernel drops what was not synced, as a host does that loses power. */
   @ParameterizedTest
-  @ValueSource(strings = {"mkfs.xfs -q", "mke2fs -q -F -t ext4"})
+  @ValueSource(strings = {"mkfs.xfs -q --unsupported", "mke2fs -q -F -t ext4"})
   @Tag("root")
   void powerFails(String format) throws IOException {
     Kernel.required();
     Path disk = directory.resolve("disk");
-    Tool.script(directory, "truncate -s 320M disk; " + format + " disk");
+    Tool.script(directory, "truncate -s 128M disk; " + format + " disk");
     List<Run> runs = new ArrayList<>();
     Kernel.mounted(
         disk,

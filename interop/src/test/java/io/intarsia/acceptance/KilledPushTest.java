@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("kill")
 class KilledPushTest {
   private static final long SEED = 20261220;
-  private static final int KILLS = Sample.count(2, 20);
-  private static final int IMAGE_BYTES = Sample.count(40_000_000, 100_000_000);
+  private static final int KILLS = Sample.count(1, 20);
+  private static final int IMAGE_BYTES = Sample.count(10_000_000, 100_000_000);
 
   @TempDir Path directory = Path.of("");
 
@@ -36,7 +36,7 @@ class KilledPushTest {
     Cli.at(from).good("push", "image", whole);
     long millis = (System.nanoTime() - start) / 1_000_000;
     for (int i = 0; i < KILLS; i++) {
-      Cli.Running running = Cli.at(from).start("push", "image", to);
+      Cli.Running running = Cli.at(from).startInStore("push", "image", to);
       running.process().waitFor(random.nextLong(millis / 4, millis), TimeUnit.MILLISECONDS);
       running.process().destroyForcibly();
       Cli.end(running);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RepairKillTest {
   private static final long SEED = 20_261_121;
   private static final int KILLS = Sample.count(1, 6);
-  private static final int IMAGE_BYTES = Sample.count(40_000_000, 80_000_000);
+  private static final int IMAGE_BYTES = Sample.count(10_000_000, 80_000_000);
 
   @TempDir Path directory = Path.of("");
 
@@ -41,7 +41,7 @@ class RepairKillTest {
     long millis = (System.nanoTime() - start) / 1_000_000;
     Random random = Sample.random(SEED);
     for (int i = 0; i < KILLS; i++) {
-      Cli.Running running = Cli.at(store).start("repair", "--from", image);
+      Cli.Running running = Cli.at(store).startInStore("repair", "--from", image);
       running.process().waitFor(random.nextLong(millis / 5, millis), TimeUnit.MILLISECONDS);
       running.process().destroyForcibly();
       Cli.end(running);

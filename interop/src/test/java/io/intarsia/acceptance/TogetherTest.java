@@ -57,12 +57,13 @@ class TogetherTest {
     Path store = directory.resolve("store");
     Stored.create(store);
     List<Cli.Running> all = new ArrayList<>();
-    for (int i = 0; i < 4; i++) {
+    int processes = Sample.count(3, 8);
+    for (int i = 0; i < processes; i++) {
       Path image = Images.random(directory.resolve("image-" + i), SEED + i, 1_000_000);
       all.add(Cli.at(store).start("checkin", image, "same"));
     }
     atOnce(all.toArray(new Cli.Running[0]));
-    assertThat(Cli.at(store).json("versions", "same")).hasSize(4);
+    assertThat(Cli.at(store).json("versions", "same")).hasSize(processes);
     Stored.assertSound(store);
   }
 

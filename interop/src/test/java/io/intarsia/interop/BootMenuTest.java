@@ -25,15 +25,11 @@ class BootMenuTest {
       for each in bin sbin lib lib64; do
         ln -s usr/$each system/$each
       done
-      for each in sh awk basename cat chmod cut date dirname dpkg expr fgrep find gettext grep head id ls mktemp mv \\
+      programs=$(for each in sh awk basename cat chmod cut date dirname dpkg expr fgrep find gettext grep head id ls mktemp mv \\
           readlink rm sed sort stat tr uname wc udevadm grub-file grub-mkconfig grub-mkrelpath \\
-          grub-probe grub-script-check; do
-        file=$(PATH=/usr/sbin:/usr/bin:/sbin:/bin command -v $each)
-        cp -L --parents "$file" system
-        ldd "$file" 2>/dev/null | grep -o '/[^ ]*' | while read -r library; do
-          cp -L --parents "$library" system
-        done
-      done
+          grub-probe grub-script-check; do PATH=/usr/sbin:/usr/bin:/sbin:/bin command -v $each; done)
+      libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
+      cp -L --parents $programs $libraries system
       cp --parents /usr/share/grub/grub-mkconfig_lib /etc/grub.d/00_header /etc/grub.d/10_linux system
       printf '#!/bin/sh\\nexec grub-mkconfig -o /boot/grub/grub.cfg\\n' > system/usr/sbin/update-grub
       chmod 755 system/usr/sbin/update-grub

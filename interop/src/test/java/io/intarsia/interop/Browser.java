@@ -42,6 +42,13 @@ final class Browser implements AutoCloseable {
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        // Each further process costs more CPU time than most pages do.
+        "--in-process-gpu",
+        "--disable-software-rasterizer",
+        "--disable-site-isolation-trials",
+        "--enable-features=NetworkServiceInProcess2",
+        "--disable-features=BackForwardCache,RenderDocument,SpareRendererForSitePerProcess,"
+            + "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI",
         "--no-first-run");
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);

@@ -2,6 +2,7 @@ package io.intarsia.interop;
 
 import io.intarsia.cli.InProcess;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -132,6 +133,19 @@ public final class Cli {
     return MAPPER.readTree(good(words));
   }
 
+  /**
+   * Starts a command and waits until it has opened the store or ended, so that a kill after that
+   * hits its work and not the start of its JVM.
+   */
+  public Running startInStore(Object... args) throws InterruptedException {
+    File sessions = store.resolve("sessions").toFile();
+    List<String> before = List.of(Objects.requireNonNull(sessions.list()));
+    Running running = start(args);
+    while (before.containsAll(List.of(Objects.requireNonNull(sessions.list())))
+        && !running.process.waitFor(2, TimeUnit.MILLISECONDS)) {}
+    return running;
+  }
+
   /** A command at work; {@link Running#process} may be killed. */
   public Running start(Object... args) {
     return start(List.of(), args);
@@ -199,6 +213,11 @@ public final class Cli {
     Files.writeString(program, "#!/bin/sh\nexport LC_ALL=C.UTF-8\nexec " + words + " \"$@\"\n");
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     return program;
+  }
+
+  /** The JVM options with which a command starts the program under test as its own child. */
+  static List<String> launcherOptions() {
+    return PROGRAM == null ? List.of() : List.of("-Dintarsia.launcher=" + PROGRAM);
   }
 
   /** The command that runs a class of this build. */

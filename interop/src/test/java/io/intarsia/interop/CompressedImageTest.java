@@ -20,8 +20,10 @@ class CompressedImageTest {
 
   @BeforeAll
   static void prepare() throws IOException {
-    Path tree = Images.tree(directory.resolve("tree"), 1);
-    raw = Images.ext(directory.resolve("disk.raw"), "-t ext4", tree, "24M");
+    Path tree = Files.createDirectory(directory.resolve("tree"));
+    Images.random(tree.resolve("noise"), 1, 200_000);
+    Tool.script(tree, "seq 20000 > text");
+    raw = Images.ext(directory.resolve("disk.raw"), "-t ext4", tree, "4M");
     cli = Cli.create(directory.resolve("store"));
     cli.good("checkin", raw, "disk");
   }
@@ -29,9 +31,9 @@ class CompressedImageTest {
   @ParameterizedTest
   @CsvSource({
     "gzip, gzip -c",
-    "xz, xz -c -T2 --block-size=4MiB",
+    "xz, xz -1 -c -T2 --block-size=1MiB",
     "zstd, zstd -qc --check",
-    "bzip2, bzip2 -c"
+    "bzip2, bzip2 -1 -c"
   })
   void bringNothingNewAfterTheirRawForm(String format, String command) throws IOException {
     Tool.script(directory, command + " disk.raw > disk.packed");
@@ -55,7 +57,7 @@ class CompressedImageTest {
         "qemu-img convert -O qcow2 disk.raw disk.qcow2; xz -1 -c disk.qcow2 > disk.q.xz");
     JsonNode result = cli.json("checkin", directory.resolve("disk.q.xz"), "inside");
     assertThat(result.get("newBytes").longValue()).isZero();
-    assertThat(result.get("virtualBytes").longValue()).isEqualTo(24L << 20);
+    assertThat(result.get("virtualBytes").longValue()).isEqualTo(4L << 20);
   }
 
   @Test

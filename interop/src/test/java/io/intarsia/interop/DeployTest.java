@@ -83,7 +83,7 @@ class DeployTest {
   void equalRangesAreCloned() throws IOException {
     Kernel.required();
     Path image = directory.resolve("xfs");
-    Tool.script(directory, "truncate -s 320M xfs; mkfs.xfs -q -m reflink=1 xfs");
+    Tool.script(directory, "truncate -s 160M xfs; mkfs.xfs -q --unsupported -m reflink=1 xfs");
     Kernel.mounted(
         image,
         "loop",

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Images that are changed without booting them, with the tools of their file systems as judges. */
 @Tag("root")
 class EditTest {
-  private static final int ROOT_MIB = 40;
+  private static final int ROOT_MIB = 6;
   private static final long MIB = 1 << 20;
   private static final String UUID = "01234567-89ab-cdef-0123-456789abcdef";
   private static final String XBOOTLDR = "bc13c2ff-59e6-4262-a352-b275fd6f7172";
@@ -53,9 +53,9 @@ class EditTest {
         Images.disk(
             directory.resolve(type + ".raw"),
             ROOT_MIB + megabytes + 1 + "M",
-            "label: gpt\nstart=1MiB, size=38MiB\nstart=40MiB, size=" + megabytes + "MiB\n");
+            "label: gpt\nstart=1MiB, size=4MiB\nstart=6MiB, size=" + megabytes + "MiB\n");
     Path boot = directory.resolve(type + ".boot");
-    Tool.run("mke2fs", "-q", "-t", "ext2", "-U", UUID, boot, "38M");
+    Tool.run("mke2fs", "-q", "-t", "ext2", "-U", UUID, boot, "4M");
     Images.put(boot, disk, MIB);
     Path root = directory.resolve(type + ".root");
     Tool.script(directory, "truncate -s " + megabytes + "M " + root + "; " + make + " " + root);
@@ -69,14 +69,14 @@ class EditTest {
                     + (type.equals("xfs") ? " echo /dev/disk/by-uuid/" : " echo UUID=")
                     + UUID
                     + " /boot ext2 defaults 0 1 > etc/fstab"));
-    Tool.run("dd", "if=" + root, "of=" + disk, "bs=1M", "seek=40", "conv=notrunc,sparse");
+    Tool.run("dd", "if=" + root, "of=" + disk, "bs=1M", "seek=" + ROOT_MIB, "conv=notrunc,sparse");
     return disk;
   }
 
   @ParameterizedTest
   @CsvSource({
-    "ext4, 60, mke2fs -q -t ext4, e2fsck -fn",
-    "xfs, 300, mkfs.xfs -q, xfs_repair -n",
+    "ext4, 16, mke2fs -q -t ext4, e2fsck -fn",
+    "xfs, 48, mkfs.xfs -q --unsupported -d agcount=2, xfs_repair -n",
     "btrfs, 120, mkfs.btrfs -q, btrfs check",
   })
   void onlyWhatTheCommandWroteChanges(String type, int megabytes, String make, String check)
@@ -91,9 +91,7 @@ class EditTest {
     Path edited = directory.resolve(type + ".edited");
     cli.good("checkout", type, edited);
     Tool.run("cmp", "-n", MIB, disk, edited);
-    Tool.script(
-        directory,
-        "dd status=none conv=sparse if=" + edited + " of=part bs=1M skip=40 count=" + megabytes);
+    Images.cut(edited, ROOT_MIB * MIB, megabytes * MIB, directory.resolve("part"));
     Tool.script(directory, check + " part; e2fsck -fn " + cut(edited));
   }
 
@@ -125,9 +123,7 @@ class EditTest {
   }
 
   private static Path cut(Path disk) {
-    Path boot = directory.resolve("boot");
-    Tool.run("dd", "if=" + disk, "of=" + boot, "bs=1M", "skip=1", "count=38", "conv=sparse");
-    return boot;
+    return Images.cut(disk, MIB, 4 * MIB, directory.resolve("boot"));
   }
 
   @Test
@@ -166,7 +162,7 @@ class EditTest {
         touch TREE/etc/resolv.conf TREE/etc/machine-id
         """
             .replace("TREE", tree.toString()));
-    cli.good("checkin", Images.ext(directory.resolve(name + ".raw"), "-t ext4", tree, "30M"), name);
+    cli.good("checkin", Images.ext(directory.resolve(name + ".raw"), "-t ext4", tree, "8M"), name);
   }
 
   @Test
@@ -244,7 +240,7 @@ class EditTest {
     Images.put("LUKS\u00ba\u00be".getBytes(ISO_8859_1), encrypted, 0);
     Images.resize(encrypted, MIB);
     cli.good("checkin", encrypted, "encrypted");
-    String reason = "crypto_LUKS is not read";
+    String reason = "crypto_LUKS is not supported";
     cli.refused(reason, "edit", "encrypted", "--", "true");
     Path unused = Files.createDirectory(directory.resolve("unused"));
     cli.refused(reason, "mount", "encrypted", unused, "--rw");
@@ -311,7 +307,7 @@ class EditTest {
         mkdir etc/selinux; echo SELINUX=enforcing > etc/selinux/config; echo one > etc/shadow
         find . -exec setfattr -h -n security.selinux -v system_u:object_r:etc_t:s0 {} +
         """);
-    Path disk = Images.ext(directory.resolve("labels.raw"), "-t ext4", tree, "30M");
+    Path disk = Images.ext(directory.resolve("labels.raw"), "-t ext4", tree, "8M");
     cli.good("checkin", disk, "labels");
     cli.good("edit", "labels", "--", "sh", "-c", "echo two >> etc/shadow");
     assertThat(files("labels").contains("/.autorelabel"))
@@ -332,7 +328,7 @@ class EditTest {
     assertThat(files("labels-by-hand")).contains("/.autorelabel");
 
     Tool.script(tree, "echo SELINUX=disabled > etc/selinux/config");
-    cli.good("checkin", Images.ext(disk, "-t ext4", tree, "30M"), "labels");
+    cli.good("checkin", Images.ext(disk, "-t ext4", tree, "8M"), "labels");
     cli.good("edit", "labels", "--", "sed", "-i", "s/one/1/", "etc/shadow");
     assertThat(files("labels")).doesNotContain("/.autorelabel");
   }

@@ -3,6 +3,7 @@ package io.intarsia.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +55,7 @@ class GrowTest {
       value = {
         "cloud | label: gpt;p1 : LAST;p14 : start=1MiB, size=3MiB | 16 | mkfs.ext4 -q | e2fsck -fn",
         "logical | label: dos;start=1MiB, size=1MiB;start=2MiB, type=5;LAST | 16 | mkfs.ext2 -q | e2fsck -fn",
-        "xfs | label: dos;LAST, bootable | 300 | mkfs.xfs -q | xfs_repair -n",
+        "xfs | label: dos;LAST, bootable | 48 | mkfs.xfs -q --unsupported -d agcount=2 | xfs_repair -n",
         "btrfs | label: gpt;LAST | 120 | mkfs.btrfs -q | btrfs check",
         "ntfs | label: dos;LAST, type=7 | 16 | mkntfs -FQq | ntfsresize -fi",
       })
@@ -70,8 +71,8 @@ class GrowTest {
         .contains("No errors detected")
         .doesNotContain("backup", "mismatch");
     assertThat(withoutSizes(grown)).isEqualTo(withoutSizes(disk));
-    Tool.script(
-        directory, "dd if=" + grown + " of=part bs=1M skip=4 conv=sparse; " + check + " part");
+    Images.cut(grown, 4 * MIB, Files.size(grown) - 4 * MIB, directory.resolve("part"));
+    Tool.script(directory, check + " part");
     assertThat(fileSystemBytes(name)).isGreaterThan((megabytes + 138) * MIB);
   }
 

@@ -63,6 +63,13 @@ public final class Images {
     return file;
   }
 
+  /** Copies a range of a disk into a file, without reading the holes. Both are whole sectors. */
+  public static Path cut(Path disk, long offset, long size, Path file) {
+    String range = "driver=raw,offset=%d,size=%d,file.filename=%s".formatted(offset, size, disk);
+    Tool.run("qemu-img", "convert", "--image-opts", range, "-O", "raw", file);
+    return file;
+  }
+
   /** Copies the whole of a file into another at an offset in bytes. Holes stay holes. */
   public static void put(Path source, Path target, long offset) throws IOException {
     byte[] wanted = new byte[BUFFER_BYTES];

@@ -23,7 +23,13 @@ final class Libvirt implements AutoCloseable {
   private Libvirt(Path home) throws IOException {
     this.home = home;
     Files.createDirectories(home.resolve("libvirt"));
-    Files.writeString(home.resolve("libvirt/qemu.conf"), "stdio_handler = \"file\"\n");
+    // Without the filter, each start queries hundreds of CPU properties one by one.
+    Files.writeString(
+        home.resolve("libvirt/qemu.conf"),
+        """
+        stdio_handler = "file"
+        capability_filters = ["cpu-unavailable-features"]
+        """);
     this.daemon = startDaemon();
   }
 
@@ -127,6 +133,13 @@ final class Libvirt implements AutoCloseable {
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
     while (!virsh("domstate", vm).equals("shut off")) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+
+  /** Stops and undefines all VMs. */
+  void clear() {
+    for (String vm : virsh("list", "--all", "--uuid").lines().map(String::strip).toList()) {
+      tryVirsh("destroy " + vm + "; undefine " + vm + " --checkpoints-metadata");
     }
   }
 

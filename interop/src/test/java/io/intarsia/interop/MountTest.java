@@ -33,7 +33,7 @@ class MountTest {
       mknod a/null c 1 3; mknod a/large b 8 300; mkfifo a/fifo
       setfattr -n user.test -v value a/one; setfattr -n trusted.test -v 1 a/b
       setfacl -m u:1000:rwx,g:12:r a/one; setfacl -d -m u:1000:rwx a/b
-      truncate -s 50M a/sparse; echo middle | dd of=a/sparse bs=1 seek=20000000 conv=notrunc status=none
+      truncate -s 10M a/sparse; echo middle | dd of=a/sparse bs=1 seek=4000000 conv=notrunc status=none
       head -c 9000000 /dev/urandom > big; chown 5:6 big; chmod 4750 big
       touch -d '1960-01-01 12:00:00.123456789' a/one
       echo all > open; chmod 644 open

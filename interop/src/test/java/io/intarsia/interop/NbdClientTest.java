@@ -41,6 +41,7 @@ class NbdClientTest {
     disk = Images.ext(shared.resolve("disk.raw"), "-t ext4", tree, "40M");
     cli = Cli.create(shared.resolve("store"));
     id = cli.json("checkin", disk, "disk").get("id").asString();
+    cli.good("checkin", Images.random(shared.resolve("small.raw"), 5, CLUSTER), "small");
   }
 
   /** Runs a command that leaves a server behind. nbdkit writes its number only after that. */
@@ -185,7 +186,7 @@ class NbdClientTest {
     try (Served served =
         new Served(
             cli.store(), "--listen", "127.0.0.1:0", "--tls-cert", certificate, "--tls-key", key)) {
-      String uri = "nbds://" + served.address() + "/disk";
+      String uri = "nbds://" + served.address() + "/small";
       Cli other = Cli.create(directory.resolve("store"));
       other.refused("set SSL_CERT_FILE", "checkin", uri, "disk");
       List<String> environment = List.of("env", "SSL_CERT_FILE=" + certificate);

@@ -149,14 +149,11 @@ class Qcow2Test {
 
   @Test
   void refusesEncryption() {
-    // QEMU measures how fast it derives keys, and now and then finds its clock too coarse.
     Tool.script(
         directory,
-        "for i in 1 2 3 4 5 6 7 8 9 10; do"
-            + " qemu-img create -q -f qcow2 --object secret,id=s,data=abc"
-            + " -o encrypt.format=luks,encrypt.key-secret=s,encrypt.iter-time=10 luks.qcow2 4M"
-            + " && exit 0; done; exit 1");
-    cli.refused("encrypt", "checkin", directory.resolve("luks.qcow2"), "luks");
+        "qemu-img create -q -f qcow2 --object secret,id=s,data=abc"
+            + " -o encrypt.key-secret=s,encrypt.format=aes aes.qcow2 4M");
+    cli.refused("encrypt", "checkin", directory.resolve("aes.qcow2"), "aes");
   }
 
   @Test

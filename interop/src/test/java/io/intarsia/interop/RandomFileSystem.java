@@ -96,8 +96,8 @@ record RandomFileSystem(Path image, Kind kind, String options, String work) {
 
   private String size() {
     return switch (kind) {
-      case EXT2, EXT3, EXT4 -> "96M";
-      case XFS, BTRFS -> "320M";
+      case EXT2, EXT3, EXT4, XFS -> "96M";
+      case BTRFS -> "320M";
     };
   }
 
@@ -117,7 +117,7 @@ record RandomFileSystem(Path image, Kind kind, String options, String work) {
 
   private static RandomFileSystem xfs(Path image, Random random) {
     String options =
-        "mkfs.xfs -q -f -K -b size=%d -i size=%d,sparse=%d -n size=%d -m reflink=%d,bigtime=%d"
+        "mkfs.xfs -q -f -K --unsupported -b size=%d -i size=%d,sparse=%d -n size=%d -m reflink=%d,bigtime=%d"
             .formatted(
                 1024 << random.nextInt(3),
                 512 << random.nextInt(3),

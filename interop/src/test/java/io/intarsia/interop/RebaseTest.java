@@ -44,16 +44,12 @@ class RebaseTest {
       mkdir -p system/etc/apt/apt.conf.d system/etc/apt/preferences.d system/var/lib/apt
       mkdir -p system/var/cache/apt/archives/partial
       cp --parents /usr/share/dpkg/*table system
-      for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
+      programs=$(for each in sh env cp rm tar diff tee tail sed grep xargs mkdir cat ldconfig start-stop-daemon \
           dpkg dpkg-deb dpkg-query dpkg-split dpkg-trigger dpkg-statoverride dpkg-divert \
           apt-get apt-mark apt-cache apt-config /usr/lib/apt/methods/file /usr/lib/apt/methods/copy \
-          /usr/lib/apt/methods/store; do
-        file=$(command -v $each)
-        cp -L --parents "$file" system
-        ldd "$file" 2>/dev/null | grep -o '/[^ ]*' | while read -r library; do
-          cp -L --parents "$library" system
-        done
-      done
+          /usr/lib/apt/methods/store; do command -v $each; done)
+      libraries=$(ldd $programs 2>/dev/null | grep -o '/[^ ]* ' | sort -u)
+      cp -L --parents $programs $libraries system
       echo NAME=test > system/etc/os-release
       echo base > system/etc/hostname
 

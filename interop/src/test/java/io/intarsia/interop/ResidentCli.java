@@ -31,6 +31,7 @@ final class ResidentCli implements AutoCloseable {
     this.wrapper = wrapper;
     List<String> command = new ArrayList<>(wrapper);
     command.addAll(Cli.jvm(ResidentCli.class.getName()));
+    command.addAll(wrapper.size() + 1, Cli.launcherOptions());
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put("LC_ALL", "C.UTF-8");
     builder.redirectError(ProcessBuilder.Redirect.INHERIT);

@@ -9,6 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,47 +23,68 @@ import tools.jackson.databind.json.JsonMapper;
 class RestoreTest {
   private static final int MIB = 1 << 20;
 
+  @SuppressWarnings("NullAway.Init")
+  private static Libvirt libvirt;
+
+  @SuppressWarnings("NullAway.Init")
+  private static ResidentCli resident;
+
   @TempDir Path work;
+
+  @BeforeAll
+  static void startLibvirt() throws IOException {
+    libvirt = Libvirt.start();
+    resident = new ResidentCli(libvirt.environment());
+  }
+
+  @AfterEach
+  void removeVms() {
+    libvirt.clear();
+  }
+
+  @AfterAll
+  static void stopLibvirt() {
+    resident.close();
+    libvirt.close();
+  }
 
   @Test
   void aVmRunsBesideItsOriginalAndInItsPlace() throws IOException {
     Cli cli = Cli.create(work.resolve("store"));
     Path system = disk("system.qcow2", 1);
     Path data = disk("data.qcow2", 2);
-    try (Libvirt libvirt = Libvirt.start()) {
-      libvirt.define("web", system, data);
-      libvirt.virsh("start", "--paused", "web");
-      String uuid = libvirt.virsh("domuuid", "web");
-      libvirt.virsh("autostart", "web");
-      run(cli, libvirt, "backup", "web");
+    libvirt.define("web", system, data);
+    libvirt.virsh("start", "--paused", "web");
+    String uuid = libvirt.virsh("domuuid", "web");
+    libvirt.virsh("autostart", "web");
+    run(cli, "backup", "web");
 
-      JsonNode beside = run(cli, libvirt, "restore", "web");
-      try {
-        assertThat(libvirt.virsh("domstate", "web-restored")).isEqualTo("running");
-        assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
-        libvirt.virsh("suspend", "web-restored");
-        assertThat(libvirt.virsh("domuuid", "web-restored")).isNotEqualTo(uuid);
-        libvirt.write("web-restored", 1, 3, 0, MIB);
-        String live =
-            "nbd+unix:///live/web-restored-vd%s?socket=" + beside.at("/server/socket").asString();
-        assertSame(live.replace("%s", "a"), system);
-        assertSame(live.replace("%s", "b"), disk("written.qcow2", 3));
-        assertSame(data, disk("unchanged.qcow2", 2));
-      } finally {
-        Tool.run("sh", "-c", beside.at("/server/stop").asString());
-      }
-
-      libvirt.virsh("destroy", "web");
-      libvirt.virsh("undefine", "web", "--checkpoints-metadata");
-      run(cli, libvirt, "restore", "web", "--copy", work.toString(), "--no-start");
-      libvirt.virsh("start", "--paused", "web");
-      assertThat(libvirt.virsh("domuuid", "web")).isEqualTo(uuid);
+    JsonNode beside = run(cli, "restore", "web");
+    try {
+      assertThat(libvirt.virsh("domstate", "web-restored")).isEqualTo("running");
       assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
-      assertThat(libvirt.virsh("domblklist", "web")).containsSubsequence("web-vda", "web-vdb");
-      assertSame(work.resolve("web-vda.qcow2"), system);
-      assertSame(work.resolve("web-vdb.qcow2"), data);
-      libvirt.virsh("checkpoint-create-as", "web");
+      libvirt.virsh("suspend", "web-restored");
+      assertThat(libvirt.virsh("domuuid", "web-restored")).isNotEqualTo(uuid);
+      libvirt.write("web-restored", 1, 3, 0, MIB);
+      String live =
+          "nbd+unix:///live/web-restored-vd%s?socket=" + beside.at("/server/socket").asString();
+      assertSame(live.replace("%s", "a"), system);
+      assertSame(live.replace("%s", "b"), disk("written.qcow2", 3));
+      assertSame(data, disk("unchanged.qcow2", 2));
+    } finally {
+      Tool.run("sh", "-c", beside.at("/server/stop").asString());
     }
+
+    libvirt.virsh("destroy", "web");
+    libvirt.virsh("undefine", "web", "--checkpoints-metadata");
+    run(cli, "restore", "web", "--copy", work.toString(), "--no-start");
+    libvirt.virsh("start", "--paused", "web");
+    assertThat(libvirt.virsh("domuuid", "web")).isEqualTo(uuid);
+    assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
+    assertThat(libvirt.virsh("domblklist", "web")).containsSubsequence("web-vda", "web-vdb");
+    assertSame(work.resolve("web-vda.qcow2"), system);
+    assertSame(work.resolve("web-vdb.qcow2"), data);
+    libvirt.virsh("checkpoint-create-as", "web");
   }
 
   @Test
@@ -78,19 +102,16 @@ class RestoreTest {
             </devices></domain>
             """);
     Path system = disk("system.qcow2", 1);
-    try (Libvirt libvirt = Libvirt.start()) {
-      libvirt.define("my web", system);
-      run(cli, libvirt, "backup", "my web");
-      libvirt.virsh("undefine", "my web", "--checkpoints-metadata");
-      JsonNode restored =
-          run(cli, libvirt, "restore", "my web", "--copy=" + work, "--definition=" + foreign);
-      libvirt.virsh("suspend", "my web");
-      assertThat(restored.get("notes").toString())
-          .contains("pc-q35-rhel99.0.0", "Future-v9", "watchdog future", "/nowhere/qemu-kvm");
-      assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
-          .contains("pc-q35-", "host-model", "<rng");
-      assertSame(work.resolve("my-web-vda.qcow2"), system);
-    }
+    libvirt.define("my web", system);
+    run(cli, "backup", "my web");
+    libvirt.virsh("undefine", "my web", "--checkpoints-metadata");
+    JsonNode restored = run(cli, "restore", "my web", "--copy=" + work, "--definition=" + foreign);
+    libvirt.virsh("suspend", "my web");
+    assertThat(restored.get("notes").toString())
+        .contains("pc-q35-rhel99.0.0", "Future-v9", "watchdog future", "/nowhere/qemu-kvm");
+    assertThat(libvirt.virsh("dumpxml", "--inactive", "my web"))
+        .contains("pc-q35-", "host-model", "<rng");
+    assertSame(work.resolve("my-web-vda.qcow2"), system);
   }
 
   @Test
@@ -99,37 +120,35 @@ class RestoreTest {
     Path base = disk("base.qcow2", 1);
     Path system = work.resolve("system.qcow2");
     Tool.run("qemu-img", "create", "-q", "-f", "qcow2", "-F", "qcow2", "-b", base, system);
-    try (Libvirt libvirt = Libvirt.start()) {
-      libvirt.define("web", system);
-      libvirt.virsh("autostart", "web");
-      String definition = libvirt.virsh("dumpxml", "web");
-      run(cli, libvirt, "backup", "web", "--checkpoint");
-      Tool.run("qemu-io", "-c", "write -P 2 4k 8k", "-c", "write -P 2 3M 4k", system);
-      Path changed = work.resolve("changed.raw");
-      Tool.run("qemu-img", "convert", system, changed);
+    libvirt.define("web", system);
+    libvirt.virsh("autostart", "web");
+    String definition = libvirt.virsh("dumpxml", "web");
+    run(cli, "backup", "web", "--checkpoint");
+    Tool.run("qemu-io", "-c", "write -P 2 4k 8k", "-c", "write -P 2 3M 4k", system);
+    Path changed = work.resolve("changed.raw");
+    Tool.run("qemu-img", "convert", system, changed);
 
-      Path broken = Files.createDirectory(work.resolve("bin")).resolve("qemu-nbd");
-      Files.copy(Path.of("/bin/false"), broken, StandardCopyOption.COPY_ATTRIBUTES);
-      List<String> environment = new ArrayList<>(libvirt.environment());
-      environment.add("PATH=" + broken.getParent() + ":" + System.getenv("PATH"));
-      assertThat(Cli.end(cli.start(environment, "restore", "web", "--replace")).status()).isOne();
-      assertThat(libvirt.tryVirsh("start", "web").text()).contains("unfinished-rollback");
-      assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEmpty();
+    Path broken = Files.createDirectory(work.resolve("bin")).resolve("qemu-nbd");
+    Files.copy(Path.of("/bin/false"), broken, StandardCopyOption.COPY_ATTRIBUTES);
+    List<String> environment = new ArrayList<>(libvirt.environment());
+    environment.add("PATH=" + broken.getParent() + ":" + System.getenv("PATH"));
+    assertThat(Cli.end(cli.start(environment, "restore", "web", "--replace")).status()).isOne();
+    assertThat(libvirt.tryVirsh("start", "web").text()).contains("unfinished-rollback");
+    assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEmpty();
 
-      // By UUID, the newer safety backup would match too.
-      JsonNode done = run(cli, libvirt, "restore", libvirt.virsh("domuuid", "web"), "--replace");
-      assertThat(done.get("safetyBackup").asString()).isEqualTo("web-before-restore@1");
-      assertThat(done.at("/disks/0/writtenBytes").asInt()).isEqualTo(12 << 10);
-      assertSame(system, disk("original.qcow2", 1));
-      assertSame(base, work.resolve("original.qcow2"));
-      assertThat(libvirt.virsh("dumpxml", "web")).isEqualTo(definition);
-      assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
+    // By UUID, the newer safety backup would match too.
+    JsonNode done = run(cli, "restore", libvirt.virsh("domuuid", "web"), "--replace");
+    assertThat(done.get("safetyBackup").asString()).isEqualTo("web-before-restore@1");
+    assertThat(done.at("/disks/0/writtenBytes").asInt()).isEqualTo(12 << 10);
+    assertSame(system, disk("original.qcow2", 1));
+    assertSame(base, work.resolve("original.qcow2"));
+    assertThat(libvirt.virsh("dumpxml", "web")).isEqualTo(definition);
+    assertThat(libvirt.virsh("list", "--all", "--autostart", "--name")).isEqualTo("web");
 
-      run(cli, libvirt, "restore", "web-before-restore", "--move-to", work.toString());
-      assertThat(libvirt.virsh("domblklist", "--inactive", "web-restored")).contains("vda.qcow2");
-      assertSame(work.resolve("web-restored-vda.qcow2"), changed);
-      assertThat(run(cli, libvirt, "live")).isEmpty();
-    }
+    run(cli, "restore", "web-before-restore", "--move-to", work.toString());
+    assertThat(libvirt.virsh("domblklist", "--inactive", "web-restored")).contains("vda.qcow2");
+    assertSame(work.resolve("web-restored-vda.qcow2"), changed);
+    assertThat(run(cli, "live")).isEmpty();
   }
 
   /** A disk that starts with 1 MiB of one value. */
@@ -144,9 +163,9 @@ class RestoreTest {
     Tool.run("qemu-img", "compare", "-U", disk, expected);
   }
 
-  private static JsonNode run(Cli cli, Libvirt libvirt, String... words) {
+  private static JsonNode run(Cli cli, String... words) {
     Object[] command = Stream.concat(Stream.of("--json"), Stream.of(words)).toArray();
-    Cli.Outcome outcome = Cli.end(cli.start(libvirt.environment(), command));
+    Cli.Outcome outcome = resident.run(cli, command);
     assertThat(outcome.status()).as(outcome.err()).isZero();
     return JsonMapper.shared().readTree(outcome.out());
   }

@@ -42,12 +42,12 @@ class VagrantBoxTest {
       <Envelope xmlns="http://schemas.dmtf.org/ovf/envelope/1"
           xmlns:ovf="http://schemas.dmtf.org/ovf/envelope/1">
         <References><File ovf:id="file1" ovf:href="disk.vmdk"/></References>
-        <DiskSection><Disk ovf:diskId="d1" ovf:fileRef="file1" ovf:capacity="4194304"/></DiskSection>
+        <DiskSection><Disk ovf:diskId="d1" ovf:fileRef="file1" ovf:capacity="1048576"/></DiskSection>
       </Envelope>
       """;
 
   /** The information in the disks of other providers: half of each byte is random. */
-  private static final long RANDOM_BYTES = 2 << 20;
+  private static final long RANDOM_BYTES = 512 << 10;
 
   @TempDir Path directory;
   private Path in;
@@ -90,7 +90,7 @@ class VagrantBoxTest {
     disk("data/a.img");
     String id = checkIn("-cf");
     try (ByteSource stored = library.openDisk(id, 0)) {
-      assertThat(first).hasBinaryContent(stored.read(0, (int) stored.size()));
+      assertThat(first).binaryContent().isEqualTo(stored.read(0, (int) stored.size()));
     }
     serve(id);
     assertSameDisk("z.img");
@@ -112,7 +112,7 @@ class VagrantBoxTest {
   void otherProvidersGetTheirTarBackAndTheDiskIsStoredOnce(String provider) throws IOException {
     foreignBox(provider, "streamOptimized");
     String id = checkIn("-czf");
-    assertThat(serve(id)).hasBinaryContent(gunzip(directory.resolve("base.box")));
+    assertThat(serve(id)).binaryContent().isEqualTo(gunzip(directory.resolve("base.box")));
     VersionDetails version = library.show(ImageReference.parse("base"));
     assertThat(version.summary().storedBytes()).isBetween(RANDOM_BYTES, RANDOM_BYTES * 3 / 2);
     assertThat(version.notes()).isEmpty();
@@ -131,7 +131,8 @@ class VagrantBoxTest {
     assertThat(library.checkIn(request, Progress.none()).notes())
         .anyMatch(note -> note.contains("--keep-file"));
     assertThat(serve(library.checkIn(request.withFileKept(), Progress.none()).id()))
-        .hasSameBinaryContentAs(box);
+        .binaryContent()
+        .isEqualTo(Files.readAllBytes(box));
   }
 
   @Test

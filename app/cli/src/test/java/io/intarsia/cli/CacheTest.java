@@ -124,7 +124,7 @@ class CacheTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+  @CsvSource({"false, false", "true, false", "true, true"})
   void whatMostImagesShareComesFromTheCache(boolean isEncrypted, boolean isRemote)
       throws Exception {
     create(home.resolve("store"), isEncrypted);

@@ -32,11 +32,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Users of two hosts share a store for a day, and others come through a server on one of them. */
 @Tag("daemon")
 class ClusterTest {
-  private static final String KEY = "correct horse battery staple";
+  /** A random key, which unlike a passphrase is not stretched for each command. */
+  private static final String KEY = "0123456789abcdef".repeat(4);
+
   private static TestCluster cluster;
 
   @TempDir Path home = Path.of("");
@@ -52,15 +56,16 @@ class ClusterTest {
     cluster.close();
   }
 
-  @Test
-  void plain() throws Exception {
-    spendADay();
+  /** The other tests, and those of the cluster module, use unencrypted stores. */
+  static List<Boolean> encryption() {
+    return Boolean.getBoolean("intarsia.long") ? List.of(true, false) : List.of(true);
   }
 
-  @Test
-  void encrypted() throws Exception {
+  @ParameterizedTest
+  @MethodSource("encryption")
+  void twoHostsShareAStore(boolean isEncrypted) throws Exception {
     String key = Files.writeString(home.resolve("key"), KEY).toString();
-    spendADay("--encrypt", "--key-file", key);
+    spendADay(isEncrypted ? new String[] {"--encrypt", "--key-file", key} : new String[0]);
   }
 
   @Test

@@ -333,7 +333,7 @@ class JsonDocumentsTest {
   }
 
   private void runOnKeys() throws IOException {
-    String key = Files.writeString(home.resolve("key"), "correct horse battery").toString();
+    String key = Files.writeString(home.resolve("key"), "01".repeat(32)).toString();
     String second = Files.writeString(home.resolve("second"), "staple and more").toString();
     String store = home.resolve("sealed").toString();
     run("init", 0, "--store", store, "--key-file", key, "init", "--encrypt");

@@ -109,6 +109,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every public operation as each kind of user: through the socket of a server and by token over the
  * network where it offers that, because there other users come from, else in this process. An
  * operation without a line in {@link #LINES} fails the test.
+ *
+ * <p>Every refusal is tested both ways. An allowed operation runs once, as the first role that may
+ * run it; with {@code -Dintarsia.long=true}, it runs as all such roles and both ways.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OperationRightsTest {
@@ -164,6 +167,7 @@ class OperationRightsTest {
    */
   private record Line(String operation, Role least, Barrier barrier, Action action) {}
 
+  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
   private static final List<Line> LINES = new ArrayList<>();
   private static final Progress SILENT = Progress.none();
   private static final ImageReference SECRET = new ImageReference("secret", 1);
@@ -1172,9 +1176,14 @@ class OperationRightsTest {
       remote.add(new User(way, LiveService.of(way), Accounts.of(way)));
     }
     List<String> wrong = new ArrayList<>();
+    int turn = 0;
     for (Line line : LINES) {
+      if (!LONG && role.compareTo(line.least) > 0) {
+        continue;
+      }
       if (served.contains(line.operation)) {
-        for (User user : remote) {
+        boolean once = !LONG && role == line.least;
+        for (User user : once ? List.of(remote.get(turn++ % remote.size())) : remote) {
           judge(line, role, user, wrong);
         }
       } else {

@@ -66,6 +66,8 @@ class PublishTest {
   /** By version, the registry's routes by digest that were readable at some time. */
   private final Map<Integer, Set<String>> digestRoutes = new HashMap<>();
 
+  private final Map<String, HttpResponse<byte[]>> responsesForMissing = new HashMap<>();
+
   private Library library;
   private LibraryServer server;
 
@@ -156,7 +158,7 @@ class PublishTest {
       }
       for (String route :
           List.of("/files/%s/%d/SHA256SUMS", "/files/%s/%d/web-%<d.raw", "/vagrant/%s/%d.box")) {
-        var missing = get(route.formatted("missing", version));
+        var missing = missing(route.formatted("missing", version));
         var answer = get(route.formatted(name, version));
         assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
         assertThat(answer.body()).isEqualTo(missing.body());
@@ -168,6 +170,16 @@ class PublishTest {
       assertThat(get("/vagrant/" + name).body()).isEqualTo(get("/vagrant/a/missing").body());
     }
     return found;
+  }
+
+  /** The response for an image that never exists, which is requested once for each path. */
+  private HttpResponse<byte[]> missing(String path, String... headers) throws Exception {
+    HttpResponse<byte[]> response = responsesForMissing.get(path);
+    if (response == null) {
+      response = get(path, headers);
+      responsesForMissing.put(path, response);
+    }
+    return response;
   }
 
   private HttpResponse<byte[]> pull(String name, String route) throws Exception {
@@ -185,7 +197,7 @@ class PublishTest {
   }
 
   private void assertNotInRegistry(String name, String route) throws Exception {
-    var missing = pull("missing", route);
+    var missing = missing("/v2/missing/" + route, "Authorization", "Bearer anonymous");
     var answer = pull(name, route);
     assertThat(answer.statusCode()).isEqualTo(missing.statusCode()).isEqualTo(404);
     assertThat(answer.body()).isEqualTo(missing.body());

@@ -125,13 +125,13 @@ class RepairTest {
 
     Run commit = Run.at(home, "commit", "vm");
     assertThat(commit.status()).isEqualTo(ExitStatus.DAMAGE_FOUND);
-    assertThat(commit.err()).contains("disk@2 is damaged");
+    assertThat(commit.err()).contains("disk@2 is incomplete", "backing version is damaged");
 
     assertThat(Run.good(home, "checkin", image.toString(), "disk").err()).contains("repaired");
     assertWhole();
     Path out = home.resolve("committed.raw");
     Run.good(home, "checkout", "disk@2", out.toString());
-    assertThat(out).hasBinaryContent(written);
+    assertThat(Files.readAllBytes(out)).isEqualTo(written);
   }
 
   @Test
@@ -318,8 +318,8 @@ class RepairTest {
   void whatIsDamagedIsTakenFromPlainAndEncryptedStores() throws Exception {
     Path key = home.resolve("my.key");
     Path wrong = home.resolve("wrong.key");
-    Files.write(key, "0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.UTF_8));
-    Files.write(wrong, "0123456789abcdef0123456789abcdeX".getBytes(StandardCharsets.UTF_8));
+    Files.writeString(key, "0123456789abcdef".repeat(4));
+    Files.writeString(wrong, "fedcba9876543210".repeat(4));
     String plain = home.resolve(".intarsia").toString();
     String sealed = home.resolve("sealed").toString();
     String[] own = {"--store", sealed, "--key-file", key.toString()};
@@ -428,17 +428,21 @@ class RepairTest {
     assertThat(Run.good(home, "help", "repair").text()).contains("records", "parity");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0", "-1", "100.1", "101%", "NaN", "x", "", "%", "1e9", "5%%"})
-  void aSampleIsAPercentage(String percent) {
-    Run run = Run.at(home, "verify", "--sample=" + percent);
-    assertThat(run.status()).as(run.err()).isEqualTo(ExitStatus.WRONG_USAGE);
+  @Test
+  void aSampleIsAPercentage() {
+    for (String percent : List.of("0", "-1", "100.1", "101%", "NaN", "x", "", "%", "1e9", "5%%")) {
+      Run run = Run.at(home, "verify", "--sample=" + percent);
+      assertThat(run.status()).as("%s: %s", percent, run.err()).isEqualTo(ExitStatus.WRONG_USAGE);
+    }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0.001", "1e-300", "5", "99.9%", "100"})
-  void anySampleFromNothingToAllCanBeTaken(String percent) {
-    assertThat(Run.json(home, "verify", "--sample", percent).get("damaged")).isEmpty();
+  @Test
+  void anySampleFromNothingToAllCanBeTaken() {
+    for (String percent : List.of("0.001", "1e-300", "5", "99.9%", "100")) {
+      assertThat(Run.json(home, "verify", "--sample", percent).get("damaged"))
+          .as(percent)
+          .isEmpty();
+    }
   }
 
   @Test

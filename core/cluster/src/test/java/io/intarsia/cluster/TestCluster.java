@@ -46,6 +46,11 @@ public final class TestCluster implements AutoCloseable {
                 directory.resolve("local")));
   }
 
+  /** A shell command that stops the database as a power failure does, and restarts it. */
+  public String databaseFailure() throws IOException {
+    return database.failure();
+  }
+
   /** Bytes that the bucket has sent. */
   public long sentBytes() {
     return bucket.sentBytes();

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.MatchResult;
@@ -59,9 +60,16 @@ import org.junit.jupiter.api.io.TempDir;
  * Every address of the server as each kind of user, and with each kind of token. {@code
  * addresses.txt} says what an address takes; one without a line fails the test. Calls of the
  * library are those of {@code OperationRightsTest}.
+ *
+ * <p>Every refusal is tested. Allowed requests are sampled so that each address, and each right of
+ * each caller, occurs at least once; {@code -Dintarsia.long=true} sends them all.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AddressRightsTest {
+  private static final boolean LONG = Boolean.getBoolean("intarsia.long");
+  private static final List<String> REFUSALS =
+      List.of("there is no live image", "belongs to another image");
+  private static final Pattern NO_TOKEN = Pattern.compile("token \\S+ not found");
   private static final Pattern PART = Pattern.compile("\\{([a-z]+)(\\.\\.\\.)?}");
 
   /** The rights of each caller. Tokens are those of the owner and of an administrator. */
@@ -232,7 +240,7 @@ class AddressRightsTest {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    if (method.equals("GET")) {
+    if (body.isEmpty()) {
       return client.send(request.build(), BodyHandlers.ofString());
     }
     // a server may end a connection on which it refused a body, just when the next request comes
@@ -314,9 +322,25 @@ class AddressRightsTest {
   void everyAddressAsksForRights() throws Exception {
     List<String> before = state();
     List<String> wrong = new ArrayList<>();
+    Map<String, Integer> turns = new HashMap<>();
     for (Map.Entry<String, String> rule : rules().entrySet()) {
-      for (Map.Entry<String, Set<String>> caller : CALLERS.entrySet()) {
-        judge(rule.getKey(), caller.getKey(), caller.getValue().contains(rule.getValue()), wrong);
+      String address = rule.getKey();
+      String right = rule.getValue();
+      List<String> allowed = new ArrayList<>();
+      for (Map.Entry<String, Set<String>> caller : new TreeMap<>(CALLERS).entrySet()) {
+        if (caller.getValue().contains(right)) {
+          allowed.add(caller.getKey());
+        } else {
+          judge(address, caller.getKey(), false, wrong);
+        }
+      }
+      // Other methods would change what later requests ask for.
+      if (address.startsWith("GET ")) {
+        int turn = turns.merge(right, 1, Integer::sum);
+        for (String caller :
+            LONG || turn == 1 ? allowed : List.of(allowed.get(turn % allowed.size()))) {
+          judge(address, caller, true, wrong);
+        }
       }
     }
     assertThat(wrong).isEmpty();
@@ -326,9 +350,7 @@ class AddressRightsTest {
   private void judge(String address, String caller, boolean may, List<String> wrong)
       throws Exception {
     String method = address.substring(0, address.indexOf(' '));
-    if (may && !method.equals("GET")) {
-      return; // it would change what others ask for
-    }
+
     String path =
         PART.matcher(
                 address
@@ -361,10 +383,8 @@ class AddressRightsTest {
     boolean isRefused =
         Set.of(401, 403, 404).contains(answer.statusCode())
             || answer.headers().firstValue("Location").orElse("").startsWith("/login")
-            || answer
-                .body()
-                .matches(
-                    "(?s).*(there is no live image|token \\S+ not found|belongs to another image).*");
+            || REFUSALS.stream().anyMatch(answer.body()::contains)
+            || NO_TOKEN.matcher(answer.body()).find();
     boolean lacksManual = answer.body().contains("not part of the manual");
     if ((isRefused && !lacksManual) == may) {
       wrong.add(caller + ": " + address + ": " + answer.statusCode() + text(answer));
