@@ -50,8 +50,8 @@ final class TransferCommand extends LibraryCommand {
       flag(
           "--all",
           "Copy all images with their versions, names, default versions, locks, labels, descriptions, owners and"
-              + " permissions. This metadata overwrites the metadata at the destination. Images and versions that"
-              + " exist only at the destination are kept.");
+              + " permissions. Settings that were changed at the destination are kept, as are images and versions"
+              + " that exist only there.");
   private final Argument<String> as =
       option(
           "--as", "NAME", Converters::name, "The image's name at the destination, if different.");
