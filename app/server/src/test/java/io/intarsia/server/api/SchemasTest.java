@@ -38,6 +38,9 @@ class SchemasTest {
   void areThoseOfTheDocument() throws IOException {
     readDocument();
     addWarnings();
+    assertThat(schemas.findValuesAsString("$ref"))
+        .as("link targets; the heading of a schema contains no spaces")
+        .allMatch(target -> schemas.has(target.substring(target.lastIndexOf('/') + 1)));
     String expected =
         schemas.properties().stream()
             .map(each -> "\"" + each.getKey() + "\":" + each.getValue())
@@ -70,7 +73,7 @@ class SchemasTest {
             if (section.isEmpty()) {
               commands.add(answer);
             }
-          } else if (!section.contains(" ")) {
+          } else {
             key(section, name, cells[2]);
           }
         }
