@@ -241,6 +241,7 @@ final class ImageCheckIn {
               plan,
               image.attachments(),
               null,
+              null,
               guides,
               baseDisk(plan, guides, inserter),
               inserter,

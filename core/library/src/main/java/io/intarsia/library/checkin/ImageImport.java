@@ -40,11 +40,12 @@ final class ImageImport {
       BlockCounts blocks,
       long mappedBytes) {}
 
-  /** Takes the image file's recipe and the source of unchanged data, if any. */
+  /** The file's recipe, the manifest to reproduce and the base are optional. */
   static Result run(
       ImagePlan plan,
       List<Attachment> attachments,
       @Nullable Fingerprint file,
+      @Nullable Fingerprint before,
       Guides guides,
       @Nullable BaseDisk base,
       Inserter inserter,
@@ -63,7 +64,7 @@ final class ImageImport {
     }
     assembler.attach(attachments);
     inserter.sealChunks();
-    Fingerprint manifest = assembler.finish(file);
+    Fingerprint manifest = assembler.finish(file, before);
     return new Result(
         manifest,
         assembler.places(),

@@ -68,8 +68,7 @@ public final class Reindex {
 
   private CheckInResult lookAgain() throws IOException {
     StoredImage image = StoredImage.of(workspace.objects(), found.manifest());
-    ImagePlan plan =
-        Planner.plan(storedDisks(), PlanOptions.exact()).withSectorBytes(sectorBytes());
+    ImagePlan plan = planStored();
     if (ReaderCheck.isUpToDate(image, plan.places())) {
       ImageImport.Result same =
           new ImageImport.Result(found.manifest(), plan.places(), 0, 0, BlockCounts.NONE, 0);
@@ -84,9 +83,7 @@ public final class Reindex {
    * @throws io.intarsia.store.error.StoreException if the disks cannot be read in full
    */
   public void rebuild() throws IOException {
-    ImagePlan plan =
-        Planner.plan(storedDisks(), PlanOptions.exact()).withSectorBytes(sectorBytes());
-    store(plan, attachments());
+    store(planStored(), attachments());
   }
 
   /** Imports possibly identical disks, and keeps the result only if it restores lost objects. */
@@ -115,13 +112,13 @@ public final class Reindex {
     }
   }
 
-  private List<ByteSource> storedDisks() throws IOException {
+  private ImagePlan planStored() throws IOException {
     List<ByteSource> disks = new ArrayList<>();
     for (Fingerprint id : ImageManifest.get(workspace.objects(), found.manifest()).disks()) {
       StoredDisk disk = new StoredDisk(disks.size(), id, DiskManifest.get(workspace.objects(), id));
       disks.add(disk.open(found.name() + " " + disk.name(), workspace.store().reader()));
     }
-    return disks;
+    return Planner.plan(disks, PlanOptions.exact()).withSectorBytes(sectorBytes());
   }
 
   private List<Integer> sectorBytes() throws IOException {
@@ -178,6 +175,7 @@ public final class Reindex {
         plan,
         attachments,
         file,
+        found.manifest(),
         guides(plan),
         null,
         inserter,

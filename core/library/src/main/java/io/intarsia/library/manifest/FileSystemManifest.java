@@ -59,6 +59,11 @@ public record FileSystemManifest(
   }
 
   public Fingerprint put(ObjectSink sink) throws IOException {
+    return put(sink, notes);
+  }
+
+  /** Writes the manifest with other notes. */
+  public Fingerprint put(ObjectSink sink, List<String> notes) throws IOException {
     BodyWriter body = new BodyWriter();
     ReferenceTable references = new ReferenceTable();
     Texts.write(body, type);

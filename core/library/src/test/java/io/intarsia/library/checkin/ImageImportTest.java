@@ -90,7 +90,7 @@ class ImageImportTest {
       ReadProgress reads = ReadProgress.begin(Progress.none(), "test", bytes.length);
       ImageImport.Result result =
           ImageImport.run(
-              plan, List.of(), null, Guides.none(), null, inserter, CHUNK, threads, reads);
+              plan, List.of(), null, null, Guides.none(), null, inserter, CHUNK, threads, reads);
       inserter.seal();
       image = ImageManifest.get(store.reader()::readObject, result.manifest());
       return result;

@@ -7,12 +7,14 @@ import io.intarsia.library.checkin.cut.Piece;
 import io.intarsia.library.checkin.cut.Run;
 import io.intarsia.library.checkin.guide.Guides;
 import io.intarsia.library.checkin.plan.ImagePlan;
-import io.intarsia.library.checkin.plan.KeptFiles;
 import io.intarsia.library.checkin.plan.Place;
 import io.intarsia.library.checkin.plan.PlacePlan;
 import io.intarsia.library.manifest.DiskManifest;
+import io.intarsia.library.manifest.DiskManifest.PartitionEntry;
+import io.intarsia.library.manifest.FileSystemManifest;
 import io.intarsia.library.manifest.ImageManifest;
 import io.intarsia.library.manifest.PlaceEntry;
+import io.intarsia.library.view.NoteText;
 import io.intarsia.store.Inserter;
 import io.intarsia.store.chunk.Fingerprint;
 import io.intarsia.store.match.BlockMatcher;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an image from its chunked batches, which must arrive in order. Not thread-safe. */
@@ -31,6 +34,12 @@ public final class ImageAssembler {
   private final BlockMapAssembler map;
   private final AttachmentTree attachments;
   private final List<PlacePlan> places = new ArrayList<>();
+  private final List<FinishedTree> trees = new ArrayList<>();
+
+  /** Writes the manifest of a place's file system, if it has one. */
+  private interface FinishedTree {
+    @Nullable Fingerprint put(UnaryOperator<String> wording) throws IOException;
+  }
 
   /** The base supplies unchanged data; it is null if no batch refers to any. */
   public ImageAssembler(
@@ -68,72 +77,73 @@ public final class ImageAssembler {
     attachments.add(files);
   }
 
-  /** Writes trees, block maps and manifests, with the file's recipe if any; returns the root. */
-  public Fingerprint finish(@Nullable Fingerprint file) throws IOException {
+  /**
+   * Writes trees, block maps and manifests, with the file's recipe if any; returns the root. That
+   * is {@code before} if the two differ only in the wording of an earlier release.
+   */
+  public Fingerprint finish(@Nullable Fingerprint file, @Nullable Fingerprint before)
+      throws IOException {
     List<List<@Nullable Fingerprint>> nodes = map.finish();
-    List<@Nullable Fingerprint> fileSystems = new ArrayList<>();
     for (PlacePlan place : plan.places()) {
-      fileSystems.add(finishPlace(place));
+      trees.add(finishPlace(place));
     }
-    List<Fingerprint> disks = new ArrayList<>();
-    for (int disk = 0; disk < plan.disks().size(); disk++) {
-      disks.add(finishDisk(disk, nodes.get(disk), fileSystems));
-    }
+    Fingerprint attached = attachments.finish();
+    Fingerprint root = manifests(nodes, attached, file, UnaryOperator.identity());
+    Fingerprint old = before == null ? root : manifests(nodes, attached, file, NoteText::earlier);
+    return Objects.equals(old, before) ? old : root;
+  }
+
+  private Fingerprint manifests(
+      List<List<@Nullable Fingerprint>> nodes,
+      @Nullable Fingerprint attached,
+      @Nullable Fingerprint file,
+      UnaryOperator<String> wording)
+      throws IOException {
+    List<List<PartitionEntry>> partitions = new ArrayList<>();
+    plan.disks().forEach(_ -> partitions.add(new ArrayList<>()));
     List<PlaceEntry.Volume> volumes = new ArrayList<>();
     List<PlaceEntry.InFile> inFiles = new ArrayList<>();
     PlaceEntries entries = new PlaceEntries(plan.disks());
     for (int i = 0; i < places.size(); i++) {
-      switch (places.get(i).place()) {
-        case Place.OfPartition _ -> {}
-        case Place.OfVolume _ -> volumes.add(entries.volume(places.get(i), fileSystems.get(i)));
-        case Place.OfFile _ -> inFiles.add(entries.inFile(places.get(i), fileSystems.get(i)));
+      PlacePlan found = places.get(i);
+      String problem = found.problem() == null ? null : wording.apply(found.problem());
+      PlacePlan place = new PlacePlan(found.place(), found.signature(), found.files(), problem);
+      Fingerprint tree = trees.get(i).put(wording);
+      switch (place.place()) {
+        case Place.OfPartition at ->
+            partitions
+                .get(at.disk())
+                .add(new PartitionEntry(at.partition(), place.signature(), problem, tree));
+        case Place.OfVolume _ -> volumes.add(entries.volume(place, tree));
+        case Place.OfFile _ -> inFiles.add(entries.inFile(place, tree));
       }
     }
-    return new ImageManifest(disks, volumes, inFiles, attachments.finish(), file)
-        .put(inserter::putObject);
-  }
-
-  private Fingerprint finishDisk(
-      int number, List<@Nullable Fingerprint> nodes, List<@Nullable Fingerprint> fileSystems)
-      throws IOException {
-    List<DiskManifest.PartitionEntry> entries = new ArrayList<>();
-    for (int i = 0; i < places.size(); i++) {
-      PlacePlan plan = places.get(i);
-      if (plan.place() instanceof Place.OfPartition at && at.disk() == number) {
-        entries.add(
-            new DiskManifest.PartitionEntry(
-                at.partition(), plan.signature(), plan.problem(), fileSystems.get(i)));
-      }
+    List<Fingerprint> disks = new ArrayList<>();
+    for (int i = 0; i < plan.disks().size(); i++) {
+      ImagePlan.Disk disk = plan.disks().get(i);
+      String scheme = disk.table().scheme();
+      List<String> problems = disk.table().problems().stream().map(wording).toList();
+      DiskManifest manifest =
+          new DiskManifest(
+              disk.size(), scheme, problems, partitions.get(i), nodes.get(i), disk.sectorBytes());
+      disks.add(manifest.put(inserter::putObject));
     }
-    ImagePlan.Disk disk = plan.disks().get(number);
-    DiskManifest manifest =
-        new DiskManifest(
-            disk.size(),
-            disk.table().scheme(),
-            disk.table().problems(),
-            entries,
-            nodes,
-            disk.sectorBytes());
-    return manifest.put(inserter::putObject);
+    return new ImageManifest(disks, volumes, inFiles, attached, file).put(inserter::putObject);
   }
 
-  /** Writes a place's file system, if it has one, and notes the problems that were met. */
-  private @Nullable Fingerprint finishPlace(PlacePlan place) throws IOException {
+  /** Writes a place's directories, if it has any, and notes the problems that were met. */
+  private FinishedTree finishPlace(PlacePlan place) throws IOException {
     PlacePlan.FilePlan files = place.files();
-    if (files == null) {
+    Fingerprint whole = files == null || files.kept() == null ? null : files.kept().whole();
+    if (files == null || whole != null) {
       places.add(place);
-      return null;
-    }
-    KeptFiles kept = files.kept();
-    if (kept != null && kept.whole() != null) {
-      places.add(place);
-      return kept.whole();
+      return _ -> whole;
     }
     TreeBuilder builder =
         new TreeBuilder(inserter::putObject, files, plan.contents(), contents.ids());
-    Fingerprint fileSystem = builder.build().put(inserter::putObject);
+    FileSystemManifest built = builder.build();
     places.add(place.problem() == null ? place.withProblem(builder.problems()) : place);
-    return fileSystem;
+    return wording -> built.put(inserter::putObject, built.notes().stream().map(wording).toList());
   }
 
   /** The places with all problems that were met; complete after {@link #finish}. */
