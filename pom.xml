@@ -42,11 +42,14 @@
     <!-- Each further test JVM repeats class loading and JIT compilation, which pays off only in large modules. -->
     <forkCount>1</forkCount>
     <!-- Test JVMs run much code a few thousand times, and little of it often enough to be optimized. So they leave the interpreter at the
-         usual thresholds, and their first compiler does not collect profiles, which would slow its code down. -->
+         usual thresholds, and their first compiler does not collect profiles, which would slow its code down. Without profiles little is inlined,
+         so Argon2's innermost methods are named. -->
     <test-jvm.compiler>
       -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=200 -XX:Tier3MinInvocationThreshold=100 -XX:Tier3CompileThreshold=2000
       -XX:Tier3BackEdgeThreshold=20000 -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileBranches
-      -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0
+      -XX:-C1ProfileCheckcasts -XX:TypeProfileLevel=0 -XX:CompileCommand=inline,org.bouncycastle.util.Longs::rotateRight
+      -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::quarterRound
+      -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::F
     </test-jvm.compiler>
     <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use. -->
     <error-prone.unused>

@@ -37,7 +37,7 @@ class OpenStackTest {
     Path image = directory.resolve("image.qcow2");
     Tool.script(
         directory,
-        "mkdir files; seq 300000 > files/numbers; truncate -s 20M disk; mkfs.ext4 -qFd files disk;"
+        "mkdir files; seq 30000 > files/numbers; truncate -s 4M disk; mkfs.ext4 -qFd files disk;"
             + " qemu-img convert -c -O qcow2 disk image.qcow2");
     HttpServer identity =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
