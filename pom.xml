@@ -51,7 +51,10 @@
       -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::quarterRound
       -XX:CompileCommand=inline,org.bouncycastle.crypto.generators.Argon2BytesGenerator::F
     </test-jvm.compiler>
-    <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use. -->
+    <!-- ./check sets the first to an option that moves temporary files into memory. Modules whose tests need no disk copy it to the second. -->
+    <test-jvm.tmpfs/>
+    <test-jvm.tmpdir/>
+    <!-- Error Prone tries every check on every syntax node. These concern libraries that the code does not use, or only style. -->
     <error-prone.unused>
       <!-- Android, Robolectric, RxJava and SWIG -->
       -Xep:OutlineNone:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:BundleDeserializationCast:OFF
@@ -91,13 +94,23 @@
       -Xep:JUnitAmbiguousTestClass:OFF -Xep:JUnitParameterMethodNotFound:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF
       -Xep:ParametersButNotParameterized:OFF -Xep:PreferTestParameter:OFF -Xep:RuleNotRun:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF
       -Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF
-      -Xep:TruthIncompatibleType:OFF
+      -Xep:TruthIncompatibleType:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF
       <!-- Error Prone's own annotations and API -->
       -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF -Xep:IncompatibleModifiers:OFF
       -Xep:InjectOnBugCheckers:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
       -Xep:MissingTestCall:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:RequiredModifiers:OFF -Xep:RestrictedApi:OFF
       -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:NoCanIgnoreReturnValueOnClasses:OFF
       -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:IncompatibleArgumentType:OFF -Xep:Immutable:OFF
+      -Xep:AnnotateFormatMethod:OFF -Xep:DoNotCallSuggester:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeSuggester:OFF
+      <!-- style: names, comments, and other ways to write the same code -->
+      -Xep:AlmostJavadoc:OFF -Xep:AmbiguousMethodReference:OFF -Xep:AssertThrowsBlockToExpression:OFF -Xep:AssertThrowsMinimizer:OFF
+      -Xep:AvoidCommonTypeNames:OFF -Xep:BooleanLiteral:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:DeeplyNested:OFF
+      -Xep:EffectivelyPrivate:OFF -Xep:ExposedPrivateType:OFF -Xep:FormatStringShouldUsePlaceholders:OFF -Xep:InconsistentCapitalization:OFF
+      -Xep:InlineFormatString:OFF -Xep:InlineTrivialConstant:OFF -Xep:JavaDurationGetSecondsToToSeconds:OFF -Xep:JdkObsolete:OFF
+      -Xep:MultipleNullnessAnnotations:OFF -Xep:MultipleParallelOrSequentialCalls:OFF -Xep:NamedLikeContextualKeyword:OFF -Xep:NonApiType:OFF
+      -Xep:NonCanonicalType:OFF -Xep:NotJavadoc:OFF -Xep:ObjectEqualsForPrimitives:OFF -Xep:ObjectsHashCodePrimitive:OFF -Xep:ParameterName:OFF
+      -Xep:SameNameButDifferent:OFF -Xep:StringCharset:OFF -Xep:SuperCallToObjectMethod:OFF -Xep:ThreadJoinLoop:OFF -Xep:UnnecessaryLongToIntConversion:OFF
+      -Xep:UnusedTypeParameter:OFF -Xep:VoidUsed:OFF
     </error-prone.unused>
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -230,6 +243,10 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+              <!-- Maven selects javac's slowest name table unless it finds the second argument, but javac ignores the "false". As the
+                   value of -Xmaxwarns it has no effect, because javac then keeps its default limit. -->
+              <arg>-Xmaxwarns</arg>
+              <arg>-XDuseUnsharedTable=false</arg>
               <arg>-XDprocloader=SharedPluginLoader</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -XepOpt:NullAway:AnnotatedPackages=io.intarsia -XepOpt:NullAway:ExcludedClassAnnotations=org.openjdk.jmh.annotations.State -Xep:StringConcatToTextBlock:OFF -Xep:EnumOrdinal:OFF -Xep:MissingSummary:OFF -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -Xep:StringCaseLocaleUsage:ERROR -Xep:DefaultCharset:ERROR ${error-prone.unused}</arg>
             </compilerArgs>
@@ -246,7 +263,7 @@
             <!-- Fuzz tests replay their inputs here without Jazzer's hooks, which would slow down every class of the process; fuzz.sh has them. -->
             <!-- Bytecode verification is off: each test JVM would verify the same libraries again. -->
             <!-- The launcher's options keep the JVM's compilers from taking a large part of the processors. -->
-            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" ${test-jvm.compiler} -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/app/cli/src/launch/compiler.options" ${test-jvm.compiler} ${test-jvm.tmpdir} -Xmx1g -XX:-BytecodeVerificationRemote -XX:-UsePerfData -XX:+UseSerialGC -XX:+UseTransparentHugePages -Djazzer.hooks=false --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <environmentVariables>
               <!-- As in the launcher: freed native memory is reused instead of being returned to the system. -->
               <MALLOC_TRIM_THRESHOLD_>268435456</MALLOC_TRIM_THRESHOLD_>
