@@ -9,8 +9,10 @@ ours=benchmark-$$-a theirs=benchmark-$$-b
 export INTARSIA_STORE=$work/store LIBVIRT_DEFAULT_URI=qemu:///system LC_ALL=C.UTF-8
 trap 'for vm in $ours $theirs; do virsh -q "destroy $vm; undefine --checkpoints-metadata $vm" &>/dev/null || true; done; rm -rf "$work"' EXIT
 
-# seconds COMMAND...: the wall time, including a sync.
+# seconds INPUT COMMAND...: the wall time, including a sync. Each tool finds its input in the page cache.
 seconds() {
+  find "$work/$1" -type f -exec cat {} + >/dev/null
+  shift
   sync
   local start=$EPOCHREALTIME
   "$@" >"$work/output" 2>&1 || { tail -5 "$work/output" >&2; exit 1; }
@@ -23,8 +25,8 @@ row() { awk -v name="$1" -v a="$2" -v b="$3" 'BEGIN { printf "| %s | %.1f | %.1f
 # back_up NAME LEVEL
 back_up() {
   local a b
-  a=$(seconds "$intarsia" backup $ours)
-  b=$(seconds virtnbdbackup -d $theirs -o "$work/backups" -S "$work" --compress -l "$2")
+  a=$(seconds $ours.qcow2 "$intarsia" backup $ours)
+  b=$(seconds $theirs.qcow2 virtnbdbackup -d $theirs -o "$work/backups" -S "$work" --compress -l "$2")
   row "$1 backup, s" "$a" "$b"
   row "stored after it, MiB" "$(mebibytes store)" "$(mebibytes backups)"
 }
@@ -54,8 +56,8 @@ for cluster in random.sample(range(clusters // 8, clusters), clusters // 100):
 END
 done
 back_up incremental inc
-a=$(seconds "$intarsia" checkout $ours "$work/restored.qcow2" --format qcow2)
-b=$(seconds virtnbdrestore -i "$work/backups" -o "$work/restored")
+a=$(seconds store "$intarsia" checkout $ours "$work/restored.qcow2" --format qcow2)
+b=$(seconds backups virtnbdrestore -i "$work/backups" -o "$work/restored")
 row "restore, s" "$a" "$b"
 virsh -q destroy $ours >/dev/null
 qemu-img compare -q "$work/restored.qcow2" "$work/$ours.qcow2" || { echo "the restored disk differs" >&2; exit 1; }
