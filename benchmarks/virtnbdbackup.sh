@@ -9,10 +9,11 @@ ours=benchmark-$$-a theirs=benchmark-$$-b
 export INTARSIA_STORE=$work/store LIBVIRT_DEFAULT_URI=qemu:///system LC_ALL=C.UTF-8
 trap 'for vm in $ours $theirs; do virsh -q "destroy $vm; undefine --checkpoints-metadata $vm" &>/dev/null || true; done; rm -rf "$work"' EXIT
 
-# seconds INPUT COMMAND...: the wall time, including a sync. Each tool finds its input in the page cache.
+# seconds INPUT COMMAND...: the wall time, including a sync. Each tool finds its program and its input in the page cache.
 seconds() {
   find "$work/$1" -type f -exec cat {} + >/dev/null
   shift
+  "$1" --version >/dev/null
   sync
   local start=$EPOCHREALTIME
   "$@" >"$work/output" 2>&1 || { tail -5 "$work/output" >&2; exit 1; }
