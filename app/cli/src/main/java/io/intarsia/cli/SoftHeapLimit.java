@@ -20,7 +20,7 @@ final class SoftHeapLimit {
   static void startFor(String[] args) {
     if (!Collections.disjoint(List.of(args), List.of("checkin", "commit", "backup"))) {
       // A backup also keeps the metadata of the VM's file systems.
-      long limit = LIMIT_BYTES + (List.of(args).contains("backup") ? MIN_GARBAGE_BYTES : 0);
+      long limit = List.of(args).contains("backup") ? 2 * LIMIT_BYTES : LIMIT_BYTES;
       Thread.ofPlatform().daemon().name("soft heap limit").start(() -> watch(limit));
     }
   }

@@ -19,6 +19,7 @@ import io.intarsia.library.Library;
 import io.intarsia.library.backup.BackupAttempt;
 import io.intarsia.library.history.Retention;
 import io.intarsia.library.maintenance.GcResult;
+import io.intarsia.library.workspace.Threads;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +87,7 @@ final class BackupCommand extends LibraryCommand {
           "The libvirt connection. Default: $LIBVIRT_DEFAULT_URI, or else qemu:///system.");
 
   private final List<String> unmatched = new ArrayList<>();
+  private final FutureTask<String> hostname = new FutureTask<>(() -> virsh().run("hostname"));
   private List<Vm> chosen = List.of();
   private boolean misconfigured;
 
@@ -134,6 +137,7 @@ final class BackupCommand extends LibraryCommand {
     }
     unmatched.forEach(program::note);
     chosen = there.stream().filter(each -> exclude.get().stream().noneMatch(each::is)).toList();
+    Threads.ahead("hostname", hostname);
     return program.openOrCreateDefault();
   }
 
@@ -177,7 +181,7 @@ final class BackupCommand extends LibraryCommand {
     if (!set.get().isEmpty()) {
       checkSettings(library);
     }
-    String host = virsh().run("hostname");
+    String host = Threads.await(hostname);
     List<BackupReport> reports = new ArrayList<>();
     for (Vm each : chosen) {
       if (VmSettings.of(each, set.get()).isOn("skip", false)) {
