@@ -33,9 +33,9 @@ final class AccessCommand extends LibraryCommand {
         program,
         "access",
         "Show or change the permissions of an image.",
-        "The 'read' permission allows reading versions. 'write' also allows adding versions and changing the"
-            + " description, labels and lock. 'admin' allows everything. Specify a group as @GROUP; @everybody"
-            + " means all users.",
+        "With 'read', a user can read the image's versions. With 'write', a user can also add versions, change the"
+            + " description and labels, and lock the image. 'admin' allows everything. Specify a group as @GROUP;"
+            + " @everybody means all users.",
         "Permissions apply to users who connect through 'intarsia serve'. Anyone with direct"
             + " access to the store's files is an administrator, and administrators have all"
             + " permissions.");

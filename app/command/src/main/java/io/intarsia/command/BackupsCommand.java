@@ -22,9 +22,10 @@ final class BackupsCommand extends LibraryCommand {
           "--max-age",
           "TIME",
           Durations::parse,
-          "How old the last good backup may be and still count as recent, such as 12h, 8d or 2w. Default: 36h.");
+          "The maximum age at which a backup counts as recent, such as 12h, 8d or 2w. Default: 36h.");
   private final Argument<String> forget =
-      option("--forget", "VM", "Remove a VM from the list, by name or UUID. Its backups are kept.");
+      option(
+          "--forget", "VM", "Remove this VM (name or UUID) from the list. Its backups are kept.");
   private final Argument<Double> next =
       option(
           "--next-to-boot",
@@ -38,9 +39,9 @@ final class BackupsCommand extends LibraryCommand {
         program,
         "backups",
         "List the backup status of each VM.",
-        "Shows each VM's last good backup, last error and warnings. A removed or damaged"
-            + " version does not count as good. The exit status is 1 if any VM's latest backup"
-            + " or boot test failed, if any VM has no recent good backup, or if no VM has been backed up.");
+        "Shows each VM's last good backup, last error and warnings. A backup that has been removed or is damaged does"
+            + " not count as good. The exit status is 1 if any VM's latest backup or boot test failed, if any VM has"
+            + " no recent good backup, or if no VM has been backed up.");
     examples("intarsia backups", "intarsia backups --max-age 8d", "intarsia backups --forget test");
   }
 

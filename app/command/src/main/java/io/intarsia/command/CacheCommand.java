@@ -19,15 +19,15 @@ final class CacheCommand extends LibraryCommand {
   private final Argument<String> directory =
       optionalParameter(
           "DIR",
-          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit DIR to fill the cache of"
-              + " this host's node, which can keep running meanwhile.");
+          "The cache directory, for later use with 'deploy --cache'. In a cluster, omit DIR to fill the cache of the"
+              + " node on this host. You do not need to stop the node.");
   private final Argument<Long> size =
       option(
           "--size",
           "SIZE",
           Sizes::parseLong,
-          "The maximum amount of data to prefetch, such as 10GiB. A size of 0 releases the prefetched data."
-              + " Required.");
+          "The maximum amount of data to prefetch, such as 10GiB. A size of 0 frees the space used by prefetched"
+              + " data. Required.");
 
   enum Action {
     fill
@@ -38,8 +38,8 @@ final class CacheCommand extends LibraryCommand {
         program,
         "cache",
         "Prefetch the most widely shared data into a local cache.",
-        "Files are fetched in order of how many images contain them; only default versions count. The report"
-            + " shows how much of each image is cached. Running the command again, for example after an"
+        "The files that occur in the most images are fetched first. Only each image's default version is considered."
+            + " The report shows how much of each image is cached. Running the command again, for example after an"
             + " interruption, fetches only what is missing.");
     examples(
         "intarsia cache fill /srv/vm/base --size 10GiB",

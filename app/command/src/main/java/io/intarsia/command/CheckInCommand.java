@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 public class CheckInCommand extends LibraryCommand {
   protected final Argument<String> file =
       parameter(
-          "FILE", "An image file, a block device, an HTTP(S) or NBD URL, or - for standard input.");
+          "FILE",
+          "A disk image file, a block device, an HTTP(S) or NBD URL, or - for standard input.");
 
   private final Argument<String> name =
       parameter(
@@ -46,7 +47,7 @@ public class CheckInCommand extends LibraryCommand {
   private final Argument<ImageReference> derivedFrom =
       versionOption(
           "--derived-from",
-          "The version that this one was derived from. Default: the previous version of NAME.");
+          "The version that FILE was derived from. Default: the previous version of NAME.");
 
   private final Argument<FreeSpaceOption> freeSpace =
       option(
@@ -77,7 +78,8 @@ public class CheckInCommand extends LibraryCommand {
           described(
                   "--allow-backing",
                   "FILE|DIR",
-                  "Allow the image to use this backing file, or any backing file in DIR. Repeatable. Default: allow none.")
+                  "Allow the disk image to use this backing file, or any backing file in DIR. Repeatable. Default:"
+                      + " allow none.")
               .auxiliaryTypes(Path.class));
 
   protected final Argument<ImageReference> backing =
@@ -89,8 +91,7 @@ public class CheckInCommand extends LibraryCommand {
   protected final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Also store each backing file of FILE that is not yet stored, as a version of an image named after that"
-              + " file.");
+          "Also store any backing files that are not yet stored, each as a version of an image named after the file.");
 
   private final Argument<Boolean> force =
       flag(
@@ -118,8 +119,8 @@ public class CheckInCommand extends LibraryCommand {
         program,
         "checkin",
         "Store a disk image as a new version.",
-        "FILE becomes the next version of the image NAME. The first check-in creates the"
-            + " default store if it does not exist.",
+        "FILE becomes the next version of the image NAME. If the default store does not exist yet, the first check-in"
+            + " creates it.",
         "The formats qcow2, VMDK, VDI, VHD, VHDX, OVA and OVF are detected automatically;"
             + " anything else is treated as raw. FILE may be compressed with gzip, xz, zstd, bzip2"
             + " or lzma, or packed in a tar or zip archive.");

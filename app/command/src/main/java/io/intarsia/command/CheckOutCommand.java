@@ -61,7 +61,7 @@ final class CheckOutCommand extends LibraryCommand {
   private final Argument<ImageReference> backing =
       versionOption(
           "--backing",
-          "Write a qcow2 overlay that contains only the differences from this version.");
+          "Write a qcow2 overlay that contains only the differences from this base version.");
   private final Argument<String> backingFile =
       option(
           "--backing-file",
@@ -73,8 +73,8 @@ final class CheckOutCommand extends LibraryCommand {
   private final Argument<Boolean> layers =
       flag(
           "--layers",
-          "Write the version and those that it was derived from as a qcow2 backing chain. FILE is then a"
-              + " directory, with one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
+          "Write a qcow2 backing chain that consists of the version and its ancestors. FILE is then a directory, with"
+              + " one NAME@V.qcow2 file per version. Layers already in the directory are reused.");
 
   private final Argument<Boolean> original =
       flag(
@@ -91,8 +91,8 @@ final class CheckOutCommand extends LibraryCommand {
         program,
         "checkout",
         "Write a version to a disk image or block device.",
-        "The disk is reproduced bit for bit, and all data is verified as it is read. A file"
-            + " appears under its final name only when it is complete.");
+        "The disk is reproduced bit for bit, and all data is verified as it is read. The output file gets its final"
+            + " name only after it has been written completely.");
     examples(
         "intarsia checkout debian debian.raw",
         "intarsia checkout debian@1 debian.qcow2 --format qcow2",

@@ -11,7 +11,7 @@ import java.io.IOException;
 
 public class CloneCommand extends LibraryCommand {
   protected final Argument<String> image =
-      parameter("NAME[@V]", "The version to clone. Omit it with --empty.");
+      parameter("NAME[@V]", "The version to clone. Omit it if you use --empty.");
   protected final Argument<String> live =
       optionalParameter(
           "LIVE", "The name of the new live image, or the path of a new file in a live directory.");
@@ -32,8 +32,8 @@ public class CloneCommand extends LibraryCommand {
         program,
         "clone",
         "Create a writable live image from a version.",
-        "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store"
-            + " its current state as a new version.");
+        "No data is copied. Use 'intarsia nbd' to serve the live image to a VM, and 'intarsia commit' to store the"
+            + " live image as a new version.");
     synopsis("NAME[@V] LIVE");
     examples(
         "intarsia clone debian vm1",

@@ -18,7 +18,7 @@ final class DefaultCommand extends LibraryCommand {
       optionalParameter(
           "VERSION",
           List.of(NEWEST),
-          "Instead of @V: a version number, or 'newest' to make the newest version the default from now on.");
+          "An alternative to @V: a version number, or 'newest' to always use the newest version as the default.");
 
   DefaultCommand(Intarsia program) {
     super(

@@ -9,7 +9,7 @@ import java.io.IOException;
 
 final class GcCommand extends LibraryCommand {
   private final Argument<Boolean> dryRun =
-      flag("--dry-run", "Show how much space would be freed without changing anything.");
+      flag("--dry-run", "Show how much space would be freed, but change nothing.");
 
   GcCommand(Intarsia program) {
     super(

@@ -24,9 +24,8 @@ final class InitCommand extends LibraryCommand {
   private final Argument<Boolean> encrypt =
       flag(
           "--encrypt",
-          "Encrypt the store. The key is read from --key-file or $INTARSIA_KEY_COMMAND, or you are prompted for a"
-              + " passphrase. The command also prints a recovery key, which unlocks the store too and is never shown"
-              + " again.");
+          "Encrypt the store. The key comes from --key-file or $INTARSIA_KEY_COMMAND; otherwise you are prompted for"
+              + " a passphrase. A recovery key, which also unlocks the store, is printed only once.");
 
   private static final int CLUSTER_FRAME_SIZE = 1 << 20;
 

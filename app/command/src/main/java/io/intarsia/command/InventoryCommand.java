@@ -23,16 +23,15 @@ final class InventoryCommand extends LibraryCommand {
   private final Argument<Boolean> spreadsheet =
       flag(
           "--spreadsheet",
-          "Format for Excel and LibreOffice: prefix text that looks like a formula with an"
-              + " apostrophe.");
+          "For Excel and LibreOffice: put an apostrophe before any text that looks like a formula.");
 
   InventoryCommand(Intarsia program) {
     super(
         program,
         "inventory",
-        "Export the files and packages of all versions as CSV.",
-        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies, for use with tools"
-            + " such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
+        "Export lists of the files and packages in all versions as CSV.",
+        "Writes versions.csv, packages.csv and files.csv to DIR, replacing earlier copies. You can query them with"
+            + " tools such as DuckDB, SQLite or Spark. The subdirectories DIR/packages and DIR/files contain the same"
             + " rows, split into one file per version.",
         "Later runs read only the new versions, and delete the CSV files of versions that have been removed.");
     examples(

@@ -49,13 +49,12 @@ final class KeyCommand extends LibraryCommand {
         program,
         "key",
         "Manage the keys of an encrypted store.",
-        "A store can have several keys, and any one of them unlocks it. 'add' adds a"
-            + " passphrase or key file, and 'remove' removes one. Neither rewrites any"
-            + " data.",
-        "These keys only unlock an internal data key, which encrypts the data. Someone who has a removed key and"
-            + " an old copy of the store can therefore still decrypt this store. To prevent that, use 'rotate': it"
-            + " creates a new data key for future data, and with --reencrypt for existing data too. The old copy"
-            + " itself remains readable.");
+        "A store can have several keys, and any one of them unlocks the store. Each key is a passphrase or a key"
+            + " file. Adding or removing a key does not rewrite any data.",
+        "The data itself is encrypted with an internal data key, which these keys unlock. Someone who has a removed"
+            + " key and an old copy of the store can therefore still decrypt the current store. 'rotate' protects"
+            + " future data with a new data key. Add --reencrypt to protect existing data too. The old copy itself"
+            + " remains readable.");
     examples(
         "head -c 32 /dev/urandom >backup.key",
         "intarsia --key-file my.key key add --new-key-file backup.key",

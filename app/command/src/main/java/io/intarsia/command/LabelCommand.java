@@ -13,7 +13,7 @@ import java.util.List;
 final class LabelCommand extends LibraryCommand {
   private final Argument<String> name = nameParameter();
   private final Argument<List<String>> words =
-      furtherParameters("KEY=VALUE", "A label to set. KEY= without a value removes the label.");
+      furtherParameters("KEY=VALUE", "A label to set. To remove a label, give KEY= with no value.");
 
   private final List<ImageLabel> labels = new ArrayList<>();
 

@@ -29,8 +29,7 @@ final class ListCommand extends LibraryCommand {
       options(
           "--label",
           "KEY[=VALUE]",
-          "List only images that have this label. If a value is given, it must match too."
-              + " Repeatable.");
+          "List only images that have this label. If you give a VALUE, the label must have that value. Repeatable.");
   private final Argument<Boolean> removed =
       flag("--removed", "List the removed versions of all images, with the time of removal.");
 
@@ -39,10 +38,11 @@ final class ListCommand extends LibraryCommand {
         program,
         "list",
         "List the images in the store.",
-        "SIZE is the size of the default version's disks. EXCLUSIVE is the space in the store that only this"
-            + " image uses. SHARED is its portion of the data that it has in common with others. Only administrators see"
-            + " these two columns. A ~ marks an estimate; run 'intarsia stats' to update it.",
-        "The list also shows which versions 'verify' or 'repair' found to be damaged.");
+        "SIZE is the size of the default version's disks. EXCLUSIVE is the space in the store that only this image"
+            + " uses. SHARED is this image's portion of the space that it shares with other images. Only"
+            + " administrators see EXCLUSIVE and SHARED. A ~ marks an estimate; run 'intarsia stats' to update the"
+            + " figures.",
+        "The list also shows any damaged versions found by 'verify' or 'repair'.");
     examples("intarsia list", "intarsia list --label team=web", "intarsia list --removed");
   }
 

@@ -17,8 +17,8 @@ final class LiveCommand extends LibraryCommand {
         program,
         "live",
         "List live images.",
-        "For each live image, shows the version that backs it, its size, and how much data has been written to"
-            + " it. Use 'clone' to create a live image.");
+        "Shows each live image's size, the version that backs it, and the amount of data written to it. Use 'clone'"
+            + " to create a live image.");
     examples("intarsia live", "intarsia --json live");
   }
 

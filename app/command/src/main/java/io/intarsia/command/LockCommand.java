@@ -8,7 +8,7 @@ final class LockCommand extends LibraryCommand {
   private final Argument<String> name = nameParameter();
   private final Argument<String> reason =
       option(
-          "--reason", "TEXT", "The reason for the lock, shown to users whose changes it blocks.");
+          "--reason", "TEXT", "The reason for the lock, shown to anyone whose change is refused.");
   private final Argument<Boolean> mine =
       flag("--mine", "Lock out only other users; you can still add versions.");
 

@@ -23,7 +23,7 @@ final class LogCommand extends LibraryCommand {
       optionalParameter(
           "NAME",
           Converters::name,
-          "Show only the changes to this image. It may be an image that has been removed.");
+          "Show only the changes to this image. This also works for an image that has been removed.");
   private final Argument<LocalDate> since =
       option(
           "--since",
@@ -36,8 +36,8 @@ final class LogCommand extends LibraryCommand {
         program,
         "log",
         "Show who changed what in the store.",
-        "Changes are listed oldest first. A '-' in place of the user or time means that an older release of"
-            + " Intarsia did not record it.");
+        "Changes are listed oldest first. A '-' in place of the user or time means that an older release of Intarsia"
+            + " did not record that detail.");
     examples("intarsia log", "intarsia log debian --since 2026-12-01", "intarsia --json log");
   }
 

@@ -40,16 +40,17 @@ final class BackupCommand extends LibraryCommand {
       optionalParameter(
           "NAME", Converters::name, "The image to store the backup in. Default: the VM's name.");
   private final Argument<Boolean> all =
-      flag("--all", "Back up all VMs of this host, running or not.");
+      flag("--all", "Back up all VMs on this host, running or not.");
   private final Argument<List<String>> exclude =
-      options("--exclude", "VM[:DISK]", "Skip a VM, or one disk (db:vdb). Repeatable.");
+      options(
+          "--exclude", "VM[:DISK]", "Skip a VM, or one of its disks, as in db:vdb. Repeatable.");
   private final Supplier<Retention> retention = retentionOptions();
   private final Argument<Path> scratch =
       directoryOption(
           "--scratch",
           "The directory for QEMU's scratch files, which hold the old contents of blocks that the guest overwrites"
-              + " during the backup. Default: the directory of each disk, or one of libvirt's directories if it has"
-              + " more free space.");
+              + " during the backup. Default: the directory that contains the disk or one of libvirt's directories,"
+              + " whichever has more free space.");
   private final Argument<Boolean> checkpoint =
       flag(
           "--checkpoint",
@@ -66,8 +67,9 @@ final class BackupCommand extends LibraryCommand {
       options(
           "--set",
           "VM:KEY=VALUE",
-          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory, and"
-              + " keep-last, keep-daily, keep-weekly or keep-monthly=N. Separate several with commas. Repeatable.");
+          "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
+              + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas."
+              + " Repeatable.");
   private final Argument<String> pre =
       option(
           "--pre-command",
@@ -79,7 +81,8 @@ final class BackupCommand extends LibraryCommand {
           "COMMAND",
           "Run this shell command after each VM's backup. $INTARSIA_RESULT is ok, failed or skipped.");
   private final Argument<RateLimit> limit = rateOption("Read");
-  private final Argument<Boolean> log = flag("--log-disks", "Log each disk before reading it.");
+  private final Argument<Boolean> log =
+      flag("--log-disks", "Print a line before reading each disk.");
   private final Argument<String> connect =
       option(
           "--connect",
@@ -96,10 +99,10 @@ final class BackupCommand extends LibraryCommand {
         program,
         "backup",
         "Back up a libvirt VM, running or not.",
-        "Stores a point-in-time copy of all disks, and the VM's definition, as a new version of an image. Dirty"
-            + " bitmaps in QEMU's memory track the guest's writes, so later backups read only what has changed."
-            + " After the VM restarts, the next backup reads the disks in full. By default, nothing is written to"
-            + " the VM's disks. The exit status is 1 if the backup of any VM failed.");
+        "Stores the VM's definition and a point-in-time copy of all its disks as a new version of an image. Dirty"
+            + " bitmaps in QEMU's memory track the guest's writes, so later backups read only what has changed. After"
+            + " the VM restarts, the next backup reads the disks in full. By default, nothing is written to the VM's"
+            + " disks. The exit status is 1 if the backup of any VM failed.");
     examples(
         "sudo intarsia backup web",
         "sudo intarsia backup --all --keep-daily 7 --keep-weekly 4",

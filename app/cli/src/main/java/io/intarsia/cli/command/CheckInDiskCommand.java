@@ -35,8 +35,8 @@ final class CheckInDiskCommand extends CheckInCommand {
       option(
           "--keyring",
           "FILE",
-          "Require the --checksums list to be signed by one of the OpenPGP keys in FILE. The signature may be"
-              + " inline, or in a separate file named like the list plus .gpg, .sign, .asc or .sig.");
+          "Require the --checksums list to be signed by one of the OpenPGP keys in FILE. The signature may be inline,"
+              + " or in a separate file whose name is the list's name followed by .gpg, .sign, .asc or .sig.");
 
   CheckInDiskCommand(Intarsia program) {
     super(program);

@@ -36,8 +36,8 @@ final class EditCommand extends LibraryCommand {
       parameters(
           "NAME[@V]... -- COMMAND...",
           word -> word,
-          "The images to edit, then '--', then the command. The command is a program of the host (unless you use"
-              + " --chroot) and starts in the image's root directory, so use relative paths. With --all or"
+          "The images to edit, then '--', then the command. Unless you use --chroot, the command runs on the host and"
+              + " starts in the image's root directory, so use relative paths for files in the image. With --all or"
               + " --derived-from, omit the images.");
   private final Argument<List<String>> sshKeys =
       options(
@@ -59,7 +59,7 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> inside =
       flag(
           "--chroot",
-          "Run the command in a chroot, using the image's own programs. It has access to /proc, /dev and the"
+          "Run the command in a chroot, using the image's own programs. The command has access to /proc, /dev and the"
               + " host's network. Services are not started. Requires root.");
   private final Argument<String> part =
       option("--part", "PART", "Mount only this partition or volume, such as p1.");
@@ -74,21 +74,21 @@ final class EditCommand extends LibraryCommand {
   private final Argument<Boolean> retry =
       flag(
           "--retry",
-          "When editing several images, skip each image whose newest version already has the message of this edit."
-              + " Keys and passwords are always set again.");
+          "When editing several images, skip each image whose newest version has the same message as this edit. Keys"
+              + " and passwords are set again even on those images.");
 
   EditCommand(Intarsia program) {
     super(
         program,
         "edit",
-        "Change an image without booting it and store the result.",
+        "Change an image without booting it, and store the result.",
         "Mounts the image, runs COMMAND, and stores the changes as a new version. If COMMAND fails, the image is"
             + " left unchanged.",
-        "COMMAND is recorded permanently as the version's message. Everyone who can see the image can read the"
-            + " message, and it stays in the log after the version is removed. Keep secrets out of COMMAND, or"
+        "COMMAND is recorded permanently as the version's message. Anyone who can see the image can read this"
+            + " message, which stays in the log even after the version is removed. Keep secrets out of COMMAND, or"
             + " specify --message.",
-        "--grow, --ssh-key and --password work with or without a command. The disk grows before"
-            + " the command runs; keys and passwords are set after it.",
+        "--grow, --ssh-key and --password work with or without a command. The disk grows before the command runs;"
+            + " keys and passwords are set afterwards.",
         "If you are root, all file systems of the guest are mounted. Otherwise only one is mounted, using"
             + " fuse2fs or ntfs-3g.");
     synopsis("[NAME[@V]...] [-- COMMAND...]");

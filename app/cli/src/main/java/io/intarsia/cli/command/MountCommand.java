@@ -63,8 +63,8 @@ final class MountCommand extends LibraryCommand {
   private final Argument<Boolean> live =
       flag(
           "--live",
-          "Mount the store's live directory instead of images. Files written to it are deduplicated in the"
-              + " background, even while they are in use.");
+          "Instead of images, mount the store's live directory: a writable directory for ordinary files. The files"
+              + " are deduplicated in the background, even while they are in use.");
 
   private final Argument<Integer> storeAfter =
       option(
@@ -79,8 +79,8 @@ final class MountCommand extends LibraryCommand {
           "--store-over",
           "SIZE",
           Sizes::parseLong,
-          "With --live: deduplicate files larger than this after a few seconds, even while"
-              + " they are still being written. Default: 8GiB.");
+          "With --live: if a file is larger than SIZE, deduplicate it within seconds, even if it is still being"
+              + " written. Default: 8GiB.");
 
   private final Argument<MountOptions> options =
       option(
@@ -93,19 +93,18 @@ final class MountCommand extends LibraryCommand {
   private final Argument<Boolean> background =
       flag(
           "--background",
-          "Return once the directory is mounted, and continue in the background. To log later"
-              + " messages, redirect standard error to a file.");
+          "Return once the directory is mounted, and continue in the background. To capture messages printed after"
+              + " the command returns, redirect standard error to a file.");
 
   MountCommand(Intarsia program) {
     super(
         program,
         "mount",
         "Mount all images, or the files of one version.",
-        "The command runs until the"
-            + " directory is unmounted with 'intarsia umount' or you press Ctrl-C.",
-        "If you give only DIR, all images are mounted. DIR/images/NAME/VERSION/disk.raw is then the disk of a"
-            + " version, and the directory files/PART next to it contains the files of a partition. Live images"
-            + " appear as writable disks at DIR/live/NAME.raw.");
+        "The command runs until you press Ctrl-C or unmount the directory with 'intarsia umount'.",
+        "If you give only DIR, all images are mounted. Each version's disk appears as"
+            + " DIR/images/NAME/VERSION/disk.raw, and the files of each partition appear under"
+            + " DIR/images/NAME/VERSION/files/PART. Live images appear as writable disks at DIR/live/NAME.raw.");
     withoutJson();
     synopsis("[NAME[@V][:PART]] DIR");
     examples(
