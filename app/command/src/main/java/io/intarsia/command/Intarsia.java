@@ -60,7 +60,7 @@ public final class Intarsia extends Command {
                   "--key-file",
                   "FILE",
                   "Read the key of an encrypted store from FILE. Default: the output of the command in"
-                      + " $INTARSIA_KEY_COMMAND if it is set; otherwise a prompt.")
+                      + " $INTARSIA_KEY_COMMAND if that variable is set; otherwise a prompt.")
               .type(Path.class)
               .scopeType(ScopeType.INHERIT));
   private final Argument<Boolean> json = globalFlag("Print the result as JSON.", JSON);

@@ -44,8 +44,8 @@ public abstract class LibraryCommand extends Subcommand {
     return parameter(
         "NAME[@V]",
         Converters::image,
-        "The image and version. Without @V, the default version is used. You can also give 8 or more leading"
-            + " digits of the version's ID or of its SHA-256 from 'intarsia digest'.");
+        "The image and version. Without @V, the default version is used. You can also identify a"
+            + " version by the first 8 or more digits of its ID or its SHA-256 (see 'intarsia digest').");
   }
 
   protected final Argument<PathReference> pathParameter() {

@@ -32,11 +32,11 @@ final class OptimizeCommand extends LibraryCommand {
         "optimize",
         "Defragment the store so that recent versions check out faster.",
         "As versions accumulate, the chunks of the newest one become scattered among those of older ones. This"
-            + " command regroups them and, like 'intarsia gc', frees unreferenced data. It also reorganizes large"
-            + " files that change in place, such as databases, so that later check-ins of these files are faster.",
-        "An image's oldest and newest versions benefit most. Checking out one of the versions in between may"
-            + " read up to 30% more data than before.",
-        "Check-ins and reads can continue while the command runs. If it is interrupted, run it again to resume.");
+            + " command regroups the scattered chunks and, like 'intarsia gc', frees unreferenced data. It also reorganizes"
+            + " large files that change in place, such as databases, so that later check-ins of these files are faster.",
+        "Older versions can become slower to check out: they"
+            + " may require reading up to 30% more data than before.",
+        "Check-ins and reads can continue while the command runs. If the command is interrupted, run it again to resume.");
     examples(
         "intarsia optimize --dry-run", "intarsia optimize", "intarsia optimize debian nginx@7");
   }

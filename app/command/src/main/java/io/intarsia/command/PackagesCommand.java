@@ -22,7 +22,7 @@ final class PackagesCommand extends LibraryCommand {
       optionalVersion("The image and version. Without @V, the default version is used.");
 
   private final Argument<Boolean> all =
-      flag("--all", "List the packages of all images, and which image versions contain them.");
+      flag("--all", "List the packages of all images, with the image versions that have them.");
 
   private final Argument<Boolean> defaultOnly =
       flag("--default-only", "With --all: include only the default version of each image.");
@@ -43,7 +43,7 @@ final class PackagesCommand extends LibraryCommand {
     super(
         program,
         "packages",
-        "List the packages installed in a version.",
+        "List the packages installed in an image version.",
         "Includes system packages as well as" + " Python, Node, Java, Ruby and Go packages.");
     examples(
         "intarsia packages debian",

@@ -25,7 +25,7 @@ final class PictureCommand extends Subcommand {
       optionalParameter(
           "ANSWER",
           HostFiles::path,
-          "For 'recover': the output of 'solve'. If omitted, 'recover' performs the 'solve' step itself.");
+          "For 'recover': the output of 'solve'. Without ANSWER, 'recover' performs the 'solve' step itself.");
   private final Argument<Path> key =
       option(
           "--key",
@@ -47,8 +47,8 @@ final class PictureCommand extends Subcommand {
               .type(Path.class)
               .paramLabel("FILE")
               .description(
-                  "The output file. Required for 'recover', where it must end in .png or .jpg. Default: the picture's file"
-                      + " name plus .samples for 'sense', or plus .answer for 'solve'."));
+                  "The output file. For 'recover', it is required and its name must end in .png or .jpg. By default, 'sense'"
+                      + " writes PICTURE.samples and 'solve' writes PICTURE.answer, where PICTURE is the picture's file name."));
 
   enum Step {
     keygen,
@@ -61,12 +61,12 @@ final class PictureCommand extends Subcommand {
     super(
         program,
         "picture",
-        "Decode a photo on an untrusted server without revealing the photo.",
+        "Have an untrusted server reconstruct a picture without seeing it.",
         "There are four steps. 'keygen' creates a key. 'sense' uses the key to turn a picture into a small file"
             + " of scrambled samples. 'solve' runs on the server, without the key, and computes a scrambled answer"
             + " from the samples. 'recover' verifies that answer, unscrambles it with the key, and writes the picture.",
-        "If you only need to keep a picture secret, an encrypted JPEG is smaller"
-            + " and has better quality.");
+        "If you only need to keep a picture secret, encrypt a JPEG instead: it is smaller and"
+            + " gives better quality.");
     examples(
         "intarsia picture keygen my.key",
         "intarsia picture sense photo.jpg --key my.key --samples 25",

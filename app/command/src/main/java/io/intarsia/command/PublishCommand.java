@@ -30,13 +30,13 @@ final class PublishCommand extends LibraryCommand {
           "--expires",
           "TIME",
           Durations::parse,
-          "Let a secret link expire after TIME, such as 12h or 30d.");
-  private final Argument<Boolean> backups = flag("--allow-backups", "Allow publishing backups.");
+          "Make the secret link expire after TIME, such as 12h or 30d.");
+  private final Argument<Boolean> backups = flag("--allow-backups", "Allow publishing VM backups.");
   private final Argument<String> url =
       option(
           "--url",
           "URL",
-          "The server's URL in the printed links. Default: the --store URL, or http://127.0.0.1:8470.");
+          "The server URL to use in the printed links. Default: the --store URL, if any; otherwise http://127.0.0.1:8470.");
   private final Argument<Boolean> disable =
       flag("--disable", "Turn off publishing for the whole store, including existing links.");
   private final Argument<Boolean> enable = flag("--enable", "Undo --disable.");

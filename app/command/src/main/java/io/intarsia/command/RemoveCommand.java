@@ -40,8 +40,8 @@ final class RemoveCommand extends LibraryCommand {
   private final Argument<Boolean> purge =
       flag(
           "--purge",
-          "Let the next gc free the data, even if the undelete.days setting would keep it for 'undelete'. With @V"
-              + " or --all, --purge also works on versions that were removed earlier.");
+          "Let the next gc free the data, even if the undelete.days setting would keep it for 'undelete'."
+              + " Combined with @V or --all, this option also applies to versions that were removed earlier.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be removed and how much space gc would then free.");
 
@@ -50,9 +50,9 @@ final class RemoveCommand extends LibraryCommand {
         program,
         "remove",
         "Remove versions of an image.",
-        "Removes one version, or all versions with --all. The --keep options define a"
-            + " retention policy: a version is removed unless at least one of these options"
-            + " keeps it.",
+        "Removes one version or, with --all, every version. The --keep options define a"
+            + " retention policy: a version is removed unless at least one of these options keeps"
+            + " it.",
         "Run 'gc' afterwards to free the space, or set gc.auto with 'intarsia config' to run gc automatically."
             + " Until gc frees the data, 'undelete' can recover a version. Version numbers are never reused.");
     examples(

@@ -22,15 +22,15 @@ final class RepairCommand extends LibraryCommand {
                   "STORE|FILE",
                   "Other stores (of any chunk size) or image files (in any format) that may contain"
                       + " the lost data. They are not modified.",
-                  "With encryption, the repair may have to read every image in the other store, unless one store is a copy"
-                      + " of the other.")
+                  "If either store is encrypted and neither is a copy of the other, the repair may have"
+                      + " to read every image in the other store.")
               .arity("1..*")
               .auxiliaryTypes(Path.class));
   private final Argument<Path> fromKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of encrypted source stores from FILE. Default: the output of $INTARSIA_FROM_KEY_COMMAND if"
-              + " it is set; otherwise this store's key, or a prompt.");
+          "Read the key of the other stores from FILE, if they are encrypted. Default: the output of the command"
+              + " in $INTARSIA_FROM_KEY_COMMAND if that variable is set; otherwise this store's key, or a prompt.");
 
   RepairCommand(Intarsia program) {
     super(
@@ -40,9 +40,9 @@ final class RepairCommand extends LibraryCommand {
         "Reads the whole store. Damaged packs are first repaired from their parity data. Chunks that are still"
             + " missing are recovered from intact data in this store, and then from the stores and image files"
             + " given with --from.",
-        "The command also repairs the store's metadata. It rebuilds the chunk index, the image catalog, the"
-            + " settings and gc's work list if necessary. It restores the store's header and keys from their spare"
-            + " copies, and the records that describe versions from the catalog.",
+        "The command also repairs the store's metadata. If necessary, it rebuilds the chunk index,"
+            + " the image catalog, the settings and gc's work list. It restores the store's header and"
+            + " keys from their spare copies, and uses the catalog to restore lost version records.",
         "If a spare copy is damaged too, or a lost record is not in the catalog, restore the affected file from"
             + " a backup of this store.",
         "Any remaining damage is listed, and the exit status is then 3.");

@@ -47,7 +47,7 @@ final class SbomCommand extends LibraryCommand {
     super(
         program,
         "sbom",
-        "Generate a software bill of materials (SBOM) for a version.",
+        "Generate a software bill of materials (SBOM) for an image version.",
         "The JSON document lists the operating system and all installed packages. The output"
             + " is reproducible: the same version always yields the same bytes.");
     withoutJson();

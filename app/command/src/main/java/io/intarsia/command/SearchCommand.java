@@ -70,8 +70,8 @@ public final class SearchCommand extends LibraryCommand {
           "--mode",
           "MODE",
           FileRanges::mode,
-          "Find files by permission bits: 0644 matches exactly that mode, /6000 matches if any of the given bits"
-              + " is set, and -022 (write --mode=-022) matches if all of them are set.");
+          "Find files by permission bits: 0644 matches exactly that mode, /6000 matches if any of those"
+              + " bits is set, and -022 matches if all of those bits are set. Write the last form as --mode=-022.");
   private final Argument<Boolean> setuid =
       flag("--setuid", "Find files that have the setuid bit set.");
 
@@ -80,8 +80,8 @@ public final class SearchCommand extends LibraryCommand {
           described(
                   "--package",
                   "PACKAGE",
-                  "Find versions that have this package installed, such as 'openssl<3.0.15',"
-                      + " 'openssl>=3,<3.0.15' or 'python:requests'. If repeated, all packages must be present.")
+                  "Find image versions that have this package installed, such as 'openssl<3.0.15', 'openssl>=3,<3.0.15'"
+                      + " or 'python:requests'. If you repeat the option, all the packages must be installed.")
               .auxiliaryTypes(PackageCondition.class)
               .converters(text -> Converters.parsed(() -> PackageCondition.parse(text))));
 

@@ -22,8 +22,8 @@ final class SimilarityCommand extends LibraryCommand {
       parameters(
           "NAME[@V]",
           Converters::image,
-          "The versions to compare with each other. A single version is compared with all images. Default: compare"
-              + " all images.");
+          "The versions to compare with each other. If you give only one, it is compared with"
+              + " all images. Default: compare all images.");
 
   private final Argument<String> by =
       option("--by", "system", SimilarityCommand::system, "Group images by operating system.");

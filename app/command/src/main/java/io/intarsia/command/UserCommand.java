@@ -41,8 +41,8 @@ final class UserCommand extends LibraryCommand {
       option(
           "--same-as",
           "USER",
-          "With 'change': merge the OpenID Connect account USER into the account NAME. The account USER is"
-              + " removed, and its OpenID Connect login opens NAME from then on.");
+          "With 'change': merge the OpenID Connect account USER into the account NAME. The"
+              + " account USER is removed, and its owner is logged in as NAME from then on.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",

@@ -28,7 +28,7 @@ final class VerifyCommand extends LibraryCommand {
               .converters(Converters.percentage(100))
               .defaultValue("100%"));
   private final Argument<Boolean> resume =
-      flag("--resume", "Resume an interrupted run, or start from the beginning if there is none.");
+      flag("--resume", "Resume an interrupted run. If there is none, start from the beginning.");
 
   VerifyCommand(Intarsia program) {
     super(

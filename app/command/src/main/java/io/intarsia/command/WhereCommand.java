@@ -17,9 +17,9 @@ public final class WhereCommand extends Subcommand {
         program,
         "where",
         "Print the location of the store that commands use.",
-        "The store is taken from the first of these that is available: --store, $INTARSIA_STORE,"
-            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, /etc/intarsia/config.toml, a new"
-            + " ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
+        "Intarsia tries these in order and uses the first that is available: --store, $INTARSIA_STORE,"
+            + " ~/.config/intarsia/config.toml, an existing ~/.intarsia, and /etc/intarsia/config.toml. Failing that,"
+            + " it uses a new ~/.intarsia. A configuration file contains one line, such as: store = \"/srv/images\"");
     examples("intarsia where", "intarsia where --host");
   }
 

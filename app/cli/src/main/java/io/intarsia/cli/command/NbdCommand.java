@@ -46,8 +46,8 @@ final class NbdCommand extends LibraryCommand {
       option(
           "--socket-user",
           "USER",
-          "Make this user the owner of the --listen socket, for example libvirt's QEMU user."
-              + " Requires root.");
+          "Make USER, such as libvirt's QEMU user, the owner of the --listen socket. Requires"
+              + " root.");
   private final Argument<Boolean> readOnly = flag("--read-only", "Export live images read-only.");
   private final Argument<Boolean> single =
       flag("--single", "Allow only one client at a time for each live image.");

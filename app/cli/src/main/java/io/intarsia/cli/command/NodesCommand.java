@@ -22,13 +22,13 @@ final class NodesCommand extends Subcommand {
           "--filter-cache-size",
           "SIZE",
           Sizes::parseLong,
-          "Set the cache size that the Bloom filters of all nodes are designed for. A new cluster uses 100GiB.");
+          "Size the Bloom filters of all nodes for a cache of SIZE. A new cluster uses 100GiB.");
   private final Argument<Double> falsePositives =
       option(
           "--filter-errors",
           "PERCENT",
           Converters.percentage(MAX_PERCENT),
-          "Set the false-positive rate of the Bloom filters for a full cache, in percent. A new cluster uses 1.");
+          "Set the false-positive rate of the Bloom filters for a full cache. A new cluster uses 1 percent.");
 
   NodesCommand(Intarsia program) {
     super(

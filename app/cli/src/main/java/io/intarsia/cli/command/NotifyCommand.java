@@ -57,8 +57,8 @@ final class NotifyCommand extends LibraryCommand {
         program,
         "notify",
         "Configure notifications by webhook or e-mail.",
-        "Once a minute, 'intarsia serve' checks the backups, free space, cluster nodes and scan results, and"
-            + " looks for damage and outdated images. It sends one notification per problem.",
+        "Once a minute, 'intarsia serve' checks the backups, free space, cluster nodes and scan results."
+            + " It also looks for damage and outdated images. The server sends one notification per problem.",
         "Without" + " options, the command shows the current settings.");
     examples(
         "intarsia notify --webhook https://chat.example.org/hooks/abc --test",

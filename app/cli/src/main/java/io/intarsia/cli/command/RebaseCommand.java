@@ -43,8 +43,8 @@ final class RebaseCommand extends LibraryCommand {
       option(
           "--resolve",
           "COMMAND",
-          "Resolve conflicts by running COMMAND. Like 'git merge-file', it receives three files: the image's, the"
-              + " old base's and the new base's. It must write the result to the first file.");
+          "Resolve conflicts by running COMMAND. Like 'git merge-file', COMMAND receives three copies of the file:"
+              + " from the image, from the old base and from the new base. COMMAND must write the result to the first copy.");
   private final Argument<Boolean> dryRun =
       flag("--dry-run", "Show what would be done without changing anything.");
   private final Argument<Boolean> online =

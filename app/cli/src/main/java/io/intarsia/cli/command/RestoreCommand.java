@@ -54,7 +54,7 @@ final class RestoreCommand extends LibraryCommand {
   private final Argument<Boolean> replace =
       flag(
           "--replace",
-          "Overwrite the disks of the existing VM, which must be shut off. If interrupted, run the command again.");
+          "Overwrite the disks of the existing VM, which must be shut off. If the command is interrupted, run it again.");
   private final Argument<List<String>> disk =
       options("--disk", "TARGET", "With --replace, write only this disk, such as vdb. Repeatable.");
   private final Argument<Boolean> noSafetyBackup =
@@ -99,7 +99,7 @@ final class RestoreCommand extends LibraryCommand {
         "restore",
         "Restore a libvirt VM from a backup and start it.",
         "By default, the disks are not copied: the VM starts immediately from live images. If the original VM"
-            + " still exists, the restored VM gets a new name, UUID and MAC addresses, and its NICs are"
+            + " still exists, the restored VM gets a new name, a new UUID and new MAC addresses, and its NICs are"
             + " disconnected. If the restored VM fails to start, it stays defined and the exit status is 1.");
     examples(
         "sudo intarsia restore web",

@@ -42,7 +42,7 @@ final class RunCommand extends VmCommand {
       flag("--no-network", "Block outbound connections. --port still works.");
   private final Argument<Path> sshKey =
       fileOption(
-          "--ssh-key", "Also authorize the public keys in FILE for root, during this run only.");
+          "--ssh-key", "Also accept the public keys in FILE for root logins, in this run only.");
   private final Argument<Path> userData =
       fileOption("--user-data", "Pass FILE to cloud-init, and wait until cloud-init finishes.");
   private final Argument<Boolean> console =
@@ -55,9 +55,9 @@ final class RunCommand extends VmCommand {
         program,
         "run",
         "Boot a clone of a version and open a shell in it.",
-        "Starts QEMU and logs in as root over SSH; no password is needed. The image needs an SSH server and"
-            + " either cloud-init or systemd 252 or later; otherwise you get the serial console. Neither root nor"
-            + " libvirt is needed on the host.",
+        "Starts QEMU and logs in as root over SSH; no password is needed. This requires an"
+            + " SSH server in the image, plus either cloud-init or systemd (252 or later). Without"
+            + " them, you get the serial console. Neither root nor libvirt is needed on the host.",
         "When the shell or command ends, the VM shuts down and 'run' returns the exit status of that shell or"
             + " command. The version itself is never changed. Unless you give --rm, the clone is kept as a live"
             + " image, which you can commit or discard. Without --rm, the exit status is 1 if the VM does not shut"

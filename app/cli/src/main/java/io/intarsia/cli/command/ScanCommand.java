@@ -40,8 +40,8 @@ final class ScanCommand extends LibraryCommand {
   private final Argument<Path> advisories =
       directoryOption(
           "--advisories",
-          "Check installed packages against the advisories in DIR. Download them first, from osv.dev or the Debian"
-              + " security tracker.");
+          "Check installed packages against the advisories in DIR. First download the"
+              + " advisories from osv.dev or the Debian security tracker.");
 
   private final Argument<String> scanner =
       option(
@@ -72,12 +72,11 @@ final class ScanCommand extends LibraryCommand {
     super(
         program,
         "scan",
-        "Scan versions for vulnerable packages or malware.",
-        "Use --advisories to check the"
-            + " installed packages for known vulnerabilities, or --with to run an external scanner"
-            + " such as ClamAV on the files.",
-        "If anything is found and you gave a nonzero --exit-code, that is the exit status. Otherwise the exit"
-            + " status is 5 if the scan was incomplete.");
+        "Scan image versions for vulnerable packages or malware.",
+        "Use --advisories to check the installed packages for known vulnerabilities. Use"
+            + " --with to check the files with an external scanner, such as ClamAV.",
+        "If the scan finds anything and --exit-code N is nonzero, the exit status is N. In"
+            + " all other cases, an incomplete scan exits with status 5.");
     examples(
         "intarsia scan debian --advisories osv/",
         "intarsia scan --all --default-only --advisories osv/ --exit-code 4");

@@ -98,8 +98,8 @@ final class ServeCommand extends LibraryCommand {
         program,
         "serve",
         "Serve the store to other users, with a web UI and an HTTP API.",
-        "The server enforces each user's permissions, so users need no access to the store's files or key. Local"
-            + " users connect to the --socket path with --store unix:PATH; they need access to the socket's directory.",
+        "The server enforces each user's permissions, so users need no access to the store's files or key. If you give"
+            + " --socket PATH, local users can connect with --store unix:PATH. They need access to the socket's directory.",
         "The server runs until you press Ctrl-C or send SIGTERM. It finishes the requests in progress before it"
             + " exits.");
     examples(

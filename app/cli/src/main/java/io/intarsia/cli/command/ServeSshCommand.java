@@ -33,7 +33,7 @@ final class ServeSshCommand extends LibraryCommand {
         "serve-ssh",
         "Serve the store to one ssh:// client.",
         "You do not run this command yourself: a client that uses --store ssh://HOST/PATH starts it through ssh."
-            + " To restrict an SSH key to one store, make this the key's forced command in authorized_keys.");
+            + " To restrict an SSH key to one store, set 'serve-ssh' as the key's forced command in authorized_keys.");
     withoutJson();
     examples("intarsia --store /srv/off-site serve-ssh --append-only");
   }

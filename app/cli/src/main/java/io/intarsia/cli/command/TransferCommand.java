@@ -44,8 +44,8 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<List<String>> words =
       furtherParameters(
           "[NAME[@V]] STORE",
-          "The version to copy, then the other store. With --all, omit the version. STORE takes the same forms as"
-              + " --store.");
+          "The version to copy, followed by the other store. With --all, omit the version."
+              + " STORE takes the same forms as --store.");
   private final Argument<Boolean> all =
       flag(
           "--all",
@@ -58,8 +58,8 @@ final class TransferCommand extends LibraryCommand {
   private final Argument<Path> otherKeyFile =
       fileOption(
           "--from-key-file",
-          "Read the key of the other store from FILE, if that store is encrypted. Default: the output of"
-              + " $INTARSIA_FROM_KEY_COMMAND if it is set; otherwise this store's key, or a prompt.");
+          "Read the key of the other store from FILE, if that store is encrypted. Default: the output of the"
+              + " command in $INTARSIA_FROM_KEY_COMMAND if that variable is set; otherwise this store's key, or a prompt.");
 
   private final Argument<RateLimit> limit = rateOption("Transfer");
   private final Supplier<Boolean> backups;
@@ -70,8 +70,8 @@ final class TransferCommand extends LibraryCommand {
     super(program, name, description);
     this.isPush = isPush;
     String backupsHelp =
-        "For each VM, copy the backups that are newer than the last one at the destination; give only STORE. The"
-            + " --keep options then remove old backups at the destination. 'intarsia backups' shows the result.";
+        "For each VM, copy the backups that are newer than its last backup at the destination. Omit NAME[@V]. After"
+            + " the copy, any --keep options remove old backups from the destination. 'intarsia backups' shows the result.";
     backups = isPush ? flag("--backups", backupsHelp)::get : () -> false;
     retention = isPush ? retentionOptions() : () -> Retention.NOTHING;
     synopsis("[NAME[@V]] STORE");
