@@ -42,7 +42,7 @@ public final class CachedBlob implements Blob {
   @Override
   public void read(long position, byte[] into, int offset, int length) throws IOException {
     if (position < 0 || position > row.size() - length) {
-      throw new EOFException(key + " ends at byte " + row.size());
+      throw new EOFException(key + " ends unexpectedly at byte " + row.size());
     }
     if (parts != null) {
       parts.read(position, into, offset, length);

@@ -245,7 +245,7 @@ final class VersionCheck {
           list.size(),
           (_, length, fingerprint) -> {
             if (length(fingerprint) != length) {
-              throw new InvalidObjectException("a chunk of a file has the wrong length");
+              throw new InvalidObjectException("a file chunk has the wrong length");
             }
           });
     }

@@ -40,7 +40,7 @@ record VhdFooter(
 
   static VhdFooter read(ByteSource file) throws IOException {
     if (file.size() < VhdLayout.FOOTER_BYTES) {
-      throw new MalformedException(file.description(), "it is too short for a VHD footer");
+      throw new MalformedException(file.description(), "the VHD footer is missing");
     }
     long place = file.size() - VhdLayout.FOOTER_BYTES;
     byte[] bytes = sound(file, place);
