@@ -167,9 +167,10 @@ final class ServeCommand extends LibraryCommand {
     if (!keystone.isAbsent()) {
       users = Users.firstOf(List.of(new KeystoneUsers(keystone.get(), outward), users));
     }
-    try (LibraryServer server =
+    // Indexing is costliest at its start, so it begins while the server warms up.
+    try (BackgroundText _ = new BackgroundText(library, program::note);
+        LibraryServer server =
             LibraryServer.start(library, settings, users, program::note, program::note);
-        BackgroundText _ = new BackgroundText(library, program::note);
         ServerHeartbeat _ = heartbeat(address, server.port())) {
       String url = address == null ? null : url(address, server.port());
       printAddresses(path, url, url == null ? null : server.firstLogin());
