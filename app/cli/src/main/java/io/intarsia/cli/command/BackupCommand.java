@@ -69,7 +69,7 @@ final class BackupCommand extends LibraryCommand {
           "VM:KEY=VALUE",
           "Override options for one VM. The settings are skip=yes|no, freeze=yes|no, checkpoint=yes|no|memory,"
               + " keep-last=N, keep-daily=N, keep-weekly=N and keep-monthly=N. Separate settings with commas."
-              + " Repeatable.");
+              + " checkpoint=memory selects the default, in-memory dirty bitmaps. Repeatable.");
   private final Argument<String> pre =
       option(
           "--pre-command",
