@@ -18,7 +18,7 @@ final class ConfigCommand extends LibraryCommand {
       optionalParameter(
           "KEY", Setting.keys(), "The setting to show or change. Default: show all settings.");
   private final Argument<String> value =
-      optionalParameter("VALUE", "The new value, such as 6, 2MiB, 20%, off or read.");
+      optionalParameter("VALUE", "The new value, such as '6', '2MiB', '20%', 'off' or 'read'.");
 
   private @Nullable Setting setting;
   private long number;

@@ -18,8 +18,8 @@ final class OptimizeCommand extends LibraryCommand {
       parameters(
           "NAME[@V]",
           Converters::image,
-          "The versions to optimize. A name alone means the default version. Default: the"
-              + " newest version of each image.");
+          "The versions to optimize. NAME without @V selects that image's default version."
+              + " If no names are given, the newest version of each image is optimized.");
 
   private final Argument<Boolean> dryRun =
       flag(

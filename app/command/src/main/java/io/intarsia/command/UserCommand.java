@@ -42,7 +42,7 @@ final class UserCommand extends LibraryCommand {
           "--same-as",
           "USER",
           "With 'change': merge the OpenID Connect account USER into the account NAME. The"
-              + " account USER is removed, and its owner is logged in as NAME from then on.");
+              + " account USER is removed, and future logins with that identity use NAME.");
   private final Argument<Boolean> takeOver =
       flag(
           "--take-over",
